@@ -1,6 +1,5 @@
 // row: 65
 // variable: java.util.TreeSet
-// variable: java.util.TreeMap
 // variable: java.util.HashSet
 package dev.redflag.corpus.race.objects;
 
