@@ -1,6 +1,7 @@
 package dev.redflag.runtime.handle;
 
 import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.lockfree.NamedField;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.site.Sites;
@@ -9,6 +10,7 @@ import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Finds the locations that a handle stands for: from the fields of the JDK's handle classes, whose
@@ -25,6 +27,9 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
    * Whether a method handle was made of a VarHandle: those that are none are told by their class.
    */
   private static volatile boolean adapted;
+
+  /** Where a field updater has the offset of its field. */
+  private static final NamedField UPDATED = new NamedField("offset");
 
   private HandleTargets() {}
 
@@ -80,6 +85,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
     return known;
   }
 
+  @DontInline
   private static HandleTarget locate(Object handle) {
     if (handle instanceof VarHandle v) {
       return ofVarHandle(v);
@@ -172,6 +178,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
     return found;
   }
 
+  @DontInline
   private static HandleTarget instance(Class<?> receiver, long offset) {
     for (Class<?> c = receiver; c != null; c = c.getSuperclass()) {
       for (Field f : c.getDeclaredFields()) {
@@ -197,7 +204,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
 
   /** The offset of the field that a field updater of {@code java.util.concurrent.atomic} is for. */
   public static long offsetOf(Object updater) {
-    return longField(updater, "offset");
+    return Memory.U.getLong(updater, UPDATED.offsetIn(updater));
   }
 
   /** The index of the element that lies at an offset. */
