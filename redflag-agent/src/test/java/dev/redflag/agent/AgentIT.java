@@ -372,6 +372,14 @@ class AgentIT {
   }
 
   @Test
+  void aRenamedJarStartsBesideAFolderOfItsClasses() throws IOException {
+    Path renamed = Files.copy(ForkedJvm.agentJar(), folder.resolve("other.jar"));
+    ForkedJvm jvm = ForkedJvm.of(jdk).classPath(PROGRAMS, Path.of("target/classes"));
+    assertThat(jvm.agent(renamed).run("programs.Racy").stderr())
+        .contains("Variable: programs.Racy.shared");
+  }
+
+  @Test
   void aSecondAgentIsIgnored() {
     Outcome outcome = watched().agent(ForkedJvm.agentJar(), "haltOnRace").run("programs.Racy");
     assertThat(outcome.status()).isZero();

@@ -98,12 +98,13 @@ public final class PreMain {
     return arguments != null && arguments.startsWith(with);
   }
 
-  /** The jar that this class came from. */
+  /** The agent's jar. */
   private static File jar() throws Exception {
-    String name = PreMain.class.getName().replace('.', '/') + ".class";
     ClassLoader loader = PreMain.class.getClassLoader();
+    // By a hidden class: a folder on the class path may have a copy of this one.
+    String name = AgentLoader.FOLDER + AGENT.replace('.', '/') + AgentLoader.SUFFIX;
     URL url = loader == null ? ClassLoader.getSystemResource(name) : loader.getResource(name);
-    String path = url.getPath(); // file:/…/redflag.jar!/dev/…
+    String path = url.getPath(); // file:/…/redflag.jar!/redflag-agent/…
     return new File(new URI(path.substring(0, path.indexOf("!/"))));
   }
 
