@@ -3,6 +3,7 @@ package dev.redflag.runtime.detector;
 import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Stacks;
+import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncTable;
@@ -50,6 +51,7 @@ public final class RuntimeStatistics {
       "sites", Integer.toString(Sites.count()),
       "sites without a number", Integer.toString(Sites.dropped()),
       "site numbers given again", Integer.toString(Sites.recycled()),
+      "accesses put off and lost", Long.toString(Footprints.dropped()),
       "short locks taken from the dead", Integer.toString(Memory.stolen()),
       "faults of Redflag itself", Integer.toString(Faults.count())
     };

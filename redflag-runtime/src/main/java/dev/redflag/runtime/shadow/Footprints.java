@@ -74,6 +74,9 @@ public final class Footprints {
     }
   }
 
+  /** Written by all threads; a lost count of two at once does not matter. */
+  private static volatile long dropped;
+
   private final Range[] ranges = new Range[RANGES << 1];
 
   private Object lastRead;
@@ -148,10 +151,17 @@ public final class Footprints {
     lastWritten = null;
     if (filled) {
       for (Range range : ranges) {
-        range.take();
+        if (range.take() != null) {
+          dropped += range.to - range.from;
+        }
       }
       filled = false;
     }
+  }
+
+  /** How many accesses were put off and never checked, in this JVM. */
+  public static long dropped() {
+    return dropped;
   }
 
   /** All ranges are about to be taken out: there is none from then on. */

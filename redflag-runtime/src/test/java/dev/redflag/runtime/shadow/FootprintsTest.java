@@ -39,6 +39,17 @@ class FootprintsTest {
   }
 
   @Test
+  void whatIsDroppedIsCounted() {
+    long before = Footprints.dropped();
+    Footprints.Range range = footprints.range(footprints.room(false));
+    range.begin(array, 5, 1);
+    range.add(6, 1);
+    footprints.drop();
+    footprints.drop();
+    assertThat(Footprints.dropped()).isEqualTo(before + 2);
+  }
+
+  @Test
   void sitesTakeTurns() {
     Footprints.Range range = footprints.range(0);
     range.begin(array, 0, 7);
