@@ -112,6 +112,8 @@
                 <arg>--add-exports</arg>
                 <arg>java.base/jdk.internal.access=ALL-UNNAMED</arg>
                 <arg>--add-exports</arg>
+                <arg>java.base/jdk.internal.misc=ALL-UNNAMED</arg>
+                <arg>--add-exports</arg>
                 <arg>java.base/jdk.internal.ref=ALL-UNNAMED</arg>
                 <arg>--add-exports</arg>
                 <arg>java.base/jdk.internal.reflect=ALL-UNNAMED</arg>

@@ -99,6 +99,23 @@ class AgentIT {
         .containsExactly("programs.Stopped.raced");
   }
 
+  @Test
+  void theCompilersGetDirectivesByAFileThatIsGoneThen() throws IOException {
+    Path temporary = Files.createDirectory(folder.resolve("with a space"));
+    Outcome outcome = watched().option("-Djava.io.tmpdir=" + temporary).run("programs.Directives");
+    assertThat(outcome.stdout()).contains("-java/redflag/Hook.*", "dev/redflag/instrument/*.*");
+    assertThat(temporary).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"-XX:-TieredCompilation", "-XX:CompileCommand=quiet", "-Djava.io.tmpdir=absent"})
+  void theCompilersMayGoWithoutDirectives(String flag) {
+    Outcome outcome = watched("verbose").option(flag).run("programs.Directives");
+    assertThat(outcome.stdout()).contains("Directive").doesNotContain("redflag");
+    assertThat(outcome.stderr()).contains("the compilers have no directives", "attached with");
+  }
+
   /** A method whose monitors do not seem balanced would be interpreted for good. */
   @Test
   void methodsWithMonitorsAreCompiled() {
@@ -475,7 +492,7 @@ class AgentIT {
     assertThat(Files.readString(loaded))
         .as("without the option")
         .contains("programs.Racy ")
-        .doesNotContain("javax.management.")
+        .doesNotContain("MBeanServer", "ManagementFactory", "java.util.logging.")
         .doesNotContain("Management ");
   }
 

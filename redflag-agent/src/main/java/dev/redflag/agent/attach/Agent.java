@@ -168,6 +168,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
   private void start(Options options, Suppressions read, Instrumentation instrumentation)
       throws IOException, OptionException {
     ModuleAccess.open(instrumentation);
+    direct(options, instrumentation);
     AnnotatedCode annotated = new AnnotatedCode(read.annotations());
     Suppressions suppressions = read.knowing(annotated::of);
     RuleSet rules = RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
@@ -233,6 +234,15 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
       }
     } finally {
       t.inRuntime = false;
+    }
+  }
+
+  private static void direct(Options options, Instrumentation instrumentation) {
+    if (options.pruning() == Pruning.ON) {
+      String refused = CompilerDirectives.give(instrumentation);
+      if (refused != null && options.verbose()) {
+        StandardError.say("the compilers have no directives, which costs time: " + refused + ".");
+      }
     }
   }
 

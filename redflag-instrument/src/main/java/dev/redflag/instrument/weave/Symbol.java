@@ -1,6 +1,7 @@
 package dev.redflag.instrument.weave;
 
 import java.util.List;
+import java.util.Objects;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -49,6 +50,22 @@ record Symbol(int size, int variable, int plus, Load load) implements Value {
   @Override
   public int getSize() {
     return size;
+  }
+
+  // Written out: what a record is given goes by method handles, slowly until C2 has compiled it.
+  @Override
+  public boolean equals(Object other) {
+    return other == this
+        || other instanceof Symbol s
+            && size == s.size
+            && variable == s.variable
+            && plus == s.plus
+            && Objects.equals(load, s.load);
+  }
+
+  @Override
+  public int hashCode() {
+    return (variable * 31 + plus) * 31 + Objects.hashCode(load);
   }
 
   private static Symbol unknown(int size) {

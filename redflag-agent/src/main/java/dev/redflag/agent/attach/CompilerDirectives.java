@@ -1,0 +1,105 @@
+package dev.redflag.agent.attach;
+
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import jdk.internal.misc.Unsafe;
+import jdk.internal.misc.VM;
+
+/**
+ * What HotSpot's compilers are told of our code (JEP 165): the first one calls hooks and does not
+ * inline them, the second one leaves the weaver to the first. Nothing but speed depends on it; see
+ * {@code docs/decisions/compiler-directives.md}.
+ */
+final class CompilerDirectives {
+  private static final String DIRECTIVES =
+      """
+      [{match: ["dev/redflag/shaded/*.*", "dev/redflag/instrument/*.*",
+                "dev/redflag/happensbefore/*.*"],
+        c2: {Exclude: true}},
+       {match: "*.*", c1: {inline: "-java/redflag/Hook.*"}}]
+      """;
+
+  /** Parts of the names of flags that choose the compilers, or tell them what to do. */
+  private static final List<String> STEERING =
+      List.of(
+          "CompileCommand",
+          "CompileOnly",
+          "CompilerDirectives",
+          "CompilationMode",
+          "-TieredCompilation",
+          "TieredStopAtLevel",
+          "JVMCI",
+          "Graal");
+
+  private static final String COMMANDS = "com.sun.management.internal";
+
+  private CompilerDirectives() {}
+
+  /**
+   * Gives the directives, unless the user steers the compilers.
+   *
+   * @return why they were not given; null where they were
+   */
+  static String give(Instrumentation instrumentation) {
+    String flag = steering(VM.getRuntimeArguments());
+    if (flag != null) {
+      return "the JVM was started with " + flag;
+    }
+    Module management = ModuleLayer.boot().findModule("jdk.management").orElse(null);
+    if (management == null) {
+      return "the JVM is without the module jdk.management";
+    }
+    try {
+      Map<String, Set<Module>> opens =
+          Map.of(COMMANDS, Set.of(CompilerDirectives.class.getModule()));
+      instrumentation.redefineModule(management, Set.of(), Map.of(), opens, Set.of(), Map.of());
+      String answer = add();
+      return answer.contains("directives added") ? null : answer.strip();
+    } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+      return e.toString();
+    }
+  }
+
+  /** The first of the JVM's arguments that steers its compilers, or null. */
+  private static String steering(String[] arguments) {
+    for (int i = 0; arguments != null && i < arguments.length; i++) {
+      for (String part : STEERING) {
+        if (arguments[i].startsWith("-XX:") && arguments[i].contains(part)) {
+          return arguments[i];
+        }
+      }
+    }
+    return null;
+  }
+
+  /** The JVM reads directives from a file alone. */
+  private static String add() throws IOException, ReflectiveOperationException {
+    // Not by createTempFile, which would set up the program's providers of security.
+    Path file = Path.of(System.getProperty("java.io.tmpdir"), "redflag-" + System.nanoTime());
+    var out = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW);
+    try {
+      try (out) {
+        out.write(DIRECTIVES);
+      }
+      return execute("Compiler.directives_add \"" + file + "\"");
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  /** Not by the platform's MBean server, which would set up the program's logging. */
+  private static String execute(String command) throws ReflectiveOperationException {
+    Class.forName(COMMANDS + ".PlatformMBeanProviderImpl", true, null); // loads the native code
+    Class<?> commands = Class.forName(COMMANDS + ".DiagnosticCommandImpl", true, null);
+    Method execute = commands.getDeclaredMethod("executeDiagnosticCommand", String.class);
+    execute.setAccessible(true);
+    return (String) execute.invoke(Unsafe.getUnsafe().allocateInstance(commands), command);
+  }
+}
