@@ -1237,6 +1237,12 @@ public final class Hook {
     JdkWaits.met();
   }
 
+  /** Before a JDK class with rules parks or unparks. */
+  @Hidden
+  public static void coveredWait() {
+    JdkWaits.covered();
+  }
+
   // ---- reflection -------------------------------------------------------------------------------
 
   /** The result of the JDK's lookup of a class's fields, without the members that were woven. */

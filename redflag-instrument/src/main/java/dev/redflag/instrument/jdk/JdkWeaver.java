@@ -52,6 +52,9 @@ public final class JdkWeaver {
       }
       JdkWaits.cover(e.getKey());
     }
+    if (rulesOf(CoveredParking.CONDITION_NODE) == null) {
+      classes.put(CoveredParking.CONDITION_NODE, new ClassRules());
+    }
     for (ArrayRow row : rules.lockedArrays()) {
       classes.computeIfAbsent(row.className().replace('.', '/'), k -> new ClassRules()).add(row);
     }
@@ -123,8 +126,13 @@ public final class JdkWeaver {
     }
     ClassReader reader = new ClassReader(bytes);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-    RuleClassVisitor visitor = new RuleClassVisitor(writer, rules, internalName, states);
+    CoveredParking parking = new CoveredParking(writer);
+    boolean covered =
+        internalName.startsWith("java/util/concurrent/")
+            && JdkWaits.covers(internalName.replace('/', '.'));
+    RuleClassVisitor visitor =
+        new RuleClassVisitor(covered ? parking : writer, rules, internalName, states);
     reader.accept(visitor, 0);
-    return visitor.isWoven() ? writer.toByteArray() : null;
+    return visitor.isWoven() || parking.isWoven() ? writer.toByteArray() : null;
   }
 }

@@ -62,6 +62,11 @@ final class WaitPoints {
     return true;
   }
 
+  /** Whether a method of {@link #PARKING} parks or unparks a thread. */
+  static boolean parks(String method) {
+    return method.startsWith("park") || method.equals("unpark");
+  }
+
   /** Weaves a class; null where there is nothing to weave. */
   static byte[] weave(String internalName, byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
@@ -84,7 +89,7 @@ final class WaitPoints {
     public MethodVisitor visitMethod(
         int access, String name, String descriptor, String signature, String[] exceptions) {
       MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-      boolean atStart = parks && (name.startsWith("park") || name.equals("unpark"));
+      boolean atStart = parks && parks(name);
       return new MethodVisitor(Opcodes.ASM9, next) {
         @Override
         public void visitCode() {

@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * <p>A call is covered where a rule mutes what happens inside, and where a class with rules, or one
  * that is known to order nothing, stands between it and the wait. A thread that waits looks at its
- * own stack, which is cheap beside the wait.
+ * own stack, unless such a class has said that it is the caller.
  */
 public final class JdkWaits {
   private static final Detector DETECTOR = Detectors.installed();
@@ -34,6 +34,18 @@ public final class JdkWaits {
     COVERING.put(outermost(className), true);
   }
 
+  /** Whether a class covers the calls through it, by its binary name. */
+  public static boolean covers(String className) {
+    return COVERING.containsKey(outermost(className));
+  }
+
+  /** Right before such a class parks or unparks. */
+  public static void covered() {
+    if (DETECTOR != null) {
+      Threads.current().waitIsCovered = true;
+    }
+  }
+
   private static String outermost(String name) {
     int dollar = name.indexOf('$');
     return dollar < 0 ? name : name.substring(0, dollar);
@@ -45,7 +57,9 @@ public final class JdkWaits {
       return;
     }
     ThreadState t = Threads.current();
-    if (t.inRuntime || t.muted > 0) {
+    boolean covered = t.waitIsCovered;
+    t.waitIsCovered = false;
+    if (covered || t.inRuntime || t.muted > 0) {
       return;
     }
     t.inRuntime = true;
@@ -85,7 +99,7 @@ public final class JdkWaits {
       if (!isJdk(frames[i])) {
         return i > from ? i - 1 : -1;
       }
-      if (COVERING.containsKey(outermost(frames[i].getClassName()))) {
+      if (covers(frames[i].getClassName())) {
         return -1;
       }
     }

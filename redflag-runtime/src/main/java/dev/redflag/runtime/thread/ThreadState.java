@@ -114,6 +114,9 @@ public final class ThreadState {
   /** Nesting of muted JDK methods and of the runtime's own work: hooks in JDK methods pass. */
   public int muted;
 
+  /** Whether the park or unpark that the thread is about to call is one of a class with rules. */
+  public boolean waitIsCovered;
+
   /** Whether the runtime itself is at work in this thread: all hooks pass. */
   public boolean inRuntime;
 
