@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Turns what a detector found into race records, one a variable and pair of sites, and hands them
@@ -26,6 +27,9 @@ public final class Races {
   private static final Map<Key, Tally> TALLIES = new LinkedHashMap<>();
   private static volatile RaceSink sink;
   private static volatile String detector = "";
+
+  /** Repetitions of a race at each of which its missing earlier stack is looked for. */
+  private static final int LOOKS = 64;
 
   private Races() {}
 
@@ -252,6 +256,7 @@ public final class Races {
     }
   }
 
+  @DontInline
   private static void record(
       ThreadState t,
       LocationKind kind,
@@ -277,7 +282,7 @@ public final class Races {
         TALLIES.put(key, tally);
       }
       tally.count++;
-      if (!isNew && !isBetter(prior, true, tally.record)) {
+      if (!isNew && !isBetter(prior, isLookedAt(tally.count), tally.record)) {
         return;
       }
     }
@@ -317,6 +322,14 @@ public final class Races {
     if (to != null) {
       to.race(made, !isNew);
     }
+  }
+
+  /**
+   * Whether a missing earlier stack is looked for at that repetition: at the first ones, and as
+   * many after each power of two. Each look costs a hundred call chains.
+   */
+  private static boolean isLookedAt(long count) {
+    return count - Long.highestOneBit(count) < LOOKS;
   }
 
   /**

@@ -42,7 +42,7 @@ public final class Stacks {
   /** Remembers the access that was just entered into a shadow, if the history wants it. */
   @ForceInline
   public static void remember(ThreadState t, int site) {
-    if (watching && isWatched(site)) {
+    if (watching && mayBeWatched(site) && isWatched(site)) {
       take(t, site, true);
     } else if (t.history.wants(site)) {
       take(t, site, false);
@@ -76,6 +76,12 @@ public final class Stacks {
     if (!atAnyCost) {
       history.spent(System.nanoTime() - start);
     }
+  }
+
+  @ForceInline
+  private static boolean mayBeWatched(int site) {
+    byte[] w = watched;
+    return site < w.length && w[site] > 0 || aims != null;
   }
 
   /** Whether an access at the site is remembered whatever the history wants; counts it. */
@@ -144,7 +150,7 @@ public final class Stacks {
   private static synchronized void watch(int site, byte how) {
     watching = true;
     if (how != NEVER) {
-      History.tellPasses();
+      History.tellSomePasses();
     }
     byte[] w = watched;
     if (site >= w.length) {

@@ -33,6 +33,12 @@ public final class History {
    */
   private static boolean tellsPasses = DOUBLINGS > 0;
 
+  /** Passes that a thread tells apart after a race has lacked a call chain. */
+  public static final int PASSES_ASKED = 1 << 10;
+
+  /** How often that was. Written and read racily: who sees it late tells later passes. */
+  private static int asked;
+
   private static final int INITIAL_SEEN = 16;
   private static final int MAX_SEEN = 1024;
 
@@ -64,6 +70,14 @@ public final class History {
   private int[] kept;
 
   private int displaced;
+
+  /**
+   * What {@link #asked} was when the thread last looked, and the passes left of that. Owned by the
+   * thread.
+   */
+  private int answered;
+
+  private int passesLeft;
 
   /** When the first call chain was taken, and what all took so far. Owned by the thread. */
   private long since;
@@ -238,9 +252,22 @@ public final class History {
     tellsPasses = true;
   }
 
-  /** Whether they are. */
-  static boolean tellsPasses() {
-    return tellsPasses;
+  /** They are for a while: each thread tells its next {@value #PASSES_ASKED}. */
+  public static void tellSomePasses() {
+    asked++; // a lost count of two at once does not matter
+  }
+
+  /** Whether the present pass is told apart; counts it. Called by the owner only. */
+  public boolean tellsPass() {
+    if (answered != asked) {
+      answered = asked;
+      passesLeft = PASSES_ASKED;
+    }
+    if (passesLeft == 0) {
+      return tellsPasses;
+    }
+    passesLeft--;
+    return true;
   }
 
   /** Drops the call chains; the name stays. */

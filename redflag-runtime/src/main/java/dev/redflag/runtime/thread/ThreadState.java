@@ -371,7 +371,7 @@ public final class ThreadState {
         || left != monitor
         || monitor.owedBy() != serial
         || sharesNumber
-        || History.tellsPasses()) {
+        || history.tellsPass()) {
       return false;
     }
     monitor.forgive();

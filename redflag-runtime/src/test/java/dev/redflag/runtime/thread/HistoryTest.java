@@ -28,6 +28,18 @@ class HistoryTest {
   }
 
   @Test
+  void tellsPassesForAWhileEachTimeItIsAsked() {
+    History history = history();
+    for (int time = 0; time < 2; time++) {
+      History.tellSomePasses();
+      for (int i = 0; i < History.PASSES_ASKED; i++) {
+        assertThat(history.tellsPass()).isTrue();
+      }
+      assertThat(history.tellsPass()).isFalse();
+    }
+  }
+
+  @Test
   void findsTheAccessItselfOrTheLatestAtItsSite() {
     History history = history();
     for (int clock = 1; clock <= 3 * History.CAPACITY; clock++) {
