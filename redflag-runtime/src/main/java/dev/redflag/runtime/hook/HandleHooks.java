@@ -21,6 +21,8 @@ import dev.redflag.runtime.thread.Threads;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Accesses by handle: {@code VarHandle} in all modes, getters and setters as {@code MethodHandle},
@@ -52,33 +54,43 @@ public final class HandleHooks {
    * @param target the first coordinate, or null
    * @param index the second, or 0
    */
+  @ForceInline
   public static void before(Object handle, Object target, long index, int mode, int site) {
-    if (!ON || handle == null) {
-      return;
+    if (ON && handle != null && !onlyReads(mode)) {
+      accessing(handle, target, index, mode, site);
     }
+  }
+
+  /** Whether an access has nothing to do before it is over. */
+  @ForceInline
+  private static boolean onlyReads(int mode) {
+    return (mode & (AccessModes.READ | AccessModes.WRITE)) == AccessModes.READ;
+  }
+
+  @DontInline
+  private static void accessing(Object handle, Object target, long index, int mode, int site) {
     ThreadState t = Threads.current();
     if (t.inRuntime) {
       return;
     }
-    HandleTarget place;
-    t.inRuntime = true;
     try {
       leave(t);
-      place = HandleTargets.of(handle, target, index);
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("handle", error);
-      return;
-    } finally {
-      t.inRuntime = false;
-    }
-    try {
+      HandleTarget place = place(t, handle, target, index);
       if (isFit(place, target, index)) {
         before(t, handle, place, target, index, mode(handle, place, mode), site);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
       Faults.caught("access by handle", error);
+    }
+  }
+
+  private static HandleTarget place(ThreadState t, Object handle, Object target, long index) {
+    t.inRuntime = true;
+    try {
+      return HandleTargets.of(handle, target, index);
+    } finally {
+      t.inRuntime = false;
     }
   }
 
@@ -159,17 +171,26 @@ public final class HandleHooks {
    *
    * @param wrote whether an access that writes has written
    */
+  @ForceInline
   public static void after(
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
-    if (!ON || handle == null) {
-      return;
+    if (ON && handle != null) {
+      accessed(wrote, handle, target, index, mode, site);
     }
+  }
+
+  @DontInline
+  private static void accessed(
+      boolean wrote, Object handle, Object target, long index, int mode, int site) {
     ThreadState t = Threads.current();
     if (t.inRuntime) {
       return;
     }
     try {
-      HandleTarget place = HandleTargets.of(handle, target, index);
+      if (onlyReads(mode)) {
+        leave(t);
+      }
+      HandleTarget place = place(t, handle, target, index);
       if (isFit(place, target, index)) {
         int m = mode(handle, place, mode);
         boolean changed = wrote || (m & AccessModes.COMPARES) == 0;
@@ -303,6 +324,7 @@ public final class HandleHooks {
   }
 
   /** The sync object of a location; null where nobody wrote it and {@code make} is false. */
+  @DontInline
   static SyncObject sync(HandleTarget place, Object target, long index, boolean make) {
     switch (place.kind) {
       case INSTANCE -> {
@@ -353,6 +375,7 @@ public final class HandleHooks {
 
   // ---- races ------------------------------------------------------------------------------------
 
+  @DontInline
   private static void check(
       ThreadState t,
       HandleTarget place,
@@ -365,7 +388,7 @@ public final class HandleHooks {
     if (site == null || !site.checked()) {
       return;
     }
-    int number = (mode & AccessModes.ATOMIC) == 0 || site.isAtomic() ? call : Sites.atomic(call);
+    int number = (place.mode & AccessModes.ATOMIC) == 0 ? call : Sites.atomic(call);
     switch (place.kind) {
       case INSTANCE, STATIC -> {
         boolean apart = isApart(mode);

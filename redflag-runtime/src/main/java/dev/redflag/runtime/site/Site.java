@@ -79,7 +79,11 @@ public record Site(
 
   /** For a call on a JDK object: the method called, as {@code Class.method}; else null. */
   public String operation() {
-    return descriptor != null && descriptor.startsWith("(") ? fieldOwner + "." + field : null;
+    return isCall() ? fieldOwner + "." + field : null;
+  }
+
+  private boolean isCall() {
+    return descriptor != null && descriptor.startsWith("(");
   }
 
   /**
@@ -87,7 +91,7 @@ public record Site(
    * a call of a {@code MethodHandle} have a site of their own, see {@link Sites#atomic}.
    */
   public boolean isAtomic() {
-    if (operation() == null) {
+    if (!isCall()) {
       return false;
     }
     return switch (fieldOwner) {
