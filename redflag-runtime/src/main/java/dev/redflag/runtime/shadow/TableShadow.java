@@ -24,6 +24,9 @@ public final class TableShadow extends IdentityEntry {
   public static final int CHUNK_BITS = 10;
   public static final int CHUNK = 1 << CHUNK_BITS;
 
+  /** Elements of a range below which their own words are asked before their runs. */
+  public static final int SHORT_RANGE = 16;
+
   private static final long FIRST = Memory.offset(TableShadow.class, "first");
   private static final long SIDE = Memory.offset(TableShadow.class, "side");
   private static final long ATOMICS = Memory.offset(TableShadow.class, "atomics");

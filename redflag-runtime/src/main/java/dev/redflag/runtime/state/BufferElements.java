@@ -16,7 +16,7 @@ final class BufferElements {
   private static final long LIMIT = Memory.offset(BUFFER, "limit");
 
   /** How reports name a byte of a direct buffer, by which type of buffer ever it is accessed. */
-  private static final String DIRECT = "java.nio.ByteBuffer";
+  static final String DIRECT = "java.nio.ByteBuffer";
 
   private BufferElements() {}
 
@@ -40,6 +40,9 @@ final class BufferElements {
   }
 
   private static int width(String method) {
+    if (method.length() == "get".length()) {
+      return 1;
+    }
     if (method.endsWith("Long") || method.endsWith("Double")) {
       return Long.BYTES;
     }
@@ -55,11 +58,7 @@ final class BufferElements {
    */
   private static boolean isReadOnly(Object buffer) {
     String name = buffer.getClass().getName();
-    return name.endsWith("R")
-        || name.endsWith("RB")
-        || name.endsWith("RL")
-        || name.endsWith("RS")
-        || name.endsWith("RU");
+    return name.charAt(name.length() - 1) == 'R' || name.charAt(name.length() - 2) == 'R';
   }
 
   /** After an access at the position, which was another one before. */

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.state;
 
+import dev.redflag.runtime.lockfree.Memory;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -8,6 +9,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * one.
  *
  * @param of the entry of the class
+ * @param lasting the class, where it is one that never goes; else null
  * @param number the method's number, as the hook is given it
  * @param effect what the calls do
  * @param way the same, where it is one of the most frequent
@@ -20,6 +22,7 @@ import jdk.internal.vm.annotation.ForceInline;
  */
 record CallEffect(
     StateEffects of,
+    Class<?> lasting,
     int number,
     StateEffect effect,
     Way way,
@@ -28,6 +31,10 @@ record CallEffect(
     boolean certain,
     long through,
     long size) {
+
+  /** The platform's loader and that of the class path, which stay as long as the JVM. */
+  private static final Class<?> BUILT_IN =
+      Memory.jdkClass("jdk.internal.loader.BuiltinClassLoader");
 
   /** What a call does to its receiver's own state. */
   enum Way {
@@ -61,6 +68,7 @@ record CallEffect(
     boolean ofElement = way == Way.READ_ELEMENT || way == Way.WRITE_ELEMENT;
     return new CallEffect(
         of,
+        of == null ? null : lasting((Class<?>) of.get()),
         number,
         effect,
         way,
@@ -71,12 +79,21 @@ record CallEffect(
         effect.second());
   }
 
+  private static Class<?> lasting(Class<?> c) {
+    if (c == null || c.isHidden() || c.isArray()) {
+      return null;
+    }
+    ClassLoader loader = c.getClassLoader();
+    return loader == null || BUILT_IN.isInstance(loader) ? c : null;
+  }
+
   private static Way way(StateEffect effect) {
     if (effect.kind() == null) {
       return Way.NONE;
     }
     StateAccess access = effect.access();
-    if (effect.isOfOwner() && access.part() == StatePart.STRUCTURE) {
+    boolean ofBuffer = effect.kind() == StateKind.BUFFER && effect.flag() < 0;
+    if ((effect.isOfOwner() || ofBuffer) && access.part() == StatePart.STRUCTURE) {
       return access.write() && effect.isCertain() ? Way.WRITE : Way.READ;
     }
     if (effect.isOfOwner() && access.part() == StatePart.ELEMENT && effect.first() >= 0) {
@@ -99,6 +116,6 @@ record CallEffect(
   /** Whether it is of calls of that method on objects of that class. */
   @ForceInline
   boolean isOf(Class<?> c, int method) {
-    return number == method && of.refersTo(c);
+    return number == method && (lasting != null ? lasting == c : of.refersTo(c));
   }
 }

@@ -57,6 +57,11 @@ public final class StateCalls {
   /** Set in the site of a call on a wrapper that goes through all elements without its lock. */
   private static final int EACH = 1 << 30;
 
+  private static final Class<?> OF_REGULAR_SET =
+      Memory.jdkClass("java.util.RegularEnumSet$EnumSetIterator");
+  private static final Class<?> OF_JUMBO_SET =
+      Memory.jdkClass("java.util.JumboEnumSet$EnumSetIterator");
+
   private StateCalls() {}
 
   /**
@@ -66,7 +71,7 @@ public final class StateCalls {
    * @param site where it stands; 0 where it does not count, in all hooks
    */
   public static void call(Object receiver, int index, int number, int site) {
-    if (ON && receiver != null && site != 0) {
+    if (ON && receiver != null && site != 0 && !isStateless(receiver, number, site)) {
       called(receiver, index, number, site);
     }
   }
@@ -100,6 +105,15 @@ public final class StateCalls {
     TableShadow shadow = t.arrays.cached(owner);
     int location = call.ofElement() ? index : 0;
     return shadow != null && DETECTOR.isRedundantRead(t, shadow, location);
+  }
+
+  /** Whether a call has to do with no state, by what the site met first. */
+  @ForceInline
+  private static boolean isStateless(Object receiver, int number, int site) {
+    CallEffect call = StateEffects.first(site);
+    return call != null
+        && call.way() == CallEffect.Way.NONE
+        && call.isOf(receiver.getClass(), number);
   }
 
   /** Whether nothing is left to tell after a call, by what the site met first. */
@@ -217,6 +231,7 @@ public final class StateCalls {
     }
   }
 
+  @DontInline
   static void apply(
       ThreadState t, Object receiver, StateEffect effect, int index, int number, int site) {
     StateAccess access = effect.access();
@@ -426,6 +441,7 @@ public final class StateCalls {
   }
 
   /** What an iterator's method does to what it goes through. */
+  @DontInline
   private static void passed(
       ThreadState t, Object iterator, StateEffect effect, String method, int site) {
     Object through = next(iterator, effect);
@@ -556,7 +572,7 @@ public final class StateCalls {
 
   /** Whether an iterator goes through a copy of the elements, made with it. */
   private static boolean goesByCopy(Object iterator) {
-    return iterator.getClass().getName().endsWith("EnumSet$EnumSetIterator");
+    return iterator.getClass() == OF_REGULAR_SET || iterator.getClass() == OF_JUMBO_SET;
   }
 
   static Object next(Object receiver, StateEffect effect) {
@@ -570,6 +586,7 @@ public final class StateCalls {
    * @param write whether the elements in the range are written; where they are no locations of
    *     their own, their writes are writes of the structure
    */
+  @DontInline
   private static void viewed(
       ThreadState t,
       Object shown,
@@ -593,6 +610,7 @@ public final class StateCalls {
     }
   }
 
+  @DontInline
   static void shown(
       ThreadState t,
       Object o,
@@ -679,6 +697,7 @@ public final class StateCalls {
    *
    * @param array the program's array that they are of; null where the name is that of the variable
    */
+  @DontInline
   private static void elements(
       ThreadState t,
       TableShadow shadow,
@@ -694,7 +713,10 @@ public final class StateCalls {
     }
     int end = Math.min(to, shadow.length());
     for (int i = Math.max(from, 0); i < end; i++) {
-      if (WORDS && array != null) {
+      if (end - i < TableShadow.SHORT_RANGE && isRedundant(t, shadow, i, write)) {
+        continue;
+      }
+      if (WORDS && (array != null || BufferElements.DIRECT.equals(name))) {
         i = DETECTOR.run(t, shadow, i, end, site, write);
         if (i >= end) {
           break;
@@ -1067,6 +1089,7 @@ public final class StateCalls {
     }
   }
 
+  @DontInline
   private static void outcome(
       ThreadState t,
       Object o,
@@ -1379,7 +1402,12 @@ public final class StateCalls {
   /** A write of the structure, which was read before. */
   private static void structure(
       ThreadState t, Object o, StateEffect effect, boolean write, int site) {
-    if (write) {
+    if (!write) {
+      return;
+    }
+    if (effect.kind() == StateKind.BUFFER || effect.kind() == StateKind.OWNER && !effect.values()) {
+      access(t, o, effect.reported(), true, site);
+    } else {
       shown(t, o, effect, true, true, 0, 0, site, 0);
     }
   }
