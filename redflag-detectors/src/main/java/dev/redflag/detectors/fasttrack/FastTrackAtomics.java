@@ -11,6 +11,7 @@ import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
@@ -28,6 +29,12 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  * meet, one sees the other.
  */
 final class FastTrackAtomics {
+  /**
+   * Whether any plain field of an object was accessed atomically: in most programs none is. Set
+   * before the first such access is entered, never taken back.
+   */
+  private static volatile boolean ofFields;
+
   private FastTrackAtomics() {}
 
   /**
@@ -72,6 +79,7 @@ final class FastTrackAtomics {
   }
 
   @ReservedStackAccess
+  @DontInline
   private static boolean races(ThreadState t, AtomicAccesses all, boolean write) {
     all.lock();
     try {
@@ -95,6 +103,9 @@ final class FastTrackAtomics {
 
   /** The atomic accesses to a location, made now where there were none. */
   private static AtomicAccesses get(long slot, Object side, int site) {
+    if (!ofFields && !(side instanceof TableShadow)) {
+      ofFields = true;
+    }
     AtomicLocations all =
         side instanceof TableShadow shadow
             ? shadow.makeAtomics()
@@ -108,7 +119,7 @@ final class FastTrackAtomics {
     if (side instanceof TableShadow shadow) {
       all = shadow.atomics();
     } else {
-      ReadSets sets = SideAccess.find(side, site);
+      ReadSets sets = ofFields ? SideAccess.find(side, site) : null;
       all = sets == null ? null : sets.atomics();
     }
     return all == null ? null : all.find(Slot.ordinal(slot));

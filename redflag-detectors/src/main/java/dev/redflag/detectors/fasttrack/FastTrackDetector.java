@@ -109,7 +109,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
   @Override
   @ForceInline
   public boolean isRedundantRead(ThreadState t, long written, long read) {
-    return t.isPresent(read) || t.isPresent(written) || t.isMarked(read);
+    return t.hasRead(written, read);
   }
 
   @Override
@@ -197,6 +197,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
   // Nor is all of it inlined into one method: HotSpot would compile each part several times, and
   // the program's own code would wait for it.
 
+  @DontInline
   final boolean readSlow(ThreadState t, Object base, long slot, Object side, int site) {
     HeldReads held = t.heldReads;
     if (held != null && held.hold(base, slot, side, site)) {
@@ -206,6 +207,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
         || FastTrackAtomics.raceWith(t, slot, side, site, false);
   }
 
+  @DontInline
   final boolean writeSlow(ThreadState t, Object base, long slot, Object side, int site) {
     return outOfRun(t, base, slot, side, site, true)
         || FastTrackAtomics.raceWith(t, slot, side, site, true);
@@ -266,11 +268,14 @@ public class FastTrackDetector extends HappensBeforeDetector {
   }
 
   @Override
+  @DontInline
   public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
     int i = from;
     while (i < to) {
       int end = Math.min(to, (i | TableShadow.CHUNK - 1) + 1);
-      if (t.heldReads != null || end - i < FEWEST_IN_RUN && !ElementRuns.isOpen(runs(shadow, i))) {
+      if (t.heldReads != null
+          || (end - i < FEWEST_IN_RUN || isShared(shadow, i))
+              && !ElementRuns.isOpen(runs(shadow, i))) {
         return i;
       }
       ElementRuns runs = shadow.makeRuns(i);
@@ -296,6 +301,12 @@ public class FastTrackDetector extends HappensBeforeDetector {
       i = end;
     }
     return to;
+  }
+
+  /** Whether the own words of an element say that it is read-shared: no run can begin there. */
+  private static boolean isShared(TableShadow shadow, int element) {
+    long[] words = shadow.words(element);
+    return words != null && Epoch.isShared(words[TableShadow.wordIndex(element) + 1]);
   }
 
   /** Remembers each of the sites that a range was accessed by. */
@@ -324,7 +335,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
         Epoch.isShared(r)
             ? side instanceof TableShadow shadow
                 ? readPlane(t, base, slot, shadow, site, w, r)
-                : isInSet(t, base, slot, side, site)
+                : readSet(t, base, slot, side, site, w)
             : readExclusive(t, base, slot, site, w, r);
     return !done && readLocked(t, base, slot, side, site);
   }
@@ -374,18 +385,38 @@ public class FastTrackDetector extends HappensBeforeDetector {
     return true;
   }
 
-  /** Whether a read-shared field has a read of the thread's present epoch; takes no lock. */
-  private boolean isInSet(ThreadState t, Object base, long slot, Object side, int site) {
+  /**
+   * [FT READ SHARED] of a field by a thread that is among its readers, without the lock; whether it
+   * came off. Who takes the lock after the look at the write word sees the new read. Who had it
+   * before is done, and shows in the set if it has dropped or copied the old one.
+   */
+  private boolean readSet(ThreadState t, Object base, long slot, Object side, int site, long w) {
     ReadSets sets = SideAccess.find(side, site);
     long[] set = sets == null ? null : sets.get(Slot.ordinal(slot));
-    if (set == null || !t.isPresent(ReadSets.wordOf(set, t.number))) {
+    long before = set == null ? Epoch.NONE : ReadSets.wordOf(set, t.number);
+    if (before == Epoch.NONE) {
       return false;
     }
     FastTrackCounts counts = counts(t);
-    if (counts != null) {
-      counts.readSharedSameEpoch++;
+    if (t.isPresent(before)) {
+      if (counts != null) {
+        counts.readSharedSameEpoch++;
+      }
+      mark(t, base, slot);
+      return true;
     }
-    mark(t, base, slot);
+    long mine = Epoch.at(t.epoch, site);
+    t.epochUsed = true;
+    if (!ReadSets.replace(set, before, mine)
+        || U.getLongVolatile(base, Slot.writeOffset(slot)) != w
+        || sets.get(Slot.ordinal(slot)) != set
+        || ReadSets.wordOf(set, t.number) != mine) {
+      return false;
+    }
+    if (counts != null) {
+      counts.readShared++;
+    }
+    Stacks.remember(t, site);
     return true;
   }
 
@@ -448,6 +479,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
     }
   }
 
+  @DontInline
   private static void enterShared(ThreadState t, long slot, Object side, int site, long mine) {
     int location = Slot.ordinal(slot);
     if (side instanceof TableShadow shadow) {
@@ -470,6 +502,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
   }
 
   /** Keeps two reads that are not ordered. */
+  @DontInline
   private static void share(long slot, Object side, int site, long first, long mine) {
     int location = Slot.ordinal(slot);
     if (side instanceof TableShadow shadow) {
@@ -623,6 +656,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
   }
 
   /** Whether an access races with plain ones; it is not entered among them. */
+  @DontInline
   private boolean checkPlain(
       ThreadState t, Object base, long slot, Object side, int site, boolean write) {
     ElementRuns runs =

@@ -9,6 +9,7 @@ import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.SitePatterns;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * FastTrack for ranges of elements that are accessed together: where all elements of a range have
@@ -90,6 +91,7 @@ final class FastTrackRuns {
   }
 
   /** Makes a run begin at an element that lies within one. */
+  @DontInline
   private void cut(int element) {
     int run = runs.find(element);
     if (!runs.has(run, element) || runs.from(run) == element) {
@@ -109,6 +111,7 @@ final class FastTrackRuns {
   }
 
   /** Gives the elements of a run its words, and removes it. */
+  @DontInline
   private void putBack(int run) {
     long written = runs.written(run);
     long[] readers = runs.readers(run);
@@ -160,6 +163,7 @@ final class FastTrackRuns {
   // ---- ranges -----------------------------------------------------------------------------------
 
   /** Reads a range of one chunk; returns the first element that must be read alone, or the end. */
+  @DontInline
   int read(ThreadState t, int from, int to, int site) {
     int i = from;
     while (i < to) {
@@ -225,16 +229,18 @@ final class FastTrackRuns {
   }
 
   /** Reads elements that lie in no run: the first that have the same history, as one. */
+  @DontInline
   private int readGap(ThreadState t, int from, int to, int site) {
     long[] words = shadow.words(from);
     long w = words == null ? Epoch.NONE : words[TableShadow.wordIndex(from)];
     long r = words == null ? Epoch.NONE : words[TableShadow.wordIndex(from) + 1];
-    int end = words == null ? to : sameUntil(words, from, to, w, r);
-    if (detector.isRedundantRead(t, w, r)) {
-      return end;
-    }
-    if (!isOrdered(t, w) || Epoch.isShared(r) || !isOrdered(t, r)) {
+    boolean redundant = detector.isRedundantRead(t, w, r);
+    if (!redundant && (!isOrdered(t, w) || Epoch.isShared(r) || !isOrdered(t, r))) {
       return from;
+    }
+    int end = words == null ? to : sameUntil(words, from, to, w, r);
+    if (redundant) {
+      return end;
     }
     if (end - from >= FEWEST) {
       makeRoom();
@@ -272,6 +278,7 @@ final class FastTrackRuns {
   /**
    * Writes a range of one chunk; returns the first element that must be written alone, or the end.
    */
+  @DontInline
   int write(ThreadState t, int from, int to, int site) {
     int first = runs.find(from);
     if (runs.has(first, from) && runs.to(first) >= to) {

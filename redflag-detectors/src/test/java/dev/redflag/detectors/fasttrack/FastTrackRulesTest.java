@@ -121,13 +121,13 @@ class FastTrackRulesTest {
     void marksWhoReadsAgainInTheSameEpoch() {
       t0.read(x);
       t1.read(x);
-      assertThat(t1.state.isMarked(x.readWord())).isFalse();
+      assertThat(t1.state.hasRead(Epoch.NONE, x.readWord())).isFalse();
       t1.read(x);
       t0.read(x);
       t0.read(x);
-      assertThat(t1.state.isMarked(x.readWord())).isTrue();
-      assertThat(t0.state.isMarked(x.readWord())).isTrue();
-      assertThat(t2.state.isMarked(x.readWord())).isFalse();
+      assertThat(t1.state.hasRead(Epoch.NONE, x.readWord())).isTrue();
+      assertThat(t0.state.hasRead(Epoch.NONE, x.readWord())).isTrue();
+      assertThat(t2.state.hasRead(Epoch.NONE, x.readWord())).isFalse();
       t2.write(x, RACE);
     }
 
@@ -137,9 +137,19 @@ class FastTrackRulesTest {
       t1.read(x);
       t1.read(x);
       handOver(t1, t2);
-      assertThat(t1.state.isMarked(x.readWord())).isFalse();
+      assertThat(t1.state.hasRead(Epoch.NONE, x.readWord())).isFalse();
       t1.read(x);
       assertThat(x.readers()).isEqualTo("[1@0, 2@1]");
+    }
+
+    @Test
+    void aWriterThatKnowsOnlyAReadersEarlierEpochRaces() {
+      t0.read(x);
+      t1.read(x);
+      handOver(t0, t2);
+      handOver(t1, t2);
+      t1.read(x);
+      t2.write(x, RACE);
     }
 
     @Test
@@ -150,8 +160,8 @@ class FastTrackRulesTest {
       t0.read(x);
       t2.read(x);
       t2.read(x);
-      assertThat(t0.state.isMarked(x.readWord())).isTrue();
-      assertThat(t2.state.isMarked(x.readWord())).isFalse();
+      assertThat(t0.state.hasRead(Epoch.NONE, x.readWord())).isTrue();
+      assertThat(t2.state.hasRead(Epoch.NONE, x.readWord())).isFalse();
     }
 
     @Test
@@ -163,7 +173,7 @@ class FastTrackRulesTest {
       handOver(t0, t2);
       handOver(t1, t2);
       t2.write(x);
-      assertThat(t1.state.isMarked(x.readWord())).isFalse();
+      assertThat(t1.state.hasRead(Epoch.NONE, x.readWord())).isFalse();
       t1.read(x, RACE);
     }
 

@@ -7,6 +7,7 @@ import dev.redflag.runtime.thread.Threads;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.List;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Calls of JDK methods that access elements of the program's arrays: each access counts where the
@@ -29,6 +30,7 @@ public final class BulkCalls {
    * @param number the effect's number, with {@link BulkEffects#EXACT}, {@link BulkEffects#LENT} and
    *     {@link BulkEffects#LENT_BEFORE}
    */
+  @DontInline
   public static void elements(Object receiver, Object array, int a, int b, int number, int site) {
     if (array == null || isEntered(array, number)) {
       return;
@@ -138,6 +140,7 @@ public final class BulkCalls {
       new BulkMethod("clone", "", List.of(Object.class.getName()));
 
   /** A call of {@code clone} has returned. */
+  @DontInline
   public static void cloned(Object original, Object clone, int site) {
     if (original == null || clone == null || clone.getClass() != original.getClass()) {
       return;
@@ -160,6 +163,7 @@ public final class BulkCalls {
    * @param result what the call returned: 1 or 0 of {@code equals}, an index, or an order
    * @param how see {@link Comparison}
    */
+  @DontInline
   public static void compared(
       Object one,
       int fromOne,

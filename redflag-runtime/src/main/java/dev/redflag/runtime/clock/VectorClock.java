@@ -1,5 +1,7 @@
 package dev.redflag.runtime.clock;
 
+import jdk.internal.vm.annotation.DontInline;
+
 /**
  * An immutable vector clock: a map from thread numbers to clocks in which absent threads are zero.
  *
@@ -43,6 +45,13 @@ public final class VectorClock {
 
   /** The clock of a thread; zero where none is recorded. */
   public int get(int thread) {
+    if (root instanceof int[] leaf) {
+      return thread < leaf.length ? leaf[thread] : 0;
+    }
+    return fromTree(thread);
+  }
+
+  private int fromTree(int thread) {
     int h = height;
     if (thread >>> WIDTH_BITS * (h + 1) != 0) {
       return 0;
@@ -92,6 +101,7 @@ public final class VectorClock {
     return new VectorClock(set(r, h, thread, clock), h, newMaker);
   }
 
+  @DontInline
   private static Object set(Object node, int h, int thread, int clock) {
     if (h == 0) {
       int[] old = node == null ? NO_LEAF : (int[]) node;
@@ -117,6 +127,7 @@ public final class VectorClock {
   }
 
   /** As {@link #join(VectorClock)}; where the result is a new clock, it is the maker's. */
+  @DontInline
   public VectorClock join(VectorClock other, int newMaker) {
     if (other == this || other.root == NO_LEAF) {
       return this;

@@ -11,6 +11,7 @@ import dev.redflag.runtime.site.UnmodelledCalls;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * What happens at JDK methods that a rule is for.
@@ -39,6 +40,7 @@ public final class CallHooks {
   }
 
   /** At the start of a method. */
+  @DontInline
   public static void enter(int number, Object self, Object argument) {
     if (DETECTOR == null) {
       return;
@@ -117,6 +119,7 @@ public final class CallHooks {
     }
   }
 
+  @DontInline
   private static void leave(int number, Object result, long primitive, boolean thrown) {
     ThreadState t = Threads.current();
     if (t.inRuntime) {
@@ -143,6 +146,7 @@ public final class CallHooks {
   }
 
   /** Before a method returns, whose rule has nothing to do at its start. */
+  @DontInline
   public static void after(int number, Object self, Object result, long primitive) {
     if (DETECTOR == null) {
       return;
@@ -187,6 +191,7 @@ public final class CallHooks {
   }
 
   /** At a field access or call inside of a JDK method that a rule names. */
+  @DontInline
   public static void at(int number, Object owner, Object value) {
     if (DETECTOR == null) {
       return;
@@ -226,6 +231,7 @@ public final class CallHooks {
   }
 
   /** At a read of a number inside of a JDK method that a rule names. */
+  @DontInline
   public static void at(int number, Object owner, int value) {
     if (DETECTOR == null) {
       return;

@@ -2,6 +2,7 @@ package dev.redflag.runtime.lockfree;
 
 import java.lang.reflect.Field;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -114,6 +115,7 @@ public final class Memory {
     }
   }
 
+  @DontInline
   private static void lockSlow(Object holder, long offset) {
     int spins = 0;
     int seen = 0;

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.lockfree.Memory;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * The shadow of a chunk's elements where many that lie side by side have the same history: runs of
@@ -131,6 +132,7 @@ public final class ElementRuns {
   }
 
   /** Puts a run before the run of this number. There must be room. */
+  @DontInline
   public void insert(int run, int from, int to, long written, long read, long[] several) {
     int at = run * FIELDS;
     if (count * FIELDS == runs.length) {
@@ -166,6 +168,7 @@ public final class ElementRuns {
   }
 
   /** Takes a run out. */
+  @DontInline
   public void remove(int run) {
     int at = run * FIELDS;
     System.arraycopy(runs, at + FIELDS, runs, at, (count - run - 1) * FIELDS);

@@ -4,6 +4,7 @@ import dev.redflag.runtime.lockfree.Memory;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
@@ -180,6 +181,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
     return found != null ? found : insert(referent, hash);
   }
 
+  @DontInline
   private E insert(Object referent, int hash) {
     if (added > sweepAt) {
       sweepIfNeeded();
@@ -221,6 +223,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
 
   /** Replaces the array of a segment by one with the living entries only, at most a third full. */
   @ReservedStackAccess
+  @DontInline
   private static IdentityEntry[] rebuild(Segment segment, IdentityEntry[] old) {
     int living = 0;
     for (IdentityEntry e : old) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.lockfree.Memory;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * The reads of one thread number at the read-shared locations of a {@link TableShadow}: a word a
@@ -66,6 +67,7 @@ public final class ReadPlane {
     return weight;
   }
 
+  @DontInline
   private long[] grow(int k, int i) {
     long[][] b = blocks;
     if (k >= b.length) {

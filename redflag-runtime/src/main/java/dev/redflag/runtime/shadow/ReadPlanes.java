@@ -2,6 +2,7 @@ package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.lockfree.Memory;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
@@ -54,6 +55,7 @@ public final class ReadPlanes {
   }
 
   @ReservedStackAccess
+  @DontInline
   private ReadPlane make(int number) {
     Memory.lock(this, LOCK);
     try {
@@ -92,6 +94,7 @@ public final class ReadPlanes {
 
   /** Keeps the read by which a location becomes read-shared. Called under the location's lock. */
   @ReservedStackAccess
+  @DontInline
   public void putFirst(int location, long word) {
     Memory.lock(this, LOCK);
     try {
@@ -106,6 +109,7 @@ public final class ReadPlanes {
    * zero for none. Called under the lock of the location's runs.
    */
   @ReservedStackAccess
+  @DontInline
   public void putFirst(int location, long[] words) {
     Memory.lock(this, LOCK);
     try {

@@ -9,7 +9,8 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  * in an open-addressed array by thread number.
  *
  * <p>A set is changed under its location's own lock; a thread may look for its own word of its
- * present epoch without, since nobody else takes that out.
+ * present epoch without, since nobody else takes that out, and {@link #replace} an older one of its
+ * own.
  */
 public final class ReadSets {
   private static final long LOCK = Memory.offset(ReadSets.class, "lock");
@@ -85,6 +86,16 @@ public final class ReadSets {
       }
     }
     return Epoch.NONE;
+  }
+
+  /** Replaces a word of a set by compare-and-set, a full fence; whether it was there. */
+  public static boolean replace(long[] set, long word, long by) {
+    for (int i = 0; i < set.length; i++) {
+      if (set[i] == word) {
+        return Memory.U.compareAndSetLong(set, Memory.LONGS + (long) i * Long.BYTES, word, by);
+      }
+    }
+    return false;
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.sync;
 
 import dev.redflag.runtime.shadow.ShadowRoom;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * A thread's cache in front of a {@link SyncTable}. Owned by one thread. It holds sync objects,
@@ -56,6 +57,7 @@ public final class SyncCache {
     return found;
   }
 
+  @DontInline
   private SyncObject hashed(Object of, boolean make) {
     int hash = System.identityHashCode(of);
     SyncObject cached = recent[hash & recent.length - 1];

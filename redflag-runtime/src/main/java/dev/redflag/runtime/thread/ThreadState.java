@@ -250,14 +250,21 @@ public final class ThreadState {
     return (word - since & Epoch.MASK) < span;
   }
 
+  /**
+   * Whether the words of a location tell of an access that stands for a read now: {@link
+   * #isPresent} of either, or the thread's mark. Written out, since each method that a hook calls
+   * takes from what HotSpot inlines of the program.
+   */
+  @ForceInline
+  public boolean hasRead(long written, long read) {
+    return (read - since & Epoch.MASK) < span
+        || (written - since & Epoch.MASK) < span
+        || ((read ^ readMark) & readMarkMask) == 0;
+  }
+
   /** The first of the epochs that count as the present one. */
   public long since() {
     return since;
-  }
-
-  /** Whether a read word says that the thread is among the readers, with its present epoch. */
-  public boolean isMarked(long readWord) {
-    return ((readWord ^ readMark) & readMarkMask) == 0;
   }
 
   /**
