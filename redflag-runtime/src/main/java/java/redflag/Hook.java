@@ -179,11 +179,25 @@ public final class Hook {
     AccessHooks.readArray(array, index, site);
   }
 
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void readArray(Object array, int index, int site, ThreadState thread) {
+    AccessHooks.readArray(array, index, site, thread);
+  }
+
   /** Before an array store. */
   @Hidden
   @ForceInline
   public static void writeArray(Object array, int index, int site) {
     AccessHooks.writeArray(array, index, site);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void writeArray(Object array, int index, int site, ThreadState thread) {
+    AccessHooks.writeArray(array, index, site, thread);
   }
 
   /**
@@ -386,20 +400,20 @@ public final class Hook {
     AccessHooks.run(array, from, to, thread, site, true);
   }
 
-  // ---- accesses to fields that may be volatile: a pair around the instruction -------------------
+  // ---- accesses to fields that may be volatile --------------------------------------------------
 
-  /** Before a {@code getfield} of a field that is or may be volatile. */
-  @Hidden
-  @ForceInline
-  public static void beforeReadField(Object target, int site) {
-    AccessHooks.beforeReadField(target, site);
-  }
-
-  /** After that {@code getfield}. */
+  /** After a {@code getfield} of a field that is or may be volatile. */
   @Hidden
   @ForceInline
   public static void afterReadField(Object target, int site) {
     AccessHooks.afterReadField(target, site);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void afterReadField(Object target, int site, ThreadState thread) {
+    AccessHooks.afterReadField(target, site, thread);
   }
 
   /** Before a {@code putfield} of a field that is or may be volatile. */
@@ -409,11 +423,25 @@ public final class Hook {
     AccessHooks.beforeWriteField(target, site);
   }
 
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void beforeWriteField(Object target, int site, ThreadState thread) {
+    AccessHooks.beforeWriteField(target, site, thread);
+  }
+
   /** After a {@code getstatic} of a field that is or may be volatile, or of another class. */
   @Hidden
   @ForceInline
   public static void afterReadStatic(int site) {
     AccessHooks.afterReadStatic(site);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void afterReadStatic(int site, ThreadState thread) {
+    AccessHooks.afterReadStatic(site, thread);
   }
 
   /** Before a {@code putstatic} of a field that is or may be volatile, or of another class. */
@@ -1023,6 +1051,13 @@ public final class Hook {
   @ForceInline
   public static void classUsed(int classNumber) {
     SyncHooks.classUsed(classNumber);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void classUsed(int classNumber, ThreadState thread) {
+    SyncHooks.classUsed(classNumber, thread);
   }
 
   /** After a call that initialized a class, if it was asked to. */

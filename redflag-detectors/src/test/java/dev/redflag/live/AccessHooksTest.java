@@ -134,7 +134,6 @@ class AccessHooksTest {
   void aNullReceiverIsLeftToTheInstruction() {
     Hook.readField(null, Live.site("count"));
     Hook.writeField(null, Live.site("count"));
-    Hook.beforeReadField(null, Live.site("flag"));
     Hook.afterReadField(null, Live.site("flag"));
     Hook.beforeWriteField(null, Live.site("flag"));
     Hook.readArray(null, 0, Live.site());

@@ -113,7 +113,6 @@ class AllocationTest {
     assertNone(
         allocated(
             () -> {
-              Hook.beforeReadField(w, flag);
               Hook.afterReadField(w, flag);
             }));
   }

@@ -160,7 +160,6 @@ class SyncHooksTest {
                   w.flag = 1;
                 },
                 () -> {
-                  Hook.beforeReadField(w, flag);
                   int seen = w.flag;
                   Hook.afterReadField(w, flag);
                   assertThat(seen).isEqualTo(1);
@@ -176,11 +175,9 @@ class SyncHooksTest {
             races(
                 () -> {
                   write();
-                  Hook.beforeReadField(w, flag);
                   Hook.afterReadField(w, flag);
                 },
                 () -> {
-                  Hook.beforeReadField(w, flag);
                   Hook.afterReadField(w, flag);
                   write();
                 }))
@@ -200,7 +197,6 @@ class SyncHooksTest {
                   Hook.beforeWriteField(other, flag);
                 },
                 () -> {
-                  Hook.beforeReadField(new Live.Woven(), flag);
                   Hook.afterReadField(new Live.Woven(), flag);
                   write();
                 }))

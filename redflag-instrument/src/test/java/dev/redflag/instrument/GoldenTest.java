@@ -22,7 +22,7 @@ import org.objectweb.asm.util.TraceMethodVisitor;
 
 /**
  * Compares woven code with what stands in {@code src/test/resources/woven}, so that a change of it
- * is seen. With {@code -Dredflag.rewrite} the files are written anew, and the test fails.
+ * is seen. With {@code -Dredflag.golden=rewrite} the files are written anew, and the test fails.
  */
 class GoldenTest {
   private static final Path FOLDER = Path.of("src", "test", "resources", "woven");
@@ -81,7 +81,7 @@ class GoldenTest {
 
   private static void compare(String name, String actual) throws IOException {
     Path file = FOLDER.resolve(name + ".txt");
-    if (System.getProperty("redflag.rewrite") != null) {
+    if ("rewrite".equals(System.getProperty("redflag.golden"))) {
       Files.createDirectories(FOLDER);
       Files.writeString(file, actual);
       fail("rewritten: " + file);

@@ -34,7 +34,7 @@ final class ArrayWeaver {
     Emitter.before(body.code, insn) //  array index
         .op(DUP2) //                    array index array index
         .push(site)
-        .call(Hooks.READ_ARRAY); //     array index
+        .call(body, Hooks.READ_ARRAY); //     array index
   }
 
   static void store(Body body, AbstractInsnNode insn) {
@@ -42,10 +42,14 @@ final class ArrayWeaver {
     if (site == 0) {
       return;
     }
+    if (insn.getOpcode() == AASTORE) {
+      referenceStore(body, insn, site);
+      return;
+    }
     Emitter before = Emitter.before(body.code, insn);
     FieldArrays.Load load = body.ofFieldArrays.get(insn);
+    boolean wide = insn.getOpcode() == Opcodes.LASTORE || insn.getOpcode() == Opcodes.DASTORE;
     if (load != null || body.bound.containsKey(insn)) {
-      boolean wide = insn.getOpcode() == Opcodes.LASTORE || insn.getOpcode() == Opcodes.DASTORE;
       if (wide) { //                                         array index value
         before.op(DUP2_X2).op(POP2); //                      value array index
       } else {
@@ -64,17 +68,28 @@ final class ArrayWeaver {
       }
       return;
     }
-    switch (insn.getOpcode()) {
-      case AASTORE -> { // may fail by the element's type: checked when it has not
-        //                                  array index value
-        before.op(DUP_X2).op(POP); //       value array index
-        before.op(DUP2_X1); //              array index value array index
-        before.op(DUP2_X1).op(POP2); //     array index array index value
-        //   aastore                        array index
-        Emitter.after(body.code, insn).push(site).call(Hooks.WRITE_ARRAY); //
-      }
-      case Opcodes.LASTORE, Opcodes.DASTORE -> wideStore(before, site);
-      default -> narrowStore(before, site);
+    if (wide) {
+      wideStore(body, before, site);
+    } else {
+      narrowStore(body, before, site);
+    }
+  }
+
+  /** A store that may fail by the element's type: checked when it has not. */
+  private static void referenceStore(Body body, AbstractInsnNode insn, int site) {
+    Emitter before = Emitter.before(body.code, insn); // array index value
+    before.op(DUP_X2).op(POP); //                        value array index
+    before.op(DUP2_X1); //                               array index value array index
+    before.op(DUP2_X1).op(POP2); //                      array index array index value
+    Emitter after = Emitter.after(body.code, insn); //   array index
+    FieldArrays.Load load = body.ofFieldArrays.get(insn);
+    if (load != null) {
+      FieldArrays.access(after, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
+    } else if (body.bound.containsKey(insn)) {
+      bound(body, after, insn, site, Hooks.WRITE_ARRAY_BOUND); // array index
+      after.op(POP2);
+    } else {
+      after.push(site).call(body, Hooks.WRITE_ARRAY);
     }
   }
 
@@ -121,19 +136,19 @@ final class ArrayWeaver {
   }
 
   /** Ahead of a store of one slot, or a call with such a last argument. */
-  static void narrowStore(Emitter before, int site) {
+  static void narrowStore(Body body, Emitter before, int site) {
     //                                  array index value
     before.op(DUP_X2).op(POP); //       value array index
     before.op(DUP2_X1); //              array index value array index
-    before.push(site).call(Hooks.WRITE_ARRAY); // array index value
+    before.push(site).call(body, Hooks.WRITE_ARRAY); // array index value
   }
 
   /** Ahead of a store of two slots, or a call with such a last argument. */
-  static void wideStore(Emitter before, int site) {
+  static void wideStore(Body body, Emitter before, int site) {
     //                                  array index value
     before.op(DUP2_X2).op(POP2); //     value array index
     before.op(DUP2_X2); //              array index value array index
-    before.push(site).call(Hooks.WRITE_ARRAY); // array index value
+    before.push(site).call(body, Hooks.WRITE_ARRAY); // array index value
   }
 
   /** The array's type as far as the instruction tells it. */

@@ -93,11 +93,11 @@ final class CallWeaver {
     Emitter before = Emitter.before(body.code, insn);
     if (read) { //                        array index
       before.op(DUP2); //                 array index array index
-      before.push(site).call(Hooks.READ_ARRAY); // array index
+      before.push(site).call(body, Hooks.READ_ARRAY); // array index
     } else if (Type.getArgumentTypes(insn.desc)[2].getSize() == 2) {
-      ArrayWeaver.wideStore(before, site);
+      ArrayWeaver.wideStore(body, before, site);
     } else {
-      ArrayWeaver.narrowStore(before, site);
+      ArrayWeaver.narrowStore(body, before, site);
     }
   }
 

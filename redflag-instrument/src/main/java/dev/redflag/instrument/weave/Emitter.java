@@ -110,10 +110,15 @@ final class Emitter {
   }
 
   /**
-   * Calls a hook; where the method keeps the thread's state, the other one, which takes it last.
+   * Calls a hook; where the method keeps the thread's state, its twin that takes it last, if there
+   * is one.
    */
-  Emitter call(Body body, Hooks hook, Hooks bound) {
-    return body.threadLocal < 0 ? call(hook) : local(Opcodes.ALOAD, body.threadLocal).call(bound);
+  Emitter call(Body body, Hooks hook) {
+    String twin = body.threadLocal < 0 ? null : hook.descriptorWithThread();
+    return twin == null
+        ? call(hook)
+        : local(Opcodes.ALOAD, body.threadLocal)
+            .add(new MethodInsnNode(Opcodes.INVOKESTATIC, Hooks.OWNER, hook.method, twin, false));
   }
 
   /** Calls a hook. */

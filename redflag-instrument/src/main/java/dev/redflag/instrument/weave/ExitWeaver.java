@@ -59,7 +59,7 @@ final class ExitWeaver {
     AbstractInsnNode start = kept == null ? body.code.getFirst() : kept.getNext();
     Emitter entry = kept == null ? Emitter.atStart(body.code) : Emitter.after(body.code, kept);
     if (uses(record)) {
-      entry.push(record.number).call(Hooks.CLASS_USED);
+      entry.push(record.number).call(body, Hooks.CLASS_USED);
     }
     if (locks) {
       if (!body.isStatic()) {
@@ -67,7 +67,7 @@ final class ExitWeaver {
       }
       pushMonitor(entry); //                      monitor
       entry.push(body.site(null, null, null)); // monitor site
-      entry.call(body, Hooks.MONITOR_ENTERED, Hooks.MONITOR_ENTERED_BOUND); //
+      entry.call(body, Hooks.MONITOR_ENTERED); //
     }
     if (body.isQuiet) {
       entry.pushThread(body).push(record.needsInitialization() ? record.number : 0);
@@ -155,7 +155,7 @@ final class ExitWeaver {
           body.method.tryCatchBlocks.add(new TryCatchBlockNode(to, ended, lost, null));
         } else {
           pushMonitor(before); //                monitor
-          before.call(body, Hooks.MONITOR_EXITING, Hooks.MONITOR_EXITING_BOUND); //
+          before.call(body, Hooks.MONITOR_EXITING); //
         }
         guard(from, to, handler);
         from = body.labelAfter(insn);

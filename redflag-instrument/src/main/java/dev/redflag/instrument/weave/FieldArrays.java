@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -25,9 +26,9 @@ import org.objectweb.asm.tree.analysis.Frame;
  * Accesses to arrays that a field has: the array's shadow is looked for in a member beside the
  * field, not in a table.
  *
- * <p>Outside of loops, code that loads the array right before the access: from the load of the
- * field to the access runs one piece of code, into which nothing jumps. Over that piece two
- * variables keep the object that has the field, and what the member holds; no frame names them.
+ * <p>Code that loads the array right before the access: from the load of the field to the access
+ * runs one piece of code, into which nothing jumps. Over that piece two variables keep the object
+ * that has the field, and what the member holds; no frame names them.
  *
  * <p>In loops, accesses that keep the last array and its shadow in two variables ({@link
  * KeptLocals}), and whose array is loaded ahead of all loops: there these are set to the array and
@@ -63,7 +64,7 @@ final class FieldArrays {
     boolean[] inLoop = KeptLocals.loops(code);
     Frame<Symbol>[] frames = null;
     for (int i = 0; i < code.length; i++) {
-      if (!Elements.isSureAccess(code[i].getOpcode()) || isLeftOut(body, code[i])) {
+      if (!Elements.isAccess(code[i].getOpcode()) || isLeftOut(body, code[i])) {
         continue;
       }
       if (frames == null) {
@@ -74,7 +75,8 @@ final class FieldArrays {
       }
       AbstractInsnNode load = loadOf(code, i, frames[i]);
       Integer from = load == null ? null : at.get(load);
-      if (from == null || inLoop[from] || !inLoop[i] && !isStraight(code, from, i, targets)) {
+      boolean ahead = from != null && inLoop[i] && !inLoop[from];
+      if (from == null || !ahead && !isStraight(code, from, i, targets)) {
         continue;
       }
       Load bound = body.fieldArrays.get(load);
@@ -82,7 +84,7 @@ final class FieldArrays {
         bound = load(body, (FieldInsnNode) load);
         body.fieldArrays.put(load, bound);
       }
-      if (bound != null && inLoop[i]) {
+      if (bound != null && ahead) {
         bound.inLoops().add(code[i]);
       } else if (bound != null) {
         body.ofFieldArrays.put(code[i], bound);
@@ -153,7 +155,8 @@ final class FieldArrays {
   private static boolean isStraight(
       AbstractInsnNode[] code, int from, int to, Set<LabelNode> targets) {
     for (int i = from; i < to; i++) {
-      if (code[i] instanceof LabelNode label && targets.contains(label)) {
+      if (code[i] instanceof FrameNode
+          || code[i] instanceof LabelNode label && targets.contains(label)) {
         return false;
       }
     }

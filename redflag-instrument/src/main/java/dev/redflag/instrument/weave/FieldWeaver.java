@@ -41,14 +41,8 @@ final class FieldWeaver {
           access(body, insn, Hooks.READ_FIELD, null, Hooks.WRITE_FIELD);
         }
       }
-      case VOLATILE -> access(body, insn, null, Hooks.AFTER_READ_FIELD, Hooks.BEFORE_WRITE_FIELD);
-      case UNKNOWN ->
-          access(
-              body,
-              insn,
-              Hooks.BEFORE_READ_FIELD,
-              Hooks.AFTER_READ_FIELD,
-              Hooks.BEFORE_WRITE_FIELD);
+      case VOLATILE, UNKNOWN ->
+          access(body, insn, null, Hooks.AFTER_READ_FIELD, Hooks.BEFORE_WRITE_FIELD);
     }
   }
 
@@ -153,7 +147,7 @@ final class FieldWeaver {
       } else { //                               target value
         before.op(DUP2).op(POP); //             target value target
       }
-      before.push(site).call(beforeWrite); //   target value
+      before.push(site).call(body, beforeWrite); //   target value
       return;
     } //                                        target
     if (afterRead != null) {
@@ -170,7 +164,7 @@ final class FieldWeaver {
       } else {
         after.op(SWAP); //                      value target
       }
-      after.push(site).call(afterRead); //      value
+      after.push(site).call(body, afterRead); //      value
     }
   }
 }

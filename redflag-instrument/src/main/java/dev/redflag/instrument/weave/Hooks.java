@@ -1,5 +1,7 @@
 package dev.redflag.instrument.weave;
 
+import java.util.Set;
+
 /** The hooks that woven code calls, by name and descriptor: the methods of one class. */
 enum Hooks {
   THREAD("thread", "()Ldev/redflag/runtime/thread/ThreadState;"),
@@ -58,7 +60,6 @@ enum Hooks {
   QUIET_ENDS("quietEnds", "(Ldev/redflag/runtime/thread/ThreadState;)V"),
   READ_RUN("readRun", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)V"),
   WRITE_RUN("writeRun", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)V"),
-  BEFORE_READ_FIELD("beforeReadField", "(Ljava/lang/Object;I)V"),
   AFTER_READ_FIELD("afterReadField", "(Ljava/lang/Object;I)V"),
   BEFORE_WRITE_FIELD("beforeWriteField", "(Ljava/lang/Object;I)V"),
   AFTER_READ_STATIC("afterReadStatic", "(I)V"),
@@ -82,9 +83,6 @@ enum Hooks {
   STATE_COUNT("stateCount", "(Ljava/lang/Object;II)I"),
   STATE_GROWN("stateGrown", "(Ljava/lang/Object;Ljava/lang/Object;III)V"),
   STATE_VALUE("stateValue", "(Ljava/lang/Object;Ljava/lang/Object;II)V"),
-  STATE_VALUE_BOUND(
-      "stateValue",
-      "(Ljava/lang/Object;Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
   STATE_VALUE_COUNT("stateValueCount", "(Ljava/lang/Object;Ljava/lang/Object;II)J"),
   STATE_VALUE_RETURNED(
       "stateValueReturned", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;IJII)V"),
@@ -98,9 +96,6 @@ enum Hooks {
   STATE_CHANGING("stateChanging", "(Ljava/lang/Object;II)Ljava/lang/Object;"),
   STATE_CHANGED("stateChanged", "(Ljava/lang/Object;Ljava/lang/Object;II)V"),
   STATE_CALL_AT("stateCall", "(Ljava/lang/Object;III)V"),
-  STATE_CALL_BOUND("stateCall", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
-  STATE_CALL_AT_BOUND(
-      "stateCall", "(Ljava/lang/Object;IIILdev/redflag/runtime/thread/ThreadState;)V"),
   BEFORE_HANDLE("beforeHandle", "(Ljava/lang/Object;Ljava/lang/Object;JII)V"),
   AFTER_HANDLE("afterHandle", "(ZLjava/lang/Object;Ljava/lang/Object;JII)V"),
   EXCHANGED_REFERENCE("exchanged", "(Ljava/lang/Object;Ljava/lang/Object;)Z"),
@@ -141,12 +136,6 @@ enum Hooks {
   MONITOR_ENTERING("monitorEntering", "(Ljava/lang/Object;)V"),
   MONITOR_ENTERED("monitorEntered", "(Ljava/lang/Object;I)V"),
   MONITOR_EXITING("monitorExiting", "(Ljava/lang/Object;)V"),
-  MONITOR_ENTERING_BOUND(
-      "monitorEntering", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;)V"),
-  MONITOR_ENTERED_BOUND(
-      "monitorEntered", "(Ljava/lang/Object;ILdev/redflag/runtime/thread/ThreadState;)V"),
-  MONITOR_EXITING_BOUND(
-      "monitorExiting", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;)V"),
   WAITING("waiting", "(Ljava/lang/Object;)V"),
   WAITED("waited", "()V"),
   NOTIFYING("notifying", "(Ljava/lang/Object;)V"),
@@ -158,11 +147,35 @@ enum Hooks {
   /** Internal name of the class that declares the hooks. */
   static final String OWNER = "java/redflag/Hook";
 
+  private static final Set<Hooks> TWINS =
+      Set.of(
+          READ_ARRAY,
+          WRITE_ARRAY,
+          AFTER_READ_FIELD,
+          BEFORE_WRITE_FIELD,
+          AFTER_READ_STATIC,
+          CLASS_USED,
+          STATE_CALL,
+          STATE_CALL_AT,
+          STATE_VALUE,
+          MONITOR_ENTERING,
+          MONITOR_ENTERED,
+          MONITOR_EXITING);
+
   final String method;
   final String descriptor;
 
   Hooks(String method, String descriptor) {
     this.method = method;
     this.descriptor = descriptor;
+  }
+
+  /**
+   * The descriptor of the hook's twin that takes the thread's state last; null where it has none.
+   */
+  String descriptorWithThread() {
+    return TWINS.contains(this)
+        ? descriptor.replace(")", "Ldev/redflag/runtime/thread/ThreadState;)")
+        : null;
   }
 }

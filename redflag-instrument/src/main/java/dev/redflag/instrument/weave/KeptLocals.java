@@ -25,7 +25,7 @@ final class KeptLocals {
   private static final int MAX_ACCESSES = 48;
 
   /** Accesses outside of loops from which on the thread's state is kept. */
-  private static final int MANY = 3;
+  private static final int MANY = 2;
 
   private static final String THREAD = "dev/redflag/runtime/thread/ThreadState";
   private static final String SHADOW = "dev/redflag/runtime/shadow/TableShadow";
@@ -117,7 +117,7 @@ final class KeptLocals {
         accesses++;
         loop |= inLoop[i];
       } else if (code[i] instanceof FieldInsnNode field) {
-        if (body.plan.withWords(field.owner, field.name, field.desc) != null) {
+        if (asksForThread(body, field)) {
           accesses++;
           loop |= inLoop[i];
         }
@@ -127,15 +127,28 @@ final class KeptLocals {
           loop |= inLoop[i];
         }
       } else if (inLoop[i]
-          && Elements.isSureAccess(code[i].getOpcode())
+          && Elements.isAccess(code[i].getOpcode())
           && arrays.size() < MAX_ACCESSES) {
         arrays.add(code[i]);
         loop = true;
+      } else if (Elements.isAccess(code[i].getOpcode())) {
+        accesses++;
+        loop |= inLoop[i];
       } else if (code[i].getOpcode() == Opcodes.MONITORENTER) {
         monitors |= body.plan.prunes();
       }
     }
     return loop || monitors || accesses >= MANY;
+  }
+
+  /** Whether the hook of an access is likely to need the thread's state. */
+  private static boolean asksForThread(Body body, FieldInsnNode field) {
+    return switch (field.getOpcode()) {
+      case Opcodes.GETSTATIC ->
+          !ClassShape.isJdk(field.owner) && !(body.isStatic() && body.plan.isOwn(field.owner));
+      case Opcodes.PUTSTATIC -> false;
+      default -> body.plan.kind(field.owner, field.name, field.desc) != ClassPlan.FieldKind.FINAL;
+    };
   }
 
   /** The locals of a frame with the variables from {@code first} on. */

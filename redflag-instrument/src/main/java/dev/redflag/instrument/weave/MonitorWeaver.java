@@ -42,7 +42,7 @@ final class MonitorWeaver {
     int kept = body.freeLocal();
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
-        .call(body, Hooks.MONITOR_ENTERING, Hooks.MONITOR_ENTERING_BOUND) // monitor
+        .call(body, Hooks.MONITOR_ENTERING) // monitor
         .op(DUP) //                             monitor monitor
         .local(ASTORE, kept); //                monitor
     //   monitorenter
@@ -50,7 +50,7 @@ final class MonitorWeaver {
     Emitter.after(body.code, guarded == null ? insn : guarded)
         .local(ALOAD, kept) //                  monitor
         .push(site) //                          monitor site
-        .call(body, Hooks.MONITOR_ENTERED, Hooks.MONITOR_ENTERED_BOUND); //
+        .call(body, Hooks.MONITOR_ENTERED); //
   }
 
   /**
@@ -80,7 +80,7 @@ final class MonitorWeaver {
     }
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
-        .call(body, Hooks.MONITOR_EXITING, Hooks.MONITOR_EXITING_BOUND); // monitor
+        .call(body, Hooks.MONITOR_EXITING); // monitor
   }
 
   /**

@@ -280,12 +280,12 @@ final class StateCallWeaver {
   private static void at(Body body, Emitter before, Type[] arguments, int number, int site) {
     if (arguments.length == 1) { //                  receiver i
       before.op(DUP2); //                            receiver i receiver i
-      before.push(number).push(site).call(body, Hooks.STATE_CALL_AT, Hooks.STATE_CALL_AT_BOUND);
+      before.push(number).push(site).call(body, Hooks.STATE_CALL_AT);
       return;
     }
     int end = store(before, arguments, body.freeLocal());
     before.op(DUP).local(ILOAD, end - 1); //         receiver receiver i
-    before.push(number).push(site).call(body, Hooks.STATE_CALL_AT, Hooks.STATE_CALL_AT_BOUND);
+    before.push(number).push(site).call(body, Hooks.STATE_CALL_AT);
     load(before, arguments, end); //                 receiver i a
   }
 
@@ -295,7 +295,7 @@ final class StateCallWeaver {
     Emitter before = Emitter.before(body.code, insn);
     if ((flags & StateMethods.AFTER) == 0 && arguments.length == 1) { // receiver key
       before.op(DUP2).push(number).push(site); //           receiver key receiver key number site
-      before.call(body, Hooks.STATE_VALUE, Hooks.STATE_VALUE_BOUND); // receiver key
+      before.call(body, Hooks.STATE_VALUE); // receiver key
       return;
     }
     int end = store(before, arguments, body.freeLocal()); //  receiver
@@ -305,7 +305,7 @@ final class StateCallWeaver {
     before.op(DUP); //                                        receiver receiver
     if ((flags & StateMethods.AFTER) == 0) {
       key(before, arguments, end).push(number).push(site);
-      before.call(body, Hooks.STATE_VALUE, Hooks.STATE_VALUE_BOUND); // receiver
+      before.call(body, Hooks.STATE_VALUE); // receiver
       load(before, arguments, end); //                        receiver key a
       return;
     }
@@ -355,13 +355,13 @@ final class StateCallWeaver {
     }
     before.push(number).push(site);
     if ((flags & StateMethods.INDEXED) != 0) {
-      before.call(body, Hooks.STATE_CALL_AT, Hooks.STATE_CALL_AT_BOUND); // receiver
+      before.call(body, Hooks.STATE_CALL_AT); // receiver
     } else if ((flags & StateMethods.MOVED) != 0) {
       before.call(Hooks.STATE_CHANGING).local(ASTORE, kept); // receiver
     } else if ((flags & StateMethods.COUNTED) != 0) {
       before.call(Hooks.STATE_COUNT).local(ISTORE, kept); //  receiver
     } else {
-      before.call(body, Hooks.STATE_CALL, Hooks.STATE_CALL_BOUND); //       receiver
+      before.call(body, Hooks.STATE_CALL); //       receiver
     }
     load(before, arguments, end); //                      receiver a b
     //   invoke…                                          [result]
@@ -518,7 +518,7 @@ final class StateCallWeaver {
           call(body, before, number, site); //               receiver
         } else {
           before.push(number).local(ILOAD, told); //         receiver a number site
-          before.call(body, Hooks.STATE_CALL, Hooks.STATE_CALL_BOUND); // receiver
+          before.call(body, Hooks.STATE_CALL); // receiver
         }
       }
     }
@@ -618,13 +618,13 @@ final class StateCallWeaver {
       local -= argument.getSize();
       if (argument == Type.INT_TYPE) {
         before.local(ALOAD, list).local(ILOAD, local); //    receiver a i
-        before.push(number).push(site).call(body, Hooks.STATE_CALL_AT, Hooks.STATE_CALL_AT_BOUND);
+        before.push(number).push(site).call(body, Hooks.STATE_CALL_AT);
       }
     }
   }
 
   private static void call(Body body, Emitter before, int number, int site) {
-    before.push(number).push(site).call(body, Hooks.STATE_CALL, Hooks.STATE_CALL_BOUND);
+    before.push(number).push(site).call(body, Hooks.STATE_CALL);
   }
 
   /** Moves all arguments from the stack into local variables; the first one past them. */

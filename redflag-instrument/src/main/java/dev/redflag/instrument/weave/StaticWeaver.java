@@ -52,7 +52,7 @@ final class StaticWeaver {
   private static void use(Body body, FieldInsnNode insn) {
     ClassRecord record = body.plan.record();
     if (record.needsInitialization() && !body.isStatic() && !body.isConstructor()) {
-      Emitter.before(body.code, insn).push(record.number).call(Hooks.CLASS_USED);
+      Emitter.before(body.code, insn).push(record.number).call(body, Hooks.CLASS_USED);
     }
   }
 
@@ -99,7 +99,7 @@ final class StaticWeaver {
       Emitter.before(body.code, insn).push(site).call(before);
     }
     if (after != null) {
-      Emitter.after(body.code, insn).push(site).call(after);
+      Emitter.after(body.code, insn).push(site).call(body, after);
     }
   }
 }

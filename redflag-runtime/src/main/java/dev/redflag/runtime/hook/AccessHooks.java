@@ -51,10 +51,10 @@ public final class AccessHooks {
   private static final boolean AIMING = Stacks.isAiming();
 
   /**
-   * Whether accesses to elements may be put off: the detector need not see each, and enters those
-   * of a range at once.
+   * Whether the words are epochs, and the detector need not see each access: the thread's state
+   * tells what is redundant, and accesses to elements may be put off and entered as a range.
    */
-  private static final boolean PUTS_OFF_ELEMENTS = WORDS && !PARTS && DETECTOR.entersFirstWrites();
+  private static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.entersFirstWrites();
 
   /** What stands for a stretch of code in which nothing is put off. */
   private static final int[] NOTHING_PUT_OFF = {0};
@@ -128,7 +128,9 @@ public final class AccessHooks {
   /** As {@link #readField(Object, int)}, with the words at hand: the slow path alone is called. */
   @ForceInline
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
-    if (ON && !(WORDS && isRedundantRead(target, written, read, t, site))) {
+    if (EPOCHS
+        ? !t.hasRead(written, read)
+        : ON && !(WORDS && isRedundantRead(target, written, read, t, site))) {
       checkRead(target, t, site);
     }
   }
@@ -150,7 +152,9 @@ public final class AccessHooks {
   /** As {@link #writeField(Object, int)}, with the write word at hand. */
   @ForceInline
   public static void writeField(Object target, long written, ThreadState t, int site) {
-    if (ON && !(WORDS && isRedundantWrite(target, written, t, site))) {
+    if (EPOCHS
+        ? !t.isPresent(written)
+        : ON && !(WORDS && isRedundantWrite(target, written, t, site))) {
       checkWrite(target, t, site, Moment.AFTER_WRITE);
     }
   }
@@ -238,6 +242,7 @@ public final class AccessHooks {
   }
 
   /** A field that is not bound yet, or whose shadow is not in the object. */
+  @DontInline
   private static void otherField(ThreadState t, Object target, int site, Moment moment) {
     long slot = Sites.slot(site);
     if (slot == Slot.UNTRACKED || slot == Slot.VOLATILE) {
@@ -356,10 +361,24 @@ public final class AccessHooks {
 
   @ForceInline
   public static void readArray(Object array, int index, int site) {
-    if (!ON || array == null) {
+    if (ON) {
+      readElement(array, index, site, Threads.current());
+    }
+  }
+
+  /** The same, with the thread's state at hand. */
+  @ForceInline
+  public static void readArray(Object array, int index, int site, ThreadState t) {
+    if (ON) {
+      readElement(array, index, site, t);
+    }
+  }
+
+  @DontInline
+  private static void readElement(Object array, int index, int site, ThreadState t) {
+    if (array == null) {
       return;
     }
-    ThreadState t = Threads.current();
     TableShadow shadow = WORDS ? t.arrays.cached(array) : null;
     if (shadow == null || !DETECTOR.isRedundantRead(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.READ);
@@ -368,10 +387,24 @@ public final class AccessHooks {
 
   @ForceInline
   public static void writeArray(Object array, int index, int site) {
-    if (!ON || array == null) {
+    if (ON) {
+      writeElement(array, index, site, Threads.current());
+    }
+  }
+
+  /** The same, with the thread's state at hand. */
+  @ForceInline
+  public static void writeArray(Object array, int index, int site, ThreadState t) {
+    if (ON) {
+      writeElement(array, index, site, t);
+    }
+  }
+
+  @DontInline
+  private static void writeElement(Object array, int index, int site, ThreadState t) {
+    if (array == null) {
       return;
     }
-    ThreadState t = Threads.current();
     TableShadow shadow = WORDS ? t.arrays.cached(array) : null;
     if (shadow == null || !DETECTOR.isRedundantWrite(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
@@ -641,6 +674,7 @@ public final class AccessHooks {
     }
   }
 
+  @DontInline
   private static void checkNow(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     TableShadow shadow = found.isStale() ? t.arrays.shadowOf(array) : found;
@@ -665,7 +699,7 @@ public final class AccessHooks {
    */
   @ForceInline
   public static int[] quietBegins(ThreadState t, int used) {
-    return PUTS_OFF_ELEMENTS ? begin(t, used) : NOTHING_PUT_OFF;
+    return EPOCHS ? begin(t, used) : NOTHING_PUT_OFF;
   }
 
   @DontInline
@@ -685,7 +719,7 @@ public final class AccessHooks {
   /** Where such a method is left. */
   @ForceInline
   public static void quietEnds(ThreadState t) {
-    if (PUTS_OFF_ELEMENTS && t.footprints != null && t.footprints.end()) {
+    if (EPOCHS && t.footprints != null && t.footprints.end()) {
       enterAll(t);
     }
   }
@@ -693,7 +727,7 @@ public final class AccessHooks {
   /** After many turns of a loop of such a method, which need not end. */
   @DontInline
   public static void quietGoesOn(ThreadState t) {
-    if (PUTS_OFF_ELEMENTS && t.footprints != null && t.footprints.isOpen()) {
+    if (EPOCHS && t.footprints != null && t.footprints.isOpen()) {
       enterAll(t);
     }
   }
@@ -722,7 +756,7 @@ public final class AccessHooks {
 
   /** Whether an access is put off until its range ends: it need not be checked now. */
   private static boolean isPutOff(Object array, int index, ThreadState t, int site, Moment moment) {
-    return PUTS_OFF_ELEMENTS
+    return EPOCHS
         && t.footprints != null
         && t.footprints.isOpen()
         && putOff(array, index, t, site, moment.writes());
@@ -757,6 +791,7 @@ public final class AccessHooks {
   }
 
   /** Enters what was put off of one range, and takes it out. */
+  @DontInline
   private static void enterRange(ThreadState t, int number) {
     Footprints.Range range = t.footprints.range(number);
     boolean write = t.footprints.isWritten(number);
@@ -810,10 +845,16 @@ public final class AccessHooks {
    *
    * @param site that of all, or the number of a pattern, see {@link SitePatterns}
    */
+  @ForceInline
   public static void run(Object array, int from, int to, ThreadState t, int site, boolean write) {
-    if (!ON || array == null || from >= to) {
-      return;
+    if (ON && array != null && from < to) {
+      checkRange(array, from, to, t, site, write);
     }
+  }
+
+  @DontInline
+  private static void checkRange(
+      Object array, int from, int to, ThreadState t, int site, boolean write) {
     try {
       if (t.inRuntime) {
         return;
@@ -826,9 +867,12 @@ public final class AccessHooks {
       }
       int end = Math.min(to, shadow.length());
       int begin = Math.max(from, 0);
-      // Else the detector wants to see each, or what it keeps is not of the thread's epoch.
-      boolean kept = WORDS && !PARTS && DETECTOR.entersFirstWrites();
-      if (kept && t.ranges.has(shadow, begin, end, t.epoch, write)) {
+      if (EPOCHS
+          && end - begin < TableShadow.SHORT_RANGE
+          && afterRedundant(t, shadow, begin, end, write) == end) {
+        return;
+      }
+      if (EPOCHS && t.ranges.has(shadow, begin, end, t.epoch, write)) {
         return;
       }
       for (int i = begin; i < end; i++) {
@@ -844,7 +888,7 @@ public final class AccessHooks {
           Races.element(t, array, i, of, write);
         }
       }
-      if (kept && t.heldReads == null) {
+      if (EPOCHS && t.heldReads == null) {
         t.ranges.keep(shadow, begin, end, t.epoch, write);
       }
     } catch (Throwable error) {
@@ -888,6 +932,7 @@ public final class AccessHooks {
   }
 
   /** The fields of {@code original} were read; the clone's copied shadow is made new. */
+  @DontInline
   public static void cloned(Object original, Object clone, int site) {
     if (!ON || original == null || clone == null || original.getClass().isArray()) {
       return;
@@ -895,7 +940,7 @@ public final class AccessHooks {
     try {
       ThreadState t = Threads.current();
       for (Class<?> c = original.getClass(); c != null; c = c.getSuperclass()) {
-        ClassRecord record = Sites.classRecord(c.getName(), c.getClassLoader());
+        ClassRecord record = Sites.classRecord(c);
         if (record != null) {
           cloned(t, original, clone, c, record, site);
         }
@@ -938,27 +983,47 @@ public final class AccessHooks {
   // ---- fields that are or may be volatile -------------------------------------------------------
 
   @ForceInline
-  public static void beforeReadField(Object target, int site) {
-    if (Sites.slot(site) != Slot.VOLATILE) {
-      readField(target, site);
+  public static void afterReadField(Object target, int site) {
+    if (Sites.slot(site) != Slot.UNTRACKED) {
+      afterReadField(target, site, thread());
     }
   }
 
+  /** The same, with the thread's state at hand. */
   @ForceInline
-  public static void afterReadField(Object target, int site) {
+  public static void afterReadField(Object target, int site, ThreadState t) {
     long slot = Sites.slot(site);
-    if (slot == Slot.VOLATILE || slot == Slot.UNBOUND) { // bound by now, but we may see it late
-      VolatileHooks.afterRead(target, site);
+    if (!ON && !ORDER || target == null || slot == Slot.UNTRACKED) {
+      return;
+    }
+    if (slot <= 0) {
+      VolatileHooks.afterRead(t, target, site);
+    } else if (WORDS) {
+      long written = U.getLong(target, Slot.writeOffset(slot));
+      readField(target, written, U.getLong(target, Slot.readOffset(slot)), t, site);
+    } else if (ON) {
+      checkRead(target, t, site);
     }
   }
 
   @ForceInline
   public static void beforeWriteField(Object target, int site) {
+    beforeWriteField(target, site, thread());
+  }
+
+  /** The same, with the thread's state at hand. */
+  @ForceInline
+  public static void beforeWriteField(Object target, int site, ThreadState t) {
     long slot = Sites.slot(site);
-    if (slot == Slot.VOLATILE || slot == Slot.UNBOUND) {
-      VolatileHooks.beforeWriteOrBind(target, site);
-    } else {
-      writeField(target, site);
+    if (!ON && !ORDER || target == null || slot == Slot.UNTRACKED) {
+      return;
+    }
+    if (slot <= 0) {
+      VolatileHooks.beforeWriteOrBind(t, target, site);
+    } else if (ON
+        && !(WORDS
+            && isRedundantWrite(target, U.getLong(target, Slot.writeOffset(slot)), t, site))) {
+      checkWrite(target, t, site, Moment.BEFORE_WRITE);
     }
   }
 
@@ -974,8 +1039,32 @@ public final class AccessHooks {
    * After the instruction, when the class is initialized: acquires that, then checks the access,
    * which must not be checked before the acquire.
    */
+  @ForceInline
   public static void afterReadStatic(int site) {
-    VolatileHooks.afterStatic(site, false);
+    afterReadStatic(site, thread());
+  }
+
+  /** The same, with the thread's state at hand. */
+  @ForceInline
+  public static void afterReadStatic(int site, ThreadState t) {
+    if ((ON || ORDER) && !isRedundantStatic(t, site)) {
+      VolatileHooks.afterStatic(site, false);
+    }
+  }
+
+  /** Whether a read of a static field neither orders anything nor changes a shadow. */
+  @ForceInline
+  private static boolean isRedundantStatic(ThreadState t, int site) {
+    int used = Sites.usedClass(site);
+    if (used == 0 || used != Sites.NO_CLASS && !SyncHooks.hasUsed(t, used)) {
+      return false;
+    }
+    long slot = Sites.slot(site);
+    if (slot <= 0) {
+      return slot == Slot.UNTRACKED;
+    }
+    TableShadow statics = WORDS ? Sites.statics(site) : null;
+    return statics != null && DETECTOR.isRedundantRead(t, statics, Slot.ordinal(slot));
   }
 
   /** As {@link #afterReadStatic}, for a write. */

@@ -345,13 +345,15 @@ public final class SyncHooks {
   /** The current thread uses a class: what its initializer did happened before. */
   @ForceInline
   public static void classUsed(int classNumber) {
-    if (!ON || UnorderedUses.has(classNumber)) {
-      return;
+    if (ON && !UnorderedUses.has(classNumber)) {
+      classUsed(classNumber, Threads.current());
     }
-    ThreadState t = Threads.current();
-    long[] seen = t.initialised;
-    int word = classNumber >> 6;
-    if (word >= seen.length || (seen[word] >>> classNumber & 1) == 0) {
+  }
+
+  /** The same, with the thread's state at hand. */
+  @ForceInline
+  public static void classUsed(int classNumber, ThreadState t) {
+    if (!hasUsed(t, classNumber)) {
       classUsedFirst(t, classNumber);
     }
   }
@@ -376,12 +378,15 @@ public final class SyncHooks {
     return false;
   }
 
-  private static boolean hasUsed(ThreadState t, int classNumber) {
+  /** Whether a use of a class has nothing left to tell a thread. */
+  @ForceInline
+  static boolean hasUsed(ThreadState t, int classNumber) {
+    if (!ON || UnorderedUses.has(classNumber)) {
+      return true;
+    }
     long[] seen = t.initialised;
     int word = classNumber >> 6;
-    return !ON
-        || UnorderedUses.has(classNumber)
-        || word < seen.length && (seen[word] >>> classNumber & 1) != 0;
+    return word < seen.length && (seen[word] >>> classNumber & 1) != 0;
   }
 
   /** The current thread found a class initialized: as if it had used it. */
@@ -390,7 +395,7 @@ public final class SyncHooks {
       return;
     }
     try {
-      ClassRecord record = Sites.classRecord(c.getName(), c.getClassLoader());
+      ClassRecord record = Sites.classRecord(c);
       if (record != null && record.needsInitialization()) {
         classUsed(record.number);
       }
@@ -444,14 +449,14 @@ public final class SyncHooks {
       ThreadState t, Class<?> superclass, Class<?>[] interfaces) {
     boolean known = true;
     if (superclass != null) {
-      ClassRecord record = Sites.classRecord(superclass.getName(), superclass.getClassLoader());
+      ClassRecord record = Sites.classRecord(superclass);
       if (record != null) {
         known = acquireInitializer(t, record);
       }
       known &= acquireInherited(t, superclass.getSuperclass(), superclass.getInterfaces());
     }
     for (Class<?> i : interfaces) {
-      ClassRecord record = Sites.classRecord(i.getName(), i.getClassLoader());
+      ClassRecord record = Sites.classRecord(i);
       if (record != null && record.hasDefaultMethods) {
         known &= acquireInitializer(t, record);
       }

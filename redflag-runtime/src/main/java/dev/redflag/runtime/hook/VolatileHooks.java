@@ -35,14 +35,13 @@ final class VolatileHooks {
 
   private VolatileHooks() {}
 
-  /** After a read of a field that is volatile, or was not bound when the hook looked. */
+  /**
+   * After a read of a field that is volatile, has no members, or was not bound when the hook
+   * looked.
+   */
   @DontInline
-  static void afterRead(Object target, int site) {
-    if (target == null || !ON) {
-      return;
-    }
+  static void afterRead(ThreadState t, Object target, int site) {
     try {
-      ThreadState t = Threads.current();
       if (t.inRuntime) {
         return;
       }
@@ -52,6 +51,8 @@ final class VolatileHooks {
         if (VolatileChecks.isChecked(b)) {
           VolatileChecks.check(t, b, target, site, false);
         }
+      } else {
+        AccessHooks.readField(target, site);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
@@ -68,14 +69,13 @@ final class VolatileHooks {
     }
   }
 
-  /** Before a write to a field that is volatile, or was not bound when the hook looked. */
+  /**
+   * Before a write to a field that is volatile, has no members, or was not bound when the hook
+   * looked.
+   */
   @DontInline
-  static void beforeWriteOrBind(Object target, int site) {
-    if (target == null || !ON) {
-      return;
-    }
+  static void beforeWriteOrBind(ThreadState t, Object target, int site) {
     try {
-      ThreadState t = Threads.current();
       if (t.inRuntime) {
         return;
       }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Stable;
 
@@ -48,6 +49,12 @@ public final class Sites {
 
   /** Offsets of the members for read sets of bound sites; as {@link #SLOTS}. */
   @Stable private static final long[][] SIDES = new long[PAGES][];
+
+  /** What {@link #usedClass} tells; as {@link #SLOTS}. */
+  @Stable private static final int[][] USED_CLASSES = new int[PAGES][];
+
+  /** In place of the number of a class: none whose initializer could order the access. */
+  public static final int NO_CLASS = -1;
 
   /** Bindings, by page and number within; put with a release store. */
   private static final Binding[][] BINDINGS = new Binding[PAGES][];
@@ -240,6 +247,11 @@ public final class Sites {
     return records == null ? null : records.classes.get(name);
   }
 
+  /** The record of a loaded class, or null where it was not woven; for hooks, which ask often. */
+  public static ClassRecord classRecord(Class<?> c) {
+    return LoadedRecords.of(c);
+  }
+
   /** The records of all woven classes of that name, whatever their loaders; for rare use. */
   public static synchronized List<ClassRecord> classRecords(String name) {
     List<ClassRecord> found = new ArrayList<>();
@@ -339,6 +351,7 @@ public final class Sites {
     SITES[page] = new Site[PAGE];
     STATICS[page] = new TableShadow[PAGE];
     SIDES[page] = new long[PAGE];
+    USED_CLASSES[page] = new int[PAGE];
     BINDINGS[page] = new Binding[PAGE];
     REUSES[page] = new int[PAGE];
     SLOTS[page] = new long[PAGE];
@@ -371,6 +384,7 @@ public final class Sites {
     SITES[page][i] = SITES[page][i].ofGoneLoader();
     BINDINGS[page][i] = null;
     STATICS[page][i] = null;
+    USED_CLASSES[page][i] = 0;
     SLOTS[page][i] = Slot.UNTRACKED;
   }
 
@@ -440,6 +454,15 @@ public final class Sites {
     return STATICS[site >>> PAGE_BITS][site & PAGE - 1];
   }
 
+  /**
+   * The number of the class that an access to a static field uses, or {@link #NO_CLASS}; 0 where
+   * the site is not bound.
+   */
+  @ForceInline
+  public static int usedClass(int site) {
+    return USED_CLASSES[site >>> PAGE_BITS][site & PAGE - 1];
+  }
+
   /** Where the objects whose field a bound site accesses keep their read sets. */
   @ForceInline
   public static long sideOffset(int site) {
@@ -466,6 +489,7 @@ public final class Sites {
     return Memory.REFERENCES + ((long) (site & PAGE - 1) << Memory.REFERENCE_SHIFT);
   }
 
+  @DontInline
   private static Binding bind(int number, Object target) {
     Site site = site(number);
     if (site == null || site.field() == null || site.owner() == null) {
@@ -483,6 +507,8 @@ public final class Sites {
     }
     STATICS[page][i] = made.statics;
     SIDES[page][i] = made.sideOffset;
+    boolean orders = made.declaring != null && made.declaring.needsInitialization();
+    USED_CLASSES[page][i] = orders ? made.declaring.number : NO_CLASS;
     Memory.U.putReferenceRelease(BINDINGS[page], offset(number), made);
     Memory.U.storeFence(); // who sees the slot sees these
     SLOTS[page][i] = made.slot;

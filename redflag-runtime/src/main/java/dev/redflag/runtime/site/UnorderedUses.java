@@ -52,7 +52,7 @@ public final class UnorderedUses {
     if (superclass == null || isJdk(superclass)) {
       return false;
     }
-    ClassRecord record = Sites.classRecord(superclass.getName(), superclass.getClassLoader());
+    ClassRecord record = Sites.classRecord(superclass);
     return record == null
         || record.hasInitializer
         || mayOrder(superclass.getSuperclass())
@@ -64,7 +64,7 @@ public final class UnorderedUses {
       if (isJdk(i)) {
         continue;
       }
-      ClassRecord record = Sites.classRecord(i.getName(), i.getClassLoader());
+      ClassRecord record = Sites.classRecord(i);
       if (record == null
           || record.hasDefaultMethods && record.hasInitializer
           || mayOrder(i.getInterfaces())) {

@@ -5,6 +5,7 @@ import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
@@ -13,7 +14,7 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  * The registry of threads: finds the state of the current thread, and gives out thread numbers.
  *
  * <p><b>Representation.</b> An open-addressed table indexed by the JVM's thread id (read as a
- * field, since {@code getId()} can be overridden). A thread finds itself at the first probe nearly
+ * field, since {@code getId()} can be overridden). A thread finds itself in front of it nearly
  * always. Ids are given in sequence, so that a run of old threads may lie where new ones come:
  * probes step far.
  *
@@ -46,6 +47,19 @@ public final class Threads {
   private static final TableLock TABLE_LOCK = new TableLock();
 
   private static ThreadState[] table = new ThreadState[INITIAL_SIZE];
+
+  private static final int FRONT_SIZE = 1 << 12;
+
+  /**
+   * In front of the table, at a place and of a size that are constants to the JIT compiler: by the
+   * low bits of its id, the state of the first living thread that has them, else {@link #GONE}.
+   * Written under the lock.
+   */
+  private static final ThreadState[] FRONT = new ThreadState[FRONT_SIZE];
+
+  static {
+    Arrays.fill(FRONT, GONE);
+  }
 
   /** Slots of the table that are not null; guarded by the lock. */
   private static int used;
@@ -80,9 +94,8 @@ public final class Threads {
   @ForceInline
   public static ThreadState current() {
     Thread thread = Thread.currentThread();
-    ThreadState[] t = table;
-    ThreadState s = t[(int) Memory.U.getLong(thread, THREAD_ID) & t.length - 1];
-    return s != null && s.thread == thread ? s : currentSlow(thread);
+    ThreadState s = FRONT[(int) Memory.U.getLong(thread, THREAD_ID) & FRONT_SIZE - 1];
+    return s.thread == thread ? s : currentSlow(thread);
   }
 
   @DontInline
@@ -213,6 +226,7 @@ public final class Threads {
       int i = index(table, state.id, state.thread);
       if (i >= 0 && table[i] == state) {
         table[i] = GONE;
+        replaceInFront(state.id, state, GONE);
         living--;
         NUMBERS.retire(
             state.number,
@@ -243,9 +257,17 @@ public final class Threads {
       rebuild();
     }
     place(table, s);
+    replaceInFront(id, GONE, s);
     living++;
     seen++;
     return s;
+  }
+
+  private static void replaceInFront(long id, ThreadState there, ThreadState by) {
+    int i = (int) id & FRONT_SIZE - 1;
+    if (FRONT[i] == there) {
+      FRONT[i] = by;
+    }
   }
 
   private static void place(ThreadState[] t, ThreadState s) {
