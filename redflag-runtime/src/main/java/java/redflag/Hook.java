@@ -5,11 +5,13 @@ import dev.redflag.runtime.bulk.LockedArrays;
 import dev.redflag.runtime.hook.AccessHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
+import dev.redflag.runtime.hook.ElementHooks;
 import dev.redflag.runtime.hook.FinalizerHooks;
 import dev.redflag.runtime.hook.HandleHooks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.hook.JdkWaits;
+import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -176,28 +178,28 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static void readArray(Object array, int index, int site) {
-    AccessHooks.readArray(array, index, site);
+    ElementHooks.readArray(array, index, site);
   }
 
   /** The same, with the thread's state at hand. */
   @Hidden
   @ForceInline
   public static void readArray(Object array, int index, int site, ThreadState thread) {
-    AccessHooks.readArray(array, index, site, thread);
+    ElementHooks.readArray(array, index, site, thread);
   }
 
   /** Before an array store. */
   @Hidden
   @ForceInline
   public static void writeArray(Object array, int index, int site) {
-    AccessHooks.writeArray(array, index, site);
+    ElementHooks.writeArray(array, index, site);
   }
 
   /** The same, with the thread's state at hand. */
   @Hidden
   @ForceInline
   public static void writeArray(Object array, int index, int site, ThreadState thread) {
-    AccessHooks.writeArray(array, index, site, thread);
+    ElementHooks.writeArray(array, index, site, thread);
   }
 
   /**
@@ -216,7 +218,7 @@ public final class Hook {
       TableShadow lastShadow,
       ThreadState thread,
       int site) {
-    return AccessHooks.readArray(array, index, lastArray, lastShadow, thread, site);
+    return ElementHooks.readArray(array, index, lastArray, lastShadow, thread, site);
   }
 
   /**
@@ -238,7 +240,7 @@ public final class Hook {
       int counter,
       int start,
       int site) {
-    return AccessHooks.readArray(
+    return ElementHooks.readArray(
         array, index, lastArray, lastShadow, thread, counter == start, site);
   }
 
@@ -252,7 +254,7 @@ public final class Hook {
       TableShadow lastShadow,
       ThreadState thread,
       int site) {
-    return AccessHooks.writeArray(array, index, lastArray, lastShadow, thread, site);
+    return ElementHooks.writeArray(array, index, lastArray, lastShadow, thread, site);
   }
 
   /**
@@ -273,7 +275,7 @@ public final class Hook {
       ThreadState thread,
       long field,
       int site) {
-    AccessHooks.readArray(array, index, holder, kept, thread, field, site);
+    ElementHooks.readArray(array, index, holder, kept, thread, field, site);
   }
 
   /**
@@ -288,7 +290,7 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static TableShadow shadowBeside(Object array, Object holder, Object kept, long field) {
-    return AccessHooks.shadowBeside(array, holder, kept, field);
+    return ElementHooks.shadowBeside(array, holder, kept, field);
   }
 
   /** Before an array store whose array a field holds; see the hook for loads. */
@@ -302,7 +304,7 @@ public final class Hook {
       ThreadState thread,
       long field,
       int site) {
-    AccessHooks.writeArray(array, index, holder, kept, thread, field, site);
+    ElementHooks.writeArray(array, index, holder, kept, thread, field, site);
   }
 
   // ---- accesses of a counted loop, where it is left ---------------------------------------------
@@ -332,7 +334,7 @@ public final class Hook {
   public static Object followReads(
       Object array, Object kept, int from, int to, ThreadState thread, int site) {
     if (array != kept && kept != null) {
-      AccessHooks.changed(kept, from, to, thread, site, false);
+      RangeHooks.run(kept, from, to, thread, site, false);
     }
     return array;
   }
@@ -343,7 +345,7 @@ public final class Hook {
   public static Object followWrites(
       Object array, Object kept, int from, int to, ThreadState thread, int site) {
     if (array != kept && kept != null) {
-      AccessHooks.changed(kept, from, to, thread, site, true);
+      RangeHooks.run(kept, from, to, thread, site, true);
     }
     return array;
   }
@@ -359,14 +361,14 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static int[] quietBegins(ThreadState thread, int used) {
-    return AccessHooks.quietBegins(thread, used);
+    return RangeHooks.quietBegins(thread, used);
   }
 
   /** Where such a method is left, by an exception too. */
   @Hidden
   @ForceInline
   public static void quietEnds(ThreadState thread) {
-    AccessHooks.quietEnds(thread);
+    RangeHooks.quietEnds(thread);
   }
 
   /**
@@ -380,7 +382,7 @@ public final class Hook {
   @ForceInline
   public static int quietTurn(int turns, ThreadState thread) {
     if ((turns + 1 & MANY_TURNS - 1) == 0) {
-      AccessHooks.quietGoesOn(thread);
+      RangeHooks.quietGoesOn(thread);
     }
     return turns + 1;
   }
@@ -391,13 +393,13 @@ public final class Hook {
    */
   @Hidden
   public static void readRun(Object array, int from, int to, ThreadState thread, int site) {
-    AccessHooks.run(array, from, to, thread, site, false);
+    RangeHooks.run(array, from, to, thread, site, false);
   }
 
   /** After such stores. */
   @Hidden
   public static void writeRun(Object array, int from, int to, ThreadState thread, int site) {
-    AccessHooks.run(array, from, to, thread, site, true);
+    RangeHooks.run(array, from, to, thread, site, true);
   }
 
   // ---- accesses to fields that may be volatile --------------------------------------------------
@@ -521,7 +523,7 @@ public final class Hook {
   /** Before the {@code clone()} of an array: reads all its elements. */
   @Hidden
   public static void readWholeArray(Object array, int site) {
-    AccessHooks.readRange(array, 0, Integer.MAX_VALUE, site);
+    RangeHooks.readRange(array, 0, Integer.MAX_VALUE, site);
   }
 
   /**

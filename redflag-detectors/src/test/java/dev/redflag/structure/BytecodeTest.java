@@ -104,9 +104,9 @@ class BytecodeTest {
                 "readField",
                 "writeField",
                 "readStatic",
-                "writeStatic",
-                "readArray",
-                "writeArray"))
+                "writeStatic"))
+        .allSatisfy((m, size) -> assertThat(size).isLessThan(120));
+    assertThat(sizes("dev/redflag/runtime/hook/ElementHooks", "readArray", "writeArray"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(120));
     assertThat(sizes("dev/redflag/runtime/thread/Threads", "current"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(80));

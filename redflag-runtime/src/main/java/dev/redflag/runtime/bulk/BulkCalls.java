@@ -1,6 +1,7 @@
 package dev.redflag.runtime.bulk;
 
 import dev.redflag.runtime.hook.AccessHooks;
+import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -90,9 +91,9 @@ public final class BulkCalls {
 
   private static void access(Object array, int from, int to, boolean write, int site) {
     if (write) {
-      AccessHooks.writeRange(array, from, to, site);
+      RangeHooks.writeRange(array, from, to, site);
     } else {
-      AccessHooks.readRange(array, from, to, site);
+      RangeHooks.readRange(array, from, to, site);
     }
   }
 
@@ -119,7 +120,7 @@ public final class BulkCalls {
     }
     try {
       if (applies(BulkEffects.effect(number), receiver, number)) {
-        AccessHooks.writeRange(array, 0, shownEnd(elements), site);
+        RangeHooks.writeRange(array, 0, shownEnd(elements), site);
       }
     } catch (Throwable error) {
       Faults.caught("access to a range of an array", error);
@@ -185,8 +186,8 @@ public final class BulkCalls {
       int lengthOther = toOne < 0 ? Array.getLength(other) : toOther - fromOther;
       int read =
           Comparison.of(how).read(one, fromOne, lengthOne, other, fromOther, lengthOther, result);
-      AccessHooks.readRange(one, fromOne, fromOne + read, site);
-      AccessHooks.readRange(other, fromOther, fromOther + read, site);
+      RangeHooks.readRange(one, fromOne, fromOne + read, site);
+      RangeHooks.readRange(other, fromOther, fromOther + read, site);
       if (Comparison.of(how) == Comparison.DEEP_EQUALS && result != 0) {
         deepCompared((Object[]) one, site);
         deepCompared((Object[]) other, site);
@@ -220,7 +221,7 @@ public final class BulkCalls {
       int high = (to < 0 ? Array.getLength(array) : to) - 1;
       while (low <= high) {
         int middle = low + high >>> 1;
-        AccessHooks.readRange(array, middle, middle + 1, site);
+        RangeHooks.readRange(array, middle, middle + 1, site);
         if (middle < place) {
           low = middle + 1;
         } else if (middle > place || result < 0) {
@@ -257,7 +258,7 @@ public final class BulkCalls {
       }
       Object copy = Array.newInstance(array.getClass().getComponentType(), end - from);
       System.arraycopy(array, from, copy, 0, end - from);
-      AccessHooks.readRange(array, from, end, site);
+      RangeHooks.readRange(array, from, end, site);
       return copy;
     } catch (Throwable error) {
       Faults.caught("change of a range of an array", error);
@@ -282,7 +283,7 @@ public final class BulkCalls {
         while (i + 1 < length && difference(array, from + i + 1, copy, i + 1, 1) == 0) {
           i++;
         }
-        AccessHooks.writeRange(array, from + first, from + i + 1, site);
+        RangeHooks.writeRange(array, from + first, from + i + 1, site);
       }
     } catch (Throwable error) {
       Faults.caught("change of a range of an array", error);

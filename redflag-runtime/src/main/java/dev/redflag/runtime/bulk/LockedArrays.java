@@ -4,6 +4,7 @@ import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hook.AccessHooks;
+import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -205,7 +206,7 @@ public final class LockedArrays {
         }
       }
       learned = FORGETS && t.clock != known;
-      AccessHooks.run(array, from, to, t, lent.site(), write);
+      RangeHooks.run(array, from, to, t, lent.site(), write);
     } finally {
       if (learned) {
         t.clock = known;

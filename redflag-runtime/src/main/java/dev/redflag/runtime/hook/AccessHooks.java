@@ -10,8 +10,6 @@ import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.race.Values;
-import dev.redflag.runtime.shadow.Footprints;
-import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -19,7 +17,6 @@ import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.FieldSide;
 import dev.redflag.runtime.site.MemberOffsets;
-import dev.redflag.runtime.site.SitePatterns;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -27,21 +24,24 @@ import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
-/** What happens at an access: find the location's shadow, ask the detector, report a race. */
+/**
+ * What happens at an access to a field: find the location's shadow, ask the detector, report a
+ * race. {@link ElementHooks} and {@link RangeHooks} do the same for arrays.
+ */
 public final class AccessHooks {
   private static final Unsafe U = Memory.U;
 
   /** The detector of this JVM; a constant to the JIT compiler. */
-  private static final Detector DETECTOR = Detectors.installed();
+  static final Detector DETECTOR = Detectors.installed();
 
   /** Whether accesses are looked at at all. */
-  private static final boolean ON = DETECTOR != null && DETECTOR.layout() != ShadowLayout.NONE;
+  static final boolean ON = DETECTOR != null && DETECTOR.layout() != ShadowLayout.NONE;
 
   /** Whether acquires and releases are, see {@link SyncHooks}. */
   private static final boolean ORDER = DETECTOR != null && DETECTOR.wantsOrder();
 
   /** Whether the detector can tell from a location's words alone that an access changes nothing. */
-  private static final boolean WORDS =
+  static final boolean WORDS =
       ON && (DETECTOR.layout() == ShadowLayout.WORDS || DETECTOR.layout() == ShadowLayout.OBJECT);
 
   /** Whether the detector tells the locations of an object apart that share its words. */
@@ -54,10 +54,7 @@ public final class AccessHooks {
    * Whether the words are epochs, and the detector need not see each access: the thread's state
    * tells what is redundant, and accesses to elements may be put off and entered as a range.
    */
-  private static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.entersFirstWrites();
-
-  /** What stands for a stretch of code in which nothing is put off. */
-  private static final int[] NOTHING_PUT_OFF = {0};
+  static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.entersFirstWrites();
 
   private AccessHooks() {}
 
@@ -266,8 +263,8 @@ public final class AccessHooks {
     }
   }
 
-  private static boolean check(
-      ThreadState t, TableShadow shadow, int location, int site, boolean write) {
+  /** Checks an access to a location of a table; whether it races. */
+  static boolean check(ThreadState t, TableShadow shadow, int location, int site, boolean write) {
     return shadow.findsRoom(location)
         && check(t, shadow.base(location), TableShadow.slot(location), shadow, site, write);
   }
@@ -357,77 +354,7 @@ public final class AccessHooks {
     }
   }
 
-  // ---- arrays -----------------------------------------------------------------------------------
-
-  @ForceInline
-  public static void readArray(Object array, int index, int site) {
-    if (ON) {
-      readElement(array, index, site, Threads.current());
-    }
-  }
-
-  /** The same, with the thread's state at hand. */
-  @ForceInline
-  public static void readArray(Object array, int index, int site, ThreadState t) {
-    if (ON) {
-      readElement(array, index, site, t);
-    }
-  }
-
-  @DontInline
-  private static void readElement(Object array, int index, int site, ThreadState t) {
-    if (array == null) {
-      return;
-    }
-    TableShadow shadow = WORDS ? t.arrays.cached(array) : null;
-    if (shadow == null || !DETECTOR.isRedundantRead(t, shadow, index)) {
-      checkFound(array, shadow, index, t, site, Moment.READ);
-    }
-  }
-
-  @ForceInline
-  public static void writeArray(Object array, int index, int site) {
-    if (ON) {
-      writeElement(array, index, site, Threads.current());
-    }
-  }
-
-  /** The same, with the thread's state at hand. */
-  @ForceInline
-  public static void writeArray(Object array, int index, int site, ThreadState t) {
-    if (ON) {
-      writeElement(array, index, site, t);
-    }
-  }
-
-  @DontInline
-  private static void writeElement(Object array, int index, int site, ThreadState t) {
-    if (array == null) {
-      return;
-    }
-    TableShadow shadow = WORDS ? t.arrays.cached(array) : null;
-    if (shadow == null || !DETECTOR.isRedundantWrite(t, shadow, index)) {
-      checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
-    }
-  }
-
-  /**
-   * Checks an access to an element.
-   *
-   * @param found the array's shadow; null where it is still to be found
-   */
-  @DontInline
-  private static void checkFound(
-      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
-    try {
-      if (!DETECTOR.ignores(site, moment.writes()) && !isPutOff(array, index, t, site, moment)) {
-        TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
-        checkNow(array, shadow, index, t, site, moment);
-      }
-    } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
-    }
-  }
+  // ---- accesses by handle -----------------------------------------------------------------------
 
   /**
    * Checks an access to a field by a handle; whether it races.
@@ -476,448 +403,6 @@ public final class AccessHooks {
     return write
         ? DETECTOR.writeAtomic(t, base, slot, side, site)
         : DETECTOR.readAtomic(t, base, slot, side, site);
-  }
-
-  /** As {@link #readArray(Object, int, int)}, with the shadow of the last array at hand. */
-  @ForceInline
-  public static TableShadow readArray(
-      Object array, int index, Object lastArray, TableShadow lastShadow, ThreadState t, int site) {
-    if (!WORDS) {
-      if (ON && array != null) {
-        checkFound(array, null, index, t, site, Moment.READ);
-      }
-      return null;
-    }
-    if (array == lastArray && lastShadow != null) {
-      if (!DETECTOR.isRedundantRead(t, lastShadow, index)) {
-        checkElement(array, lastShadow, index, t, site, Moment.READ);
-      }
-      return lastShadow;
-    }
-    return firstElement(array, index, t, site, Moment.READ);
-  }
-
-  /**
-   * The same, in a loop that reads the same element in each turn: it is checked where that is the
-   * first, or the last array another, whose shadow is not this one's.
-   */
-  @ForceInline
-  public static TableShadow readArray(
-      Object array,
-      int index,
-      Object lastArray,
-      TableShadow lastShadow,
-      ThreadState t,
-      boolean first,
-      int site) {
-    return first || array != lastArray
-        ? readArray(array, index, lastArray, lastShadow, t, site)
-        : lastShadow;
-  }
-
-  /** As {@link #writeArray(Object, int, int)}, with the shadow of the last array at hand. */
-  @ForceInline
-  public static TableShadow writeArray(
-      Object array, int index, Object lastArray, TableShadow lastShadow, ThreadState t, int site) {
-    if (!WORDS) {
-      if (ON && array != null) {
-        checkFound(array, null, index, t, site, Moment.BEFORE_WRITE);
-      }
-      return null;
-    }
-    if (array == lastArray && lastShadow != null) {
-      if (!DETECTOR.isRedundantWrite(t, lastShadow, index)) {
-        checkElement(array, lastShadow, index, t, site, Moment.BEFORE_WRITE);
-      }
-      return lastShadow;
-    }
-    return firstElement(array, index, t, site, Moment.BEFORE_WRITE);
-  }
-
-  /** An access to another array than the last one at its place. */
-  @DontInline
-  private static TableShadow firstElement(
-      Object array, int index, ThreadState t, int site, Moment moment) {
-    if (array == null) {
-      return null;
-    }
-    try {
-      TableShadow shadow = t.arrays.shadowOf(array);
-      if (!isRedundant(t, shadow, index, moment)) {
-        checkElement(array, shadow, index, t, site, moment);
-      }
-      return shadow.isKept() ? shadow : null;
-    } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
-      return null;
-    }
-  }
-
-  private static boolean isRedundant(ThreadState t, TableShadow shadow, int index, Moment moment) {
-    return moment.writes()
-        ? DETECTOR.isRedundantWrite(t, shadow, index)
-        : DETECTOR.isRedundantRead(t, shadow, index);
-  }
-
-  /**
-   * As {@link #readArray(Object, int, int)}, where a field of {@code holder} has the array, and a
-   * member beside it may have the array's shadow.
-   */
-  @ForceInline
-  public static void readArray(
-      Object array, int index, Object holder, Object kept, ThreadState t, long field, int site) {
-    TableShadow shadow = WORDS ? (TableShadow) kept : null;
-    if (ON
-        && (shadow == null
-            || !shadow.refersTo(array)
-            || !DETECTOR.isRedundantRead(t, shadow, index))) {
-      checkKept(array, index, holder, shadow, t, field, site, Moment.READ);
-    }
-  }
-
-  /** The same for a store. */
-  @ForceInline
-  public static void writeArray(
-      Object array, int index, Object holder, Object kept, ThreadState t, long field, int site) {
-    TableShadow shadow = WORDS ? (TableShadow) kept : null;
-    if (ON
-        && (shadow == null
-            || !shadow.refersTo(array)
-            || !DETECTOR.isRedundantWrite(t, shadow, index))) {
-      checkKept(array, index, holder, shadow, t, field, site, Moment.BEFORE_WRITE);
-    }
-  }
-
-  /**
-   * The shadow of an array that a field of {@code holder} has, for accesses that come: from the
-   * member beside the field, or the thread's cache. Null where it is in neither; the first access
-   * finds it then.
-   */
-  @ForceInline
-  public static TableShadow shadowBeside(Object array, Object holder, Object kept, long field) {
-    if (!WORDS || !ON) {
-      return null;
-    }
-    TableShadow shadow = (TableShadow) kept;
-    return shadow != null && shadow.refersTo(array) && !shadow.isStale()
-        ? shadow
-        : putBeside(array, holder, field);
-  }
-
-  /** Puts the shadow beside the field, where the thread has it in its cache. */
-  @DontInline
-  private static TableShadow putBeside(Object array, Object holder, long field) {
-    try {
-      TableShadow shadow = array == null ? null : Threads.current().arrays.cached(array);
-      if (shadow == null || shadow.isStale()) {
-        return null;
-      }
-      keep(holder, shadow, field);
-      return shadow;
-    } catch (Throwable error) {
-      Faults.caught("load of an array", error);
-      return null;
-    }
-  }
-
-  @DontInline
-  private static void checkKept(
-      Object array,
-      int index,
-      Object holder,
-      TableShadow kept,
-      ThreadState t,
-      long field,
-      int site,
-      Moment moment) {
-    try {
-      if (array == null
-          || DETECTOR.ignores(site, moment.writes())
-          || isPutOff(array, index, t, site, moment)) {
-        return;
-      }
-      TableShadow shadow = kept;
-      if (kept == null || !kept.isOf(array)) {
-        shadow = t.arrays.shadowOf(array);
-        keep(holder, shadow, field);
-      }
-      checkNow(array, shadow, index, t, site, moment);
-    } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
-    }
-  }
-
-  /**
-   * Keeps the shadow of an array beside the field that has the array. Who sees it, by a race too,
-   * asks it for its array before it trusts it; another one may be put in its place at any time.
-   */
-  private static void keep(Object holder, TableShadow shadow, long field) {
-    if (!shadow.isKept() || shadow.isLarge() || !ShadowTable.mayHold()) {
-      return;
-    }
-    MemberOffsets offsets = Sites.classRecord((int) (field >>> 32)).offsetsIn(holder);
-    long offset = offsets == null ? -1 : offsets.shadow((int) field);
-    if (offset >= 0) {
-      U.putReferenceRelease(holder, offset, shadow);
-    }
-  }
-
-  @DontInline
-  private static void checkElement(
-      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
-    try {
-      if (!isPutOff(array, index, t, site, moment)) {
-        checkNow(array, found, index, t, site, moment);
-      }
-    } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
-    }
-  }
-
-  @DontInline
-  private static void checkNow(
-      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
-    TableShadow shadow = found.isStale() ? t.arrays.shadowOf(array) : found;
-    boolean within = index >= 0 && index < shadow.length(); // else the access is about to fail
-    if (!within || t.inRuntime) {
-      return;
-    }
-    int added = t.history.added();
-    if (check(t, shadow, index, site, moment.writes())) {
-      Races.element(t, array, index, site, moment);
-    }
-    Values.note(t, added, array, index, site, moment);
-  }
-
-  // ---- elements accessed one after the other in code that cannot synchronize --------------------
-
-  /**
-   * At the start of a method that cannot synchronize, and whose accesses may be put off, if the
-   * thread has used the class of that number before.
-   *
-   * @return where 0 is written in the place of the call of {@link #quietEnds}, if that overflows
-   */
-  @ForceInline
-  public static int[] quietBegins(ThreadState t, int used) {
-    return EPOCHS ? begin(t, used) : NOTHING_PUT_OFF;
-  }
-
-  @DontInline
-  private static int[] begin(ThreadState t, int used) {
-    try {
-      if (t.footprints == null) {
-        t.footprints = new Footprints();
-      }
-      boolean known = used == 0 || SyncHooks.isKnownUse(t, used);
-      return t.footprints.begin(t.epoch, known && !t.hasToldPresent() ? t.clock : null);
-    } catch (Throwable error) {
-      Faults.caught("start of a method", error);
-      return NOTHING_PUT_OFF;
-    }
-  }
-
-  /** Where such a method is left. */
-  @ForceInline
-  public static void quietEnds(ThreadState t) {
-    if (EPOCHS && t.footprints != null && t.footprints.end()) {
-      enterAll(t);
-    }
-  }
-
-  /** After many turns of a loop of such a method, which need not end. */
-  @DontInline
-  public static void quietGoesOn(ThreadState t) {
-    if (EPOCHS && t.footprints != null && t.footprints.isOpen()) {
-      enterAll(t);
-    }
-  }
-
-  @DontInline
-  private static void enterAll(ThreadState t) {
-    try {
-      Footprints footprints = t.footprints;
-      if (!isUnchanged(footprints, t)) {
-        footprints.drop();
-        return;
-      }
-      for (int i = 0; i < footprints.size(); i++) {
-        enterRange(t, i);
-      }
-      footprints.empty();
-    } catch (Throwable error) {
-      Faults.caught("accesses to array elements", error);
-    }
-  }
-
-  /** Whether the thread has neither learned nor told anything since the stretch began. */
-  private static boolean isUnchanged(Footprints footprints, ThreadState t) {
-    return footprints.isOf(t.epoch, t.clock) && !t.hasToldPresent();
-  }
-
-  /** Whether an access is put off until its range ends: it need not be checked now. */
-  private static boolean isPutOff(Object array, int index, ThreadState t, int site, Moment moment) {
-    return EPOCHS
-        && t.footprints != null
-        && t.footprints.isOpen()
-        && putOff(array, index, t, site, moment.writes());
-  }
-
-  private static boolean putOff(Object array, int index, ThreadState t, int site, boolean write) {
-    Footprints footprints = t.footprints;
-    if (t.inRuntime || t.heldReads != null || array == null || Stacks.isWanted(site)) {
-      return false;
-    }
-    if (!isUnchanged(footprints, t)) {
-      footprints.drop();
-      return false;
-    }
-    int number = footprints.find(array, index, write);
-    if (number >= 0) {
-      if (footprints.range(number).add(index, site)) {
-        return true;
-      }
-      enterRange(t, number); // accessed again, for which the fast path is made
-      footprints.follows(array, index, write);
-      return false;
-    }
-    if (!footprints.follows(array, index, write)) {
-      return false;
-    }
-    number = footprints.room(write);
-    enterRange(t, number);
-    footprints.range(number).begin(array, index, site);
-    t.epochUsed = true; // as if it were entered: the epoch ends with the next release
-    return true;
-  }
-
-  /** Enters what was put off of one range, and takes it out. */
-  @DontInline
-  private static void enterRange(ThreadState t, int number) {
-    Footprints.Range range = t.footprints.range(number);
-    boolean write = t.footprints.isWritten(number);
-    Object array = range.take();
-    if (array == null) {
-      return;
-    }
-    boolean late = t.reportsLate;
-    t.reportsLate = true;
-    try {
-      boolean isShort = range.to() - range.from() < SitePatterns.PERIOD;
-      int site = isShort ? 0 : SitePatterns.number(range.sites());
-      if (site != 0) {
-        run(array, range.from(), range.to(), t, site, write);
-        return;
-      }
-      for (int i = range.from(); i < range.to(); i++) {
-        run(array, i, i + 1, t, range.sites()[i & SitePatterns.PERIOD - 1], write);
-      }
-    } finally {
-      t.reportsLate = late;
-    }
-  }
-
-  /** A read of the elements from {@code from} up to, not including, {@code to}. */
-  public static void readRange(Object array, int from, int to, int site) {
-    range(array, from, to, site, false);
-  }
-
-  /** A write of the elements from {@code from} up to, not including, {@code to}. */
-  public static void writeRange(Object array, int from, int to, int site) {
-    range(array, from, to, site, true);
-  }
-
-  private static void range(Object array, int from, int to, int site, boolean write) {
-    if (ON && array != null && array.getClass().isArray()) {
-      run(array, from, to, Threads.current(), site, write);
-    }
-  }
-
-  /** As {@link #run}, in the middle of a loop, which this is kept out of. */
-  @DontInline
-  public static void changed(
-      Object array, int from, int to, ThreadState t, int site, boolean write) {
-    run(array, from, to, t, site, write);
-  }
-
-  /**
-   * Accesses to the elements from {@code from} up to, not including, {@code to}, all made since the
-   * thread last synchronized.
-   *
-   * @param site that of all, or the number of a pattern, see {@link SitePatterns}
-   */
-  @ForceInline
-  public static void run(Object array, int from, int to, ThreadState t, int site, boolean write) {
-    if (ON && array != null && from < to) {
-      checkRange(array, from, to, t, site, write);
-    }
-  }
-
-  @DontInline
-  private static void checkRange(
-      Object array, int from, int to, ThreadState t, int site, boolean write) {
-    try {
-      if (t.inRuntime) {
-        return;
-      }
-      ShadowRoom.lookWhereGrown();
-      TableShadow shadow = t.arrays.shadowOf(array);
-      if (!shadow.isKept()) {
-        ShadowRoom.leftOut();
-        return;
-      }
-      int end = Math.min(to, shadow.length());
-      int begin = Math.max(from, 0);
-      if (EPOCHS
-          && end - begin < TableShadow.SHORT_RANGE
-          && afterRedundant(t, shadow, begin, end, write) == end) {
-        return;
-      }
-      if (EPOCHS && t.ranges.has(shadow, begin, end, t.epoch, write)) {
-        return;
-      }
-      for (int i = begin; i < end; i++) {
-        if (WORDS) {
-          i = DETECTOR.run(t, shadow, i, end, site, write);
-          i = afterRedundant(t, shadow, i, end, write);
-          if (i == end) {
-            break;
-          }
-        }
-        int of = SitePatterns.at(site, i);
-        if (check(t, shadow, i, of, write)) {
-          Races.element(t, array, i, of, write);
-        }
-      }
-      if (EPOCHS && t.heldReads == null) {
-        t.ranges.keep(shadow, begin, end, t.epoch, write);
-      }
-    } catch (Throwable error) {
-      Faults.caught("access to a range of an array", error);
-    }
-  }
-
-  /** The first location from {@code from} on whose access is not redundant; {@code end} if none. */
-  private static int afterRedundant(
-      ThreadState t, TableShadow shadow, int from, int end, boolean write) {
-    int i = from;
-    while (i < end) {
-      long[] words = shadow.words(i);
-      if (words == null) {
-        return i;
-      }
-      int chunkEnd = Math.min(end, (i | TableShadow.CHUNK - 1) + 1);
-      for (; i < chunkEnd; i++) {
-        int w = TableShadow.wordIndex(i);
-        boolean redundant =
-            write
-                ? DETECTOR.isRedundantWrite(t, words[w], words[w + 1])
-                : DETECTOR.isRedundantRead(t, words[w], words[w + 1]);
-        if (!redundant) {
-          return i;
-        }
-      }
-    }
-    return end;
   }
 
   /** The state of the current thread; null where neither accesses nor order are looked at. */
