@@ -637,8 +637,14 @@ public class FastTrackDetector extends HappensBeforeDetector {
   @Override
   public boolean readAtomic(ThreadState t, Object base, long slot, Object side, int site) {
     HeldReads held = t.heldReads;
-    return (held == null || !held.hold(base, slot, side, site))
+    return (held == null || !held.holdAtomic(base, slot, side, site))
         && atomic(t, base, slot, side, site, false);
+  }
+
+  @Override
+  public boolean checkAtomicRead(
+      ThreadState t, Object base, long slot, Object side, int site, HeldReads held) {
+    return checkPlain(t, base, slot, side, site, false) && held.isStillValid();
   }
 
   @Override

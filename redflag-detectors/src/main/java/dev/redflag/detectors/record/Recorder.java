@@ -213,7 +213,7 @@ public final class Recorder extends Detector {
   @Override
   @ReservedStackAccess
   public boolean readAtomic(ThreadState t, Object base, long slot, Object side, int site) {
-    if (t.holdsBack(base, slot, side, site)) {
+    if (t.heldReads != null && t.heldReads.holdAtomic(base, slot, side, site)) {
       return false;
     }
     lock();

@@ -95,6 +95,12 @@ public abstract class Detector implements ThreadObserver {
     return checkRead(t, base, slot, side, site) && held.isStillValid();
   }
 
+  /** The same for a read that was told by {@link #readAtomic}. */
+  public boolean checkAtomicRead(
+      ThreadState t, Object base, long slot, Object side, int site, HeldReads held) {
+    return checkRead(t, base, slot, side, site, held);
+  }
+
   /** A thread writes a location; parameters and result as of {@link #read}. */
   public abstract boolean write(ThreadState t, Object base, long slot, Object side, int site);
 

@@ -58,7 +58,7 @@ public final class Stamps {
     check(t, held, true);
   }
 
-  /** Checks what is held as plain reads: nobody looked at the stamp. */
+  /** Checks what is held as any other reads: nobody looked at the stamp. */
   static void flush(ThreadState t) {
     HeldReads held = t.heldReads;
     if (held != null) {
@@ -68,17 +68,26 @@ public final class Stamps {
   }
 
   private static void check(ThreadState t, HeldReads held, boolean validated) {
-    Detector detector = Detectors.installed();
     for (int i = 0; i < held.size(); i++) {
-      boolean race =
-          validated
-              ? detector.checkRead(t, held.base(i), held.slot(i), held.side(i), held.site(i), held)
-              : detector.read(t, held.base(i), held.slot(i), held.side(i), held.site(i));
-      if (race) {
+      if (races(t, held, i, validated)) {
         report(t, held, i);
       }
     }
     dropped += held.outdated();
+  }
+
+  private static boolean races(ThreadState t, HeldReads held, int i, boolean validated) {
+    Detector detector = Detectors.installed();
+    Object base = held.base(i);
+    Object side = held.side(i);
+    if (held.isAtomic(i)) {
+      return validated
+          ? detector.checkAtomicRead(t, base, held.slot(i), side, held.site(i), held)
+          : detector.readAtomic(t, base, held.slot(i), side, held.site(i));
+    }
+    return validated
+        ? detector.checkRead(t, base, held.slot(i), side, held.site(i), held)
+        : detector.read(t, base, held.slot(i), side, held.site(i));
   }
 
   private static void report(ThreadState t, HeldReads held, int i) {

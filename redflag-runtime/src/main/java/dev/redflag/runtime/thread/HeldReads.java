@@ -2,6 +2,7 @@ package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.sync.SyncObject;
+import java.util.Arrays;
 
 /**
  * Reads that a thread makes under a stamp of a {@code StampedLock}, without its lock: whether they
@@ -27,6 +28,7 @@ public final class HeldReads {
   private Object[] sides = new Object[16];
   private long[] slots = new long[16];
   private int[] sites = new int[16];
+  private boolean[] atomic = new boolean[16];
   private int size;
   private int outdated;
 
@@ -50,6 +52,15 @@ public final class HeldReads {
     return true;
   }
 
+  /** The same for a read that is atomic, and races with plain writes alone. */
+  public boolean holdAtomic(Object base, long slot, Object side, int site) {
+    boolean held = hold(base, slot, side, site);
+    if (held) {
+      atomic[size - 1] = true;
+    }
+    return held;
+  }
+
   private void grow() {
     int n = size << 1;
     Object[] b = new Object[n];
@@ -60,6 +71,7 @@ public final class HeldReads {
     System.arraycopy(sides, 0, d, 0, size);
     System.arraycopy(slots, 0, s, 0, size);
     System.arraycopy(sites, 0, i, 0, size);
+    atomic = Arrays.copyOf(atomic, n);
     bases = b;
     sides = d;
     slots = s;
@@ -84,6 +96,10 @@ public final class HeldReads {
 
   public int site(int i) {
     return sites[i];
+  }
+
+  public boolean isAtomic(int i) {
+    return atomic[i];
   }
 
   /** How many races were found that a later writer may have made. */
