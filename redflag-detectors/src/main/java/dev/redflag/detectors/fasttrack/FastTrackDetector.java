@@ -407,7 +407,8 @@ public class FastTrackDetector extends HappensBeforeDetector {
     }
     long mine = Epoch.at(t.epoch, site);
     t.epochUsed = true;
-    if (!ReadSets.replace(set, before, mine)
+    if (knowsAnother(t, set)
+        || !ReadSets.replace(set, before, mine)
         || U.getLongVolatile(base, Slot.writeOffset(slot)) != w
         || sets.get(Slot.ordinal(slot)) != set
         || ReadSets.wordOf(set, t.number) != mine) {
@@ -418,6 +419,16 @@ public class FastTrackDetector extends HappensBeforeDetector {
     }
     Stacks.remember(t, site);
     return true;
+  }
+
+  /** Whether the read of another thread is to be dropped from a set, which takes the lock. */
+  private static boolean knowsAnother(ThreadState t, long[] set) {
+    for (long word : set) {
+      if (word != Epoch.NONE && Epoch.thread(word) != t.number && t.knows(word)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Lets the fast path see that the thread has read a shared location in its present epoch. */
