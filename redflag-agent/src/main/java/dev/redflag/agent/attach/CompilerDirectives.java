@@ -31,6 +31,7 @@ final class CompilerDirectives {
       List.of(
           "CompileCommand",
           "CompileOnly",
+          ":Flags=",
           "CompilerDirectives",
           "CompilationMode",
           "-TieredCompilation",
@@ -63,7 +64,7 @@ final class CompilerDirectives {
       String answer = add();
       return answer.contains("directives added") ? null : answer.strip();
     } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
-      return e.toString();
+      return (e.getCause() == null ? e : e.getCause()).toString();
     }
   }
 
