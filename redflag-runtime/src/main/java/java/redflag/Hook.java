@@ -205,20 +205,15 @@ public final class Hook {
   /**
    * Before an array load in a loop.
    *
-   * @param lastArray the array of the last access at this place, or null
-   * @param lastShadow what this hook returned for it, or null
+   * @param lastShadow what this hook returned at the last access at this place, or null
    * @return the array's shadow, to be given back at the next access at this place
    */
   @Hidden
   @ForceInline
   public static TableShadow readArray(
-      Object array,
-      int index,
-      Object lastArray,
-      TableShadow lastShadow,
-      ThreadState thread,
-      int site) {
-    return ElementHooks.readArray(array, index, lastArray, lastShadow, thread, site);
+      Object array, int index, TableShadow lastShadow, ThreadState thread, int site) {
+
+    return ElementHooks.readArray(array, index, lastShadow, thread, site);
   }
 
   /**
@@ -234,27 +229,21 @@ public final class Hook {
   public static TableShadow readArray(
       Object array,
       int index,
-      Object lastArray,
       TableShadow lastShadow,
       ThreadState thread,
       int counter,
       int start,
       int site) {
-    return ElementHooks.readArray(
-        array, index, lastArray, lastShadow, thread, counter == start, site);
+    return ElementHooks.readArray(array, index, lastShadow, thread, counter == start, site);
   }
 
   /** Before an array store in a loop; see the hook for loads. */
   @Hidden
   @ForceInline
   public static TableShadow writeArray(
-      Object array,
-      int index,
-      Object lastArray,
-      TableShadow lastShadow,
-      ThreadState thread,
-      int site) {
-    return ElementHooks.writeArray(array, index, lastArray, lastShadow, thread, site);
+      Object array, int index, TableShadow lastShadow, ThreadState thread, int site) {
+
+    return ElementHooks.writeArray(array, index, lastShadow, thread, site);
   }
 
   /**

@@ -397,6 +397,11 @@ class AgentIT {
   }
 
   @Test
+  void aLoopKeepsNoArrayAliveThatItHasAccessed() {
+    assertThat(watched().run("programs.Dropped")).isEqualTo(new Outcome(0, "true\ntrue\n", ""));
+  }
+
+  @Test
   void aSecondAgentIsIgnored() {
     Outcome outcome = watched().agent(ForkedJvm.agentJar(), "haltOnRace").run("programs.Racy");
     assertThat(outcome.status()).isZero();

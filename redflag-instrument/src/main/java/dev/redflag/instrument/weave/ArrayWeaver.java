@@ -111,14 +111,13 @@ final class ArrayWeaver {
     return 0;
   }
 
-  /** The hook of an access whose last array and shadow are kept in two variables. */
+  /** The hook of an access whose last array's shadow is kept in a variable. */
   private static void bound(
       Body body, Emitter before, AbstractInsnNode insn, int site, Hooks hook) {
-    int array = body.bound.get(insn);
+    int shadow = body.bound.get(insn);
     before
         .op(DUP2) //                                           array index array index
-        .local(Opcodes.ALOAD, array)
-        .local(Opcodes.ALOAD, array + 1)
+        .local(Opcodes.ALOAD, shadow)
         .pushThread(body);
     CountedLoop loop = body.firstTurns.get(insn);
     Hooks called = hook;
@@ -127,12 +126,9 @@ final class ArrayWeaver {
       called = Hooks.READ_ARRAY_FIRST;
     }
     before
-        .push(site) //                     array index array index last shadow thread [turn] site
+        .push(site) //                     array index array index shadow thread [turn] site
         .call(called) //                                       array index shadow
-        .local(Opcodes.ASTORE, array + 1)
-        .op(DUP2)
-        .op(POP) //                                            array index array
-        .local(Opcodes.ASTORE, array); //                      array index
+        .local(Opcodes.ASTORE, shadow); //                      array index
   }
 
   /** Ahead of a store of one slot, or a call with such a last argument. */

@@ -45,9 +45,7 @@ final class Body {
   /** Whether hooks are kept short, since the method is long. */
   final boolean compact;
 
-  /**
-   * Array accesses whose last array and shadow are kept in local variables, with the first of them.
-   */
+  /** Array accesses whose last array's shadow is kept in a local variable, with that variable. */
   Map<AbstractInsnNode, Integer> bound = Map.of();
 
   /** Loads of arrays from fields, beside which the shadows of the arrays are kept. */

@@ -26,14 +26,13 @@ import org.objectweb.asm.tree.analysis.Frame;
  * Accesses to arrays that a field has: the array's shadow is looked for in a member beside the
  * field, not in a table.
  *
- * <p>Code that loads the array right before the access: from the load of the field to the access
- * runs one piece of code, into which nothing jumps. Over that piece two variables keep the object
- * that has the field, and what the member holds; no frame names them.
+ * <p>Outside of loops, code that loads the array right before the access: from the load of the
+ * field to the access runs one piece of code, into which nothing jumps. Over that piece two
+ * variables keep the object that has the field, and what the member holds; no frame names them.
  *
- * <p>In loops, accesses that keep the last array and its shadow in two variables ({@link
- * KeptLocals}), and whose array is loaded ahead of all loops: there these are set to the array and
- * what the member holds, so that the first access of a short loop finds its shadow as the later
- * ones do.
+ * <p>In loops, accesses that keep their last array's shadow in a variable ({@link KeptLocals}), and
+ * whose array is loaded ahead of all loops: there it is set to what the member holds, so that the
+ * first access of a short loop finds its shadow as the later ones do.
  */
 final class FieldArrays {
   private static final int MAX_INSTRUCTIONS = 2_000;
@@ -75,8 +74,7 @@ final class FieldArrays {
       }
       AbstractInsnNode load = loadOf(code, i, frames[i]);
       Integer from = load == null ? null : at.get(load);
-      boolean ahead = from != null && inLoop[i] && !inLoop[from];
-      if (from == null || !ahead && !isStraight(code, from, i, targets)) {
+      if (from == null || inLoop[from] || !inLoop[i] && !isStraight(code, from, i, targets)) {
         continue;
       }
       Load bound = body.fieldArrays.get(load);
@@ -84,7 +82,7 @@ final class FieldArrays {
         bound = load(body, (FieldInsnNode) load);
         body.fieldArrays.put(load, bound);
       }
-      if (bound != null && ahead) {
+      if (bound != null && inLoop[i]) {
         bound.inLoops().add(code[i]);
       } else if (bound != null) {
         body.ofFieldArrays.put(code[i], bound);
@@ -190,13 +188,11 @@ final class FieldArrays {
       Integer last = body.bound.get(access);
       if (last != null) {
         after
-            .op(DUP)
-            .op(DUP) //                       array array array
+            .op(DUP) //                       array array
             .local(ALOAD, load.holder())
             .local(ALOAD, load.shadow())
             .add(new LdcInsnNode(load.number()))
-            .call(Hooks.SHADOW_BESIDE) //     array array shadow
-            .local(ASTORE, last + 1)
+            .call(Hooks.SHADOW_BESIDE) //     array shadow
             .local(ASTORE, last); //          array
       }
     }

@@ -23,15 +23,15 @@ enum Hooks {
   WRITE_ARRAY("writeArray", "(Ljava/lang/Object;II)V"),
   READ_ARRAY_BOUND(
       "readArray",
-      "(Ljava/lang/Object;ILjava/lang/Object;Ldev/redflag/runtime/shadow/TableShadow;"
+      "(Ljava/lang/Object;ILdev/redflag/runtime/shadow/TableShadow;"
           + "Ldev/redflag/runtime/thread/ThreadState;I)Ldev/redflag/runtime/shadow/TableShadow;"),
   READ_ARRAY_FIRST(
       "readArray",
-      "(Ljava/lang/Object;ILjava/lang/Object;Ldev/redflag/runtime/shadow/TableShadow;"
+      "(Ljava/lang/Object;ILdev/redflag/runtime/shadow/TableShadow;"
           + "Ldev/redflag/runtime/thread/ThreadState;III)Ldev/redflag/runtime/shadow/TableShadow;"),
   WRITE_ARRAY_BOUND(
       "writeArray",
-      "(Ljava/lang/Object;ILjava/lang/Object;Ldev/redflag/runtime/shadow/TableShadow;"
+      "(Ljava/lang/Object;ILdev/redflag/runtime/shadow/TableShadow;"
           + "Ldev/redflag/runtime/thread/ThreadState;I)Ldev/redflag/runtime/shadow/TableShadow;"),
   READ_ARRAY_OF_FIELD(
       "readArray",

@@ -13,12 +13,12 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * What a woven method keeps in local variables of its own for its hooks: the thread's state, where
- * it has a loop, a monitor or many accesses; for each array access in a loop, the array that it
- * accessed last and that array's shadow; and the turns of its loops where it is a quiet method.
- * Where the array stays the same, its shadow is not looked up again.
+ * it has a loop, a monitor or many accesses; for each array access in a loop, the shadow of the
+ * array that it accessed last, which does not keep that alive; and the turns of its loops where it
+ * is a quiet method. Where the array stays the same, its shadow is not looked up again.
  *
- * <p>The variables are set at the method's start and known to every frame. They keep an array alive
- * no longer than the method runs.
+ * <p>The variables are set at the method's start and known to every frame. Those of counted loops
+ * keep an array alive no longer than the method runs.
  */
 final class KeptLocals {
   /** Accesses of one method that get variables for their array; any more go without. */
@@ -61,12 +61,9 @@ final class KeptLocals {
     }
     Map<AbstractInsnNode, Integer> bound = new HashMap<>();
     for (AbstractInsnNode access : arrays) {
-      int array = body.reserveLocal();
       int shadow = body.reserveLocal();
-      bound.put(access, array);
-      types.add("java/lang/Object");
+      bound.put(access, shadow);
       types.add(SHADOW);
-      start.op(Opcodes.ACONST_NULL).local(Opcodes.ASTORE, array);
       start.op(Opcodes.ACONST_NULL).local(Opcodes.ASTORE, shadow);
     }
     body.bound = bound;

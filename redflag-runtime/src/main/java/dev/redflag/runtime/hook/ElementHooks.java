@@ -100,14 +100,14 @@ public final class ElementHooks {
   /** As {@link #readArray(Object, int, int)}, with the shadow of the last array at hand. */
   @ForceInline
   public static TableShadow readArray(
-      Object array, int index, Object lastArray, TableShadow lastShadow, ThreadState t, int site) {
+      Object array, int index, TableShadow lastShadow, ThreadState t, int site) {
     if (!WORDS) {
       if (ON && array != null) {
         checkFound(array, null, index, t, site, Moment.READ);
       }
       return null;
     }
-    if (array == lastArray && lastShadow != null) {
+    if (isShadowOf(array, lastShadow)) {
       if (!DETECTOR.isRedundantRead(t, lastShadow, index)) {
         checkElement(array, lastShadow, index, t, site, Moment.READ);
       }
@@ -122,35 +122,35 @@ public final class ElementHooks {
    */
   @ForceInline
   public static TableShadow readArray(
-      Object array,
-      int index,
-      Object lastArray,
-      TableShadow lastShadow,
-      ThreadState t,
-      boolean first,
-      int site) {
-    return first || array != lastArray
-        ? readArray(array, index, lastArray, lastShadow, t, site)
+      Object array, int index, TableShadow lastShadow, ThreadState t, boolean first, int site) {
+
+    return first || !isShadowOf(array, lastShadow)
+        ? readArray(array, index, lastShadow, t, site)
         : lastShadow;
   }
 
   /** As {@link #writeArray(Object, int, int)}, with the shadow of the last array at hand. */
   @ForceInline
   public static TableShadow writeArray(
-      Object array, int index, Object lastArray, TableShadow lastShadow, ThreadState t, int site) {
+      Object array, int index, TableShadow lastShadow, ThreadState t, int site) {
     if (!WORDS) {
       if (ON && array != null) {
         checkFound(array, null, index, t, site, Moment.BEFORE_WRITE);
       }
       return null;
     }
-    if (array == lastArray && lastShadow != null) {
+    if (isShadowOf(array, lastShadow)) {
       if (!DETECTOR.isRedundantWrite(t, lastShadow, index)) {
         checkElement(array, lastShadow, index, t, site, Moment.BEFORE_WRITE);
       }
       return lastShadow;
     }
     return firstElement(array, index, t, site, Moment.BEFORE_WRITE);
+  }
+
+  @ForceInline
+  private static boolean isShadowOf(Object array, TableShadow shadow) {
+    return array != null && shadow != null && shadow.refersTo(array);
   }
 
   /** An access to another array than the last one at its place. */
