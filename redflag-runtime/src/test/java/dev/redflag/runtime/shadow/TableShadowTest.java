@@ -60,7 +60,12 @@ class TableShadowTest {
     ArrayCache cache = new ArrayCache();
     for (int i = 0; i < 200_000; i++) {
       long[] array = new long[512];
-      cache.shadowOf(array).base(17);
+      TableShadow shadow = cache.shadowOf(array);
+      assertThat(shadow.isKept()).isTrue();
+      shadow.base(17);
+      if (i % 4_000 == 0) {
+        Garbage.collect(); // left to itself, the collector may come only when the heap is full
+      }
     }
     // 1.6 GB of shadows were made: without sweeps on the way they would not have fitted into the
     // heap.
