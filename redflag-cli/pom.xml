@@ -124,6 +124,8 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.redflag.cli.Main</mainClass>
                   <manifestEntries>
+                    <!-- SQLite loads native code, of which JDK 24 and newer would warn. -->
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Title>Redflag</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Add-Exports>java.base/jdk.internal.misc java.base/jdk.internal.vm.annotation</Add-Exports>
