@@ -14,25 +14,24 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  * entry goes when its referent goes. No reference queue: polling one takes locks that the program's
  * own JDK code is observed to take.
  *
- * <p><b>Representation.</b> Segments by hash, each an open-addressed array of {@link
- * IdentityEntry}. A slot is filled once; an array changes in no other way. Where a segment is half
- * full it is built anew from the entries that live, in an array of the size that they need, and the
- * old one stays as it was for those who still read it.
+ * <p><b>Representation.</b> Segments by hash, each with its {@link IdentityEntries}. Where these
+ * are full they are built anew from those that live, with the room that they need, and the old ones
+ * stay for those who still read them.
  *
  * <p><b>Common case.</b> {@link #find}: the hash of the object, one or two probes.
  *
- * <p><b>A soft table</b> holds its arrays by soft references alone once its entries weigh
- * something: where the JVM would have to tell the program that memory ran out, it takes them first,
- * and with them all entries that no thread has at hand. The table then starts anew. {@link #stay},
- * called after each collection, makes them look used, so that they are not taken before.
+ * <p><b>A soft table</b> holds its entries by soft references alone once they weigh something:
+ * where the JVM would have to tell the program that memory ran out, it takes them first, all that
+ * no thread has at hand. The table then starts anew. {@link #stay}, called after each collection,
+ * makes them look used, so that they are not taken before.
  *
  * <p><b>Rare cases.</b> Dead entries are dropped when their segment is built anew, and by {@link
  * #sweep}, which an insertion calls when enough was added since the last sweep and a collection
  * came between, and the {@link Sweeper} now and then.
  *
- * <p><b>Memory ordering.</b> An entry is put with a release store into an array that is published
- * by a volatile write; readers take both in that order. A reader on a replaced array misses only
- * what was put after the replacement, that is, nothing that happened before its lookup began.
+ * <p><b>Memory ordering.</b> A segment's entries are published by a volatile write. A reader on
+ * replaced ones misses only what was put after the replacement, that is, nothing that happened
+ * before its lookup began.
  *
  * <p><b>Progress.</b> Readers are wait-free. Writers of one segment exclude each other by a short
  * lock, for one insertion or one rebuilding.
@@ -41,7 +40,6 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  */
 public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   private static final int SEGMENT_BITS = 4;
-  private static final int INITIAL_SLOTS = 1 << 6;
 
   /** Weight that may be added before the first sweep: little where the heap is small. */
   private static final long MIN_SWEEP_WEIGHT =
@@ -65,7 +63,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
 
   private final boolean isSoft;
 
-  /** Whether the arrays are held: those of a soft table as long as they weigh little. */
+  /** Whether the entries are held: those of a soft table as long as they weigh little. */
   private volatile boolean held = true;
 
   /** Weight at which the next sweep is due. */
@@ -76,47 +74,44 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
 
   private static final long SWEEPING = Memory.offset(IdentityTable.class, "sweeping");
 
-  /** A part of the table; its array is replaced and filled under its lock. */
+  /** A part of the table; its entries are replaced and filled under its lock. */
   private static final class Segment {
     private final IdentityTable<?> table;
 
     static final long LOCK = Memory.offset(Segment.class, "lock");
 
-    /** Null where the table does not hold its arrays. */
-    private volatile IdentityEntry[] slots;
+    /** Null where the table does not hold its entries. */
+    private volatile IdentityEntries entries;
 
     /** Null in a table that is not soft. */
-    private volatile SoftReference<IdentityEntry[]> soft;
-
-    /** Slots that are filled; guarded by the lock. */
-    int used;
+    private volatile SoftReference<IdentityEntries> soft;
 
     @SuppressWarnings("unused") // through LOCK
     volatile int lock;
 
     Segment(IdentityTable<?> table) {
       this.table = table;
-      replace(new IdentityEntry[INITIAL_SLOTS]);
+      replace(new IdentityEntries(0));
     }
 
-    /** The array; null where it was taken. */
-    IdentityEntry[] slots() {
-      IdentityEntry[] there = slots;
-      return there != null ? there : (IdentityEntry[]) Memory.U.getReference(soft, REFERENT);
+    /** The entries; null where they were taken. */
+    IdentityEntries entries() {
+      IdentityEntries there = entries;
+      return there != null ? there : (IdentityEntries) Memory.U.getReference(soft, REFERENT);
     }
 
-    void replace(IdentityEntry[] by) {
+    void replace(IdentityEntries by) {
       if (table.isSoft) {
         soft = new SoftReference<>(by);
       }
       keep(by);
     }
 
-    /** Holds the array, unless the table has just let its arrays go. */
-    void keep(IdentityEntry[] array) {
-      slots = array;
+    /** Holds the entries, unless the table has just let them go. */
+    void keep(IdentityEntries kept) {
+      entries = kept;
       if (!table.held) {
-        slots = null;
+        entries = null;
       }
     }
   }
@@ -154,30 +149,18 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   /** The entry of {@code referent}, or null where it has none. */
   public final E find(Object referent) {
     int hash = System.identityHashCode(referent);
-    return find(segment(hash).slots(), referent, hash);
+    return find(segment(hash).entries(), referent, hash);
   }
 
   @SuppressWarnings("unchecked")
-  private E find(IdentityEntry[] slots, Object referent, int hash) {
-    if (slots == null) {
-      return null;
-    }
-    int mask = slots.length - 1;
-    for (int i = hash & mask; ; i = i + 1 & mask) {
-      IdentityEntry e = (IdentityEntry) Memory.U.getReferenceAcquire(slots, slot(i));
-      if (e == null) {
-        return null;
-      }
-      if (e.hash == hash && e.refersTo(referent)) {
-        return (E) e;
-      }
-    }
+  private E find(IdentityEntries entries, Object referent, int hash) {
+    return entries == null ? null : (E) entries.find(referent, hash);
   }
 
   /** The entry of {@code referent}, made now where it had none. */
   public final E get(Object referent) {
     int hash = System.identityHashCode(referent);
-    E found = find(segment(hash).slots(), referent, hash);
+    E found = find(segment(hash).entries(), referent, hash);
     return found != null ? found : insert(referent, hash);
   }
 
@@ -201,69 +184,34 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   private E insert(Segment segment, Object referent, int hash) {
     Memory.lock(segment, Segment.LOCK);
     try {
-      IdentityEntry[] slots = segment.slots();
-      if (slots == null) {
+      IdentityEntries entries = segment.entries();
+      if (entries == null) {
         return null;
       }
-      E found = find(slots, referent, hash);
+      E found = find(entries, referent, hash);
       if (found != null) {
         return found;
       }
       E made = create(referent, hash);
-      if (segment.used >= slots.length >> 1) {
-        slots = rebuild(segment, slots);
+      if (entries.isFull()) {
+        entries = rebuild(segment, entries);
       }
-      place(slots, made);
-      segment.used++;
+      entries.add(made);
       return made;
     } finally {
       segment.lock = 0; // by no call: the stack may have overflowed
     }
   }
 
-  /** Replaces the array of a segment by one with the living entries only, at most a third full. */
+  /** Replaces the entries of a segment by those that live. */
   @ReservedStackAccess
   @DontInline
-  private static IdentityEntry[] rebuild(Segment segment, IdentityEntry[] old) {
-    int living = 0;
-    for (IdentityEntry e : old) {
-      if (e != null && !e.refersTo(null)) {
-        living++;
-      }
+  private static IdentityEntries rebuild(Segment segment, IdentityEntries old) {
+    IdentityEntries living = old.living();
+    if (living != old) {
+      segment.replace(living);
     }
-    int size = INITIAL_SLOTS;
-    while (size < living * 3) {
-      size <<= 1;
-    }
-    IdentityEntry[] slots = new IdentityEntry[size];
-    int used = 0;
-    for (IdentityEntry e : old) {
-      if (e == null) {
-        continue;
-      }
-      if (!e.refersTo(null)) { // one that lived when they were counted may have died since
-        place(slots, e);
-        used++;
-      } else {
-        e.dispose();
-      }
-    }
-    segment.replace(slots);
-    segment.used = used;
-    return slots;
-  }
-
-  private static void place(IdentityEntry[] slots, IdentityEntry e) {
-    int mask = slots.length - 1;
-    int i = e.hash & mask;
-    while (slots[i] != null) {
-      i = i + 1 & mask;
-    }
-    Memory.U.putReferenceRelease(slots, slot(i), e);
-  }
-
-  private static long slot(int i) {
-    return Memory.REFERENCES + ((long) i << Memory.REFERENCE_SHIFT);
+    return living;
   }
 
   private Segment segment(int hash) {
@@ -278,7 +226,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
     if (isSoft && held && roughWeight() >= LIGHT) {
       held = false;
       for (Segment segment : segments) {
-        segment.slots = null;
+        segment.entries = null;
       }
     }
     ShadowRoom.grew(bytes);
@@ -321,7 +269,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
     for (Segment segment : segments) {
       Memory.lock(segment, Segment.LOCK);
       try {
-        segment.keep(segment.slots());
+        segment.keep(segment.entries());
       } finally {
         Memory.unlock(segment, Segment.LOCK);
       }
@@ -332,26 +280,8 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   private static long sweep(Segment segment) {
     Memory.lock(segment, Segment.LOCK);
     try {
-      IdentityEntry[] slots = segment.slots();
-      if (slots == null) {
-        return 0;
-      }
-      long weight = 0;
-      boolean dead = false;
-      for (IdentityEntry e : slots) {
-        if (e != null) {
-          weight += e.weight();
-          dead |= e.refersTo(null);
-        }
-      }
-      if (dead) {
-        slots = rebuild(segment, slots);
-        weight = 0;
-        for (IdentityEntry e : slots) {
-          weight += e == null ? 0 : e.weight();
-        }
-      }
-      return weight;
+      IdentityEntries entries = segment.entries();
+      return entries == null ? 0 : rebuild(segment, entries).weight();
     } finally {
       Memory.unlock(segment, Segment.LOCK);
     }
@@ -360,7 +290,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   @Override
   public final void stay() {
     for (Segment segment : segments) {
-      SoftReference<IdentityEntry[]> soft = segment.soft;
+      SoftReference<IdentityEntries> soft = segment.soft;
       if (soft != null) {
         soft.get();
       }
@@ -377,16 +307,12 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   private static void giveUp(Segment segment) {
     Memory.lock(segment, Segment.LOCK);
     try {
-      IdentityEntry[] slots = segment.slots();
-      if (slots == null) {
+      IdentityEntries entries = segment.entries();
+      if (entries == null) {
         return;
       }
-      for (IdentityEntry e : slots) {
-        if (e != null && e.giveUp()) {
-          e.clear(); // threads that have it at hand do not find it any more
-        }
-      }
-      rebuild(segment, slots);
+      entries.giveUp();
+      rebuild(segment, entries);
     } finally {
       Memory.unlock(segment, Segment.LOCK);
     }
@@ -395,7 +321,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   /** Whether the JVM has taken entries that the table was not begun anew after. */
   final boolean isTaken() {
     for (Segment segment : segments) {
-      if (segment.slots() == null) {
+      if (segment.entries() == null) {
         return true;
       }
     }
@@ -407,8 +333,8 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
     for (Segment segment : segments) {
       Memory.lock(segment, Segment.LOCK);
       try {
-        segment.replace(new IdentityEntry[INITIAL_SLOTS]);
-        segment.used = 0;
+        segment.replace(new IdentityEntries(0));
+
       } finally {
         segment.lock = 0;
       }
@@ -419,7 +345,8 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   public final int size() {
     int size = 0;
     for (Segment segment : segments) {
-      size += segment.used;
+      IdentityEntries entries = segment.entries();
+      size += entries == null ? 0 : entries.used();
     }
     return size;
   }
@@ -428,10 +355,8 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   public final long weight() {
     long weight = 0;
     for (Segment segment : segments) {
-      IdentityEntry[] slots = segment.slots();
-      for (int i = 0; slots != null && i < slots.length; i++) {
-        weight += slots[i] == null ? 0 : slots[i].weight();
-      }
+      IdentityEntries entries = segment.entries();
+      weight += entries == null ? 0 : entries.weight();
     }
     return weight;
   }
