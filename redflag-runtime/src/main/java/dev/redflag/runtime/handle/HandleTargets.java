@@ -7,7 +7,6 @@ import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.site.Sites;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
-import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import jdk.internal.vm.annotation.DontInline;
@@ -20,8 +19,10 @@ import jdk.internal.vm.annotation.DontInline;
 public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
   private static final HandleTargets TABLE = new HandleTargets();
 
-  /** Targets of {@code Unsafe} by class and offset: a cache, racily read and written. */
-  private static final OffsetTarget[] OFFSETS = new OffsetTarget[1 << 8];
+  /** No field lies beyond this offset, in bytes. */
+  private static final int MAX_OFFSET = 1 << 21;
+
+  private static final HandleTarget[] NONE = {};
 
   /**
    * Whether a method handle was made of a VarHandle: those that are none are told by their class.
@@ -33,26 +34,19 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
 
   private HandleTargets() {}
 
-  /** What is known of a handle. */
+  /** What is known of a handle, or of a class whose fields are accessed by their offsets. */
   static final class Entry extends IdentityEntry {
     /** Null until found; every thread finds the same. */
     volatile HandleTarget target;
 
+    /** By offset, as far as found. Written racily: what is lost is found again. */
+    volatile HandleTarget[] fields = NONE;
+
+    /** The same for static fields, whose offsets may be those of the others. */
+    volatile HandleTarget[] statics = NONE;
+
     Entry(Object referent, int hash) {
       super(referent, hash);
-    }
-  }
-
-  /** An immutable entry of the cache. */
-  private static final class OffsetTarget {
-    final WeakReference<Class<?>> owner;
-    final long offset;
-    final HandleTarget target;
-
-    OffsetTarget(Class<?> owner, long offset, HandleTarget target) {
-      this.owner = new WeakReference<>(owner);
-      this.offset = offset;
-      this.target = target;
     }
   }
 
@@ -165,17 +159,34 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
 
   /** The location in an object at an offset, as {@code Unsafe} has it. */
   private static HandleTarget at(Object base, long offset) {
-    Class<?> c = base.getClass();
-    boolean isStatic = base instanceof Class<?>;
-    Class<?> owner = isStatic ? (Class<?>) base : c;
-    int i = (System.identityHashCode(owner) * 31 + (int) offset) & OFFSETS.length - 1;
-    OffsetTarget cached = OFFSETS[i];
-    if (cached != null && cached.offset == offset && cached.owner.refersTo(owner)) {
-      return cached.target;
+    if (offset < 0 || offset > MAX_OFFSET) {
+      return HandleTarget.NOTHING;
     }
-    HandleTarget found = isStatic ? ofStatic(base, offset) : instance(c, offset);
-    OFFSETS[i] = new OffsetTarget(owner, offset, found);
+    boolean isStatic = base instanceof Class<?>;
+    Entry entry = TABLE.get(isStatic ? base : base.getClass());
+    HandleTarget[] known = isStatic ? entry.statics : entry.fields;
+    HandleTarget found = offset < known.length ? known[(int) offset] : null;
+    return found != null ? found : firstAt(entry, base, (int) offset);
+  }
+
+  @DontInline
+  private static HandleTarget firstAt(Entry entry, Object base, int offset) {
+    HandleTarget found;
+    if (base instanceof Class<?>) {
+      found = ofStatic(base, offset);
+      entry.statics = with(entry.statics, offset, found);
+    } else {
+      found = instance(base.getClass(), offset);
+      entry.fields = with(entry.fields, offset, found);
+    }
     return found;
+  }
+
+  private static HandleTarget[] with(HandleTarget[] known, int offset, HandleTarget found) {
+    HandleTarget[] more = new HandleTarget[Math.max(known.length, offset + 1)];
+    System.arraycopy(known, 0, more, 0, known.length);
+    more[offset] = found;
+    return more;
   }
 
   @DontInline
