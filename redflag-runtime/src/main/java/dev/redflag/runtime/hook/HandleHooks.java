@@ -16,6 +16,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.Cells;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.invoke.MethodHandle;
@@ -389,6 +390,8 @@ public final class HandleHooks {
       return;
     }
     int number = (place.mode & AccessModes.ATOMIC) == 0 ? call : Sites.atomic(call);
+    HeldReads held = t.heldReads;
+    int heldBefore = held == null ? 0 : held.size();
     switch (place.kind) {
       case INSTANCE, STATIC -> {
         boolean apart = isApart(mode);
@@ -416,10 +419,17 @@ public final class HandleHooks {
       }
       case SEGMENT, UNKNOWN -> {}
     }
+    if (held != null) {
+      held.madeByHandle(heldBefore, place);
+    }
   }
 
   private static void elements(
       ThreadState t, Object array, long from, int count, int mode, boolean write, int number) {
+    if ((mode & AccessModes.ATOMIC) == 0 && from >= 0 && from <= Integer.MAX_VALUE - count) {
+      RangeHooks.run(array, (int) from, (int) from + count, t, number, write);
+      return;
+    }
     boolean apart = isApart(mode);
     for (long i = from; i < from + count; i++) {
       if (i >= 0

@@ -2,6 +2,7 @@ package dev.redflag.runtime.rule;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -98,8 +99,11 @@ public final class Stamps {
     t.inRuntime = false;
     t.reportsLate = true;
     try {
-      boolean call = site != null && site.operation() != null;
-      if (call && owner != null && owner.getClass() == Object[].class) {
+      HandleTarget target = (HandleTarget) held.target(i);
+      boolean call = target == null && site != null && site.operation() != null;
+      if (target != null && target.field != null) {
+        Races.field(t, target.field, number, false);
+      } else if (call && owner != null && owner.getClass() == Object[].class) {
         Races.state(t, "java.util.ArrayList", number, false); // that of its elements
       } else if (owner != null && owner.getClass().isArray()) {
         Races.element(t, owner, Slot.ordinal(held.slot(i)), number, false);

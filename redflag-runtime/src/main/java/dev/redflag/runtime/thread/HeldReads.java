@@ -29,6 +29,7 @@ public final class HeldReads {
   private long[] slots = new long[16];
   private int[] sites = new int[16];
   private boolean[] atomic = new boolean[16];
+  private Object[] targets = new Object[16];
   private int size;
   private int outdated;
 
@@ -61,6 +62,16 @@ public final class HeldReads {
     return held;
   }
 
+  /** Notes that the reads from a number on were made by a handle, and what that stands for. */
+  public void madeByHandle(int from, Object target) {
+    Arrays.fill(targets, from, size, target);
+  }
+
+  /** What the handle of a read stands for, which its site does not tell; null where it had none. */
+  public Object target(int i) {
+    return targets[i];
+  }
+
   private void grow() {
     int n = size << 1;
     Object[] b = new Object[n];
@@ -72,6 +83,7 @@ public final class HeldReads {
     System.arraycopy(slots, 0, s, 0, size);
     System.arraycopy(sites, 0, i, 0, size);
     atomic = Arrays.copyOf(atomic, n);
+    targets = Arrays.copyOf(targets, n);
     bases = b;
     sides = d;
     slots = s;
