@@ -49,8 +49,8 @@ public final class Oracle {
     Set<Location> variables = new LinkedHashSet<>();
     List<Pair> pairs = new ArrayList<>();
     for (int j = 0; j < events.size(); j++) {
-      for (int i = 0; i < j; i++) {
-        if (conflict(events.get(i), events.get(j)) && !before[j].get(i)) {
+      for (int i = before[j].nextClearBit(0); i < j; i = before[j].nextClearBit(i + 1)) {
+        if (conflict(events.get(i), events.get(j))) {
           pairs.add(new Pair(i, j));
           variables.add(location(events.get(j)));
         }
@@ -65,10 +65,10 @@ public final class Oracle {
     BitSet[] before = new BitSet[events.size()];
     for (int j = 0; j < before.length; j++) {
       before[j] = new BitSet(j);
-      for (int i = j - 1; i >= 0; i--) {
+      for (int i = j - 1; i >= 0; i = before[j].previousClearBit(i - 1)) {
         Event a = events.get(i);
         Event b = events.get(j);
-        if (!before[j].get(i) && (a.thread() == b.thread() || j < valid[i] && edge(a, b))) {
+        if (a.thread() == b.thread() || j < valid[i] && edge(a, b)) {
           before[j].or(before[i]);
           before[j].set(i);
         }
