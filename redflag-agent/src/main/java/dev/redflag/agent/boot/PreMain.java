@@ -101,7 +101,7 @@ public final class PreMain {
   /** The agent's jar. */
   private static File jar() throws Exception {
     ClassLoader loader = PreMain.class.getClassLoader();
-    // By a hidden class: a folder on the class path may have a copy of this one.
+    // By a class that the jar alone has: a folder on the class path may have a copy of this one.
     String name = AgentLoader.FOLDER + AGENT.replace('.', '/') + AgentLoader.SUFFIX;
     URL url = loader == null ? ClassLoader.getSystemResource(name) : loader.getResource(name);
     String path = url.getPath(); // file:/…/redflag.jar!/redflag-agent/…

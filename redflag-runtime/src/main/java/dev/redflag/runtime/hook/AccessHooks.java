@@ -441,13 +441,12 @@ public final class AccessHooks {
     if (offsets.side >= 0) {
       U.putReference(clone, offsets.side, null);
     }
+    FieldSide side = new FieldSide(original, offsets.side);
     for (FieldRecord f : record.fields) {
       long slot = offsets.slot(f.ordinal());
       if (slot > 0) {
         reset(clone, slot);
-        if (site != 0
-            && !t.inRuntime
-            && DETECTOR.read(t, original, slot, new FieldSide(original, offsets.side), site)) {
+        if (site != 0 && !t.inRuntime && DETECTOR.read(t, original, slot, side, site)) {
           Races.field(t, record, f, site, false);
         }
       } else if (offsets.sync(f.ordinal()) >= 0) {

@@ -716,7 +716,7 @@ public final class StateCalls {
       if (end - i < TableShadow.SHORT_RANGE && isRedundant(t, shadow, i, write)) {
         continue;
       }
-      if (WORDS && (array != null || BufferElements.DIRECT.equals(name))) {
+      if (WORDS && end - i > 1 && (array != null || BufferElements.DIRECT.equals(name))) {
         i = DETECTOR.run(t, shadow, i, end, site, write);
         if (i >= end) {
           break;
