@@ -88,6 +88,7 @@
                   <!-- The options name one, the analysis reads with the other; nothing here weaves. -->
                   <artifact>dev.redflag:redflag-instrument</artifact>
                   <includes>
+                    <include>dev/redflag/instrument/Optimization.class</include>
                     <include>dev/redflag/instrument/Pruning.class</include>
                     <include>dev/redflag/instrument/ObjectsCalls*.class</include>
                     <include>dev/redflag/instrument/StateMethods.class</include>

@@ -92,6 +92,28 @@ class LocalArrays {
     ((int[]) a)[0] = 1;
   }
 
+  @Expect({})
+  static int comesFromAString() {
+    char[] letters = "ab".toCharArray();
+    letters[0] = letters[1];
+    return new String(letters).length() + "a,b".split(",")[1].length();
+  }
+
+  @Expect({})
+  static Object isOnlyReadByTheJdk() {
+    return String.format("%s %s", "a", java.util.Objects.hash("b", "c"));
+  }
+
+  @Expect({"write [0]"})
+  static Object isKeptByTheJdk() {
+    return java.util.Arrays.asList("a");
+  }
+
+  @Expect({"write [0]"})
+  static Object isTheElementOfAList() {
+    return java.util.List.of(new int[] {1});
+  }
+
   private static void fill(int[] given) {
     int[] a = given == null ? new int[1] : given;
     a[0] = 1;

@@ -16,6 +16,7 @@ import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.state.CallReceivers;
+import dev.redflag.runtime.state.LocalIterators;
 import dev.redflag.runtime.state.StateCalls;
 import dev.redflag.runtime.state.ValueCalls;
 import dev.redflag.runtime.thread.ThreadState;
@@ -567,6 +568,25 @@ public final class Hook {
   public static void stateCall(
       Object receiver, int index, int method, int site, ThreadState thread) {
     StateCalls.call(receiver, index, method, site, thread);
+  }
+
+  /** Before a method asks, at the site {@code loop}, for an iterator that it keeps to itself. */
+  @Hidden
+  @ForceInline
+  public static void iterating(Object iterable, int loop) {
+    if (AccessHooks.isOn()) {
+      LocalIterators.asking(iterable, loop);
+    }
+  }
+
+  /** Before {@code hasNext} or {@code next} of that iterator. */
+  @Hidden
+  @ForceInline
+  public static void iteratorStep(
+      Object iterator, int loop, int method, int site, ThreadState thread) {
+    if (AccessHooks.isOn()) {
+      LocalIterators.step(iterator, loop, method, site, thread);
+    }
   }
 
   /**

@@ -27,6 +27,13 @@ class PruningIT {
   private static final int COUNT = Integer.getInteger("redflag.programs", 120);
   private static final int FIRST = Integer.getInteger("redflag.programs.first", 0);
 
+  /** Of any two optimizations of loops and arrays, one runs without the other. */
+  private static final List<String> SOME_OFF =
+      List.of(
+          "no-counted-loops:no-covered-accesses:no-local-objects",
+          "no-counted-loops:no-array-fields:no-put-off-releases",
+          "no-footprints:no-covered-accesses:no-first-writes:no-calls-in-place");
+
   @TempDir Path directory;
 
   @Test
@@ -51,11 +58,14 @@ class PruningIT {
 
     assertThat(all).hasSizeBetween(COUNT / 4, COUNT - COUNT / 8);
     assertThat(left).isEqualTo(all);
+    for (String some : SOME_OFF) {
+      assertThat(racing(classes, some)).as(some).isEqualTo(all);
+    }
   }
 
   /** The variables that race, by program. */
   private Map<String, TreeSet<String>> racing(Path classes, String prune) {
-    Path json = directory.resolve(prune + ".json");
+    Path json = directory.resolve(prune.replace(':', '+') + ".json");
     Outcome outcome =
         ForkedJvm.of(Jdk.running())
             .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")

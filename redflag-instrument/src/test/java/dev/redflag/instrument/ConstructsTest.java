@@ -76,7 +76,7 @@ class ConstructsTest {
         }
       }
     }
-    assertThat(tests).hasSize(76);
+    assertThat(tests).hasSize(80);
     return tests;
   }
 

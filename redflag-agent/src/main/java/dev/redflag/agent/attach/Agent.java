@@ -35,7 +35,7 @@ import dev.redflag.instrument.AnnotatedCode;
 import dev.redflag.instrument.CallTables;
 import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.Instrumenter;
-import dev.redflag.instrument.Pruning;
+import dev.redflag.instrument.Optimization;
 import dev.redflag.instrument.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
 import dev.redflag.instrument.jdk.JdkArrays;
@@ -177,7 +177,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
       RuntimeStatistics.request();
     }
     HistorySize.want(options.history());
-    if (options.pruning() == Pruning.OFF) {
+    if (!options.pruning().has(Optimization.PUT_OFF_RELEASES)) {
       PutOff.turnOff();
     }
     Stacks.aim(aims(options));
@@ -238,7 +238,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
   }
 
   private static void direct(Options options, Instrumentation instrumentation) {
-    if (options.pruning() == Pruning.ON) {
+    if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       String refused = CompilerDirectives.give(instrumentation);
       if (refused != null && options.verbose()) {
         StandardError.say("the compilers have no directives, which costs time: " + refused + ".");

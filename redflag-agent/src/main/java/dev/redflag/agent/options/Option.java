@@ -87,7 +87,8 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "on",
-      "Leave out checks that no run can need: on, or off for comparison."),
+      "Leave out checks that no run can need: on; for comparison off, or single"
+          + " optimizations off, as no-counted-loops:no-footprints."),
   PAIR(
       "pair",
       Type.PAIR,

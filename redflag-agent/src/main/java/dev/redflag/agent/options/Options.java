@@ -6,6 +6,7 @@ import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.litehb.LiteHbDetector;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
+import dev.redflag.instrument.Optimization;
 import dev.redflag.instrument.Pruning;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.runtime.thread.HistorySize;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The options in force, checked.
@@ -237,12 +239,25 @@ public record Options(
   }
 
   private static Pruning pruning(String text) throws OptionException {
-    return switch (text) {
-      case "on" -> Pruning.ON;
-      case "off" -> Pruning.OFF;
-      default ->
-          throw new OptionException("option 'prune' is '" + text + "', but must be on or off");
-    };
+    if (text.equals("on") || text.equals("off")) {
+      return text.equals("on") ? Pruning.ON : Pruning.OFF;
+    }
+    Map<String, Optimization> words = new TreeMap<>();
+    for (Optimization optimization : Optimization.values()) {
+      words.put(optimization.offWord(), optimization);
+    }
+    Pruning pruning = Pruning.ON;
+    for (String word : text.split(":", -1)) {
+      if (!words.containsKey(word)) {
+        throw new OptionException(
+            "option 'prune' is '"
+                + text
+                + "', but must be on or off, or some of these with colons between: "
+                + String.join(", ", words.keySet()));
+      }
+      pruning = pruning.without(words.get(word));
+    }
+    return pruning;
   }
 
   private static boolean flag(Option option, Map<Option, String> texts) throws OptionException {

@@ -3,11 +3,13 @@ package dev.redflag.agent.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.redflag.instrument.Optimization;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,17 @@ class OptionReaderTest {
       assertThat(options.session()).isNull();
       assertThat(options.exitCode()).isEqualTo(66);
     }
+  }
+
+  @Test
+  void optimizationsAreTurnedOffOneByOne() throws OptionException {
+    assertThat(read("prune=no-counted-loops:no-footprints").pruning().optimizations())
+        .isEqualTo(
+            EnumSet.complementOf(EnumSet.of(Optimization.COUNTED_LOOPS, Optimization.FOOTPRINTS)));
+    assertThat(read("prune=off").pruning().optimizations()).isEmpty();
+    assertThatThrownBy(() -> read("prune=no-loops"))
+        .isInstanceOf(OptionException.class)
+        .hasMessageContainingAll("'no-loops'", "no-counted-loops");
   }
 
   @Test

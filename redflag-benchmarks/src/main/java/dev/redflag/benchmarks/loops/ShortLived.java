@@ -2,14 +2,18 @@ package dev.redflag.benchmarks.loops;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.DoubleSupplier;
 
 /**
- * Loops over objects of the JDK that live for a few calls, a million each, with the least processor
+ * Loops over objects of the JDK that live for a few calls, 200,000 each, with the least processor
  * time of several runs. Run it plain and with the agent, and divide.
  */
 public final class ShortLived {
-  private static final int TIMES = 1_000_000;
+  private static final int TIMES = 200_000;
 
   private final List<Integer> list = new ArrayList<>();
 
@@ -19,12 +23,38 @@ public final class ShortLived {
     }
   }
 
+  /** Runs the loops that are named, or all. */
   public static void main(String[] args) {
     ShortLived loops = new ShortLived();
-    Timing.print("buffer", loops::buffers);
-    Timing.print("builder", loops::builders);
-    Timing.print("iterator", loops::iterators);
-    Timing.print("array", loops::arrays);
+    Map<String, DoubleSupplier> all = new LinkedHashMap<>();
+    all.put("buffer", loops::buffers);
+    all.put("builder", loops::builders);
+    all.put("iterator", loops::iterators);
+    all.put("array", loops::arrays);
+    all.put("varargs", loops::varargs);
+    all.put("letters", loops::letters);
+    if (args.length > 0) {
+      all.keySet().retainAll(List.of(args));
+    }
+    all.forEach(Timing::print);
+  }
+
+  private double varargs() {
+    long sum = 0;
+    for (int i = 0; i < TIMES; i++) {
+      sum += Objects.hash("key", i & 63);
+    }
+    return sum;
+  }
+
+  private double letters() {
+    long sum = 0;
+    for (int i = 0; i < TIMES; i++) {
+      for (char letter : "letters".toCharArray()) {
+        sum += letter;
+      }
+    }
+    return sum;
   }
 
   private double buffers() {

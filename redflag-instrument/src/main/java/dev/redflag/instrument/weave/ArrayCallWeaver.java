@@ -61,7 +61,7 @@ final class ArrayCallWeaver {
   /** Weaves a call if it is one of those. */
   static void weave(Body body, MethodInsnNode insn, ArrayMethods methods) {
     ArrayMethods.Call call = methods.find(insn.getOpcode(), insn.owner, insn.name, insn.desc);
-    if (call == null) {
+    if (call == null || body.pruned.contains(insn) && LocalCalls.onlyReadsArray(insn)) {
       return;
     }
     ArrayCallWeaver weaver = new ArrayCallWeaver(body, insn, call);

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.weave;
 
 import dev.redflag.instrument.ObjectsCalls;
+import dev.redflag.instrument.Optimization;
 import dev.redflag.runtime.site.AccessShape;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,12 @@ final class Body {
 
   /** Accesses that no thread but the one that runs the method can race with: not checked. */
   final Set<AbstractInsnNode> pruned;
+
+  /** Steps of iterators that stay in the method, with the calls that asked for these. */
+  final Map<AbstractInsnNode, AbstractInsnNode> steps;
+
+  /** The sites of those calls, as far as they are woven. */
+  final Map<AbstractInsnNode, Integer> askedAt = new HashMap<>();
 
   /** Whether the method's frames are expanded. */
   final boolean expanded;
@@ -147,10 +154,9 @@ final class Body {
     this.freeLocal = method.maxLocals;
     Set<AbstractInsnNode> found = Uninitialized.uses(method, plan.internalName());
     this.barred = found == null ? Collections.emptySet() : found;
-    this.pruned =
-        checked && plan.prunes()
-            ? LocalObjects.accesses(method, plan.internalName())
-            : Collections.emptySet();
+    LocalObjects local = checked ? LocalObjects.of(method, plan.internalName()) : LocalObjects.NONE;
+    this.pruned = plan.prunes(Optimization.LOCAL_OBJECTS) ? local.accesses : Set.of();
+    this.steps = plan.prunes(Optimization.LOCAL_ITERATORS) ? local.steps : Map.of();
   }
 
   boolean isStatic() {

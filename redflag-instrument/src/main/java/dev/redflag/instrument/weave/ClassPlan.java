@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.Optimization;
 import dev.redflag.instrument.Pruning;
 import dev.redflag.instrument.Scope;
 import dev.redflag.runtime.site.AccessShape;
@@ -196,8 +197,8 @@ public final class ClassPlan {
   }
 
   /** Whether checks are left out that no run can need. */
-  boolean prunes() {
-    return pruning == Pruning.ON;
+  boolean prunes(Optimization by) {
+    return pruning.has(by);
   }
 
   void sourceFile(String file) {

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.Optimization;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ final class CountedLoops {
   /** The loops of a method that is to be woven. */
   static List<CountedLoop> of(Body body, AbstractInsnNode[] code) {
     if (!body.checked
-        || !body.plan.prunes()
+        || !body.plan.prunes(Optimization.COUNTED_LOOPS)
         || body.compact
         || body.isInitializer()
         || code.length > MAX_INSTRUCTIONS

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.Optimization;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ final class CoveredAccesses {
   /** The accesses of a method that is to be woven, whose loops are known. */
   static Set<AbstractInsnNode> of(Body body, AbstractInsnNode[] code) {
     if (!body.checked
-        || !body.plan.prunes()
+        || !body.plan.prunes(Optimization.COVERED_ACCESSES)
         || body.plan.isSelective()
         || body.isInitializer()
         || code.length > MAX_INSTRUCTIONS

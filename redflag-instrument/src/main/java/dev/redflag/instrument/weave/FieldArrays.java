@@ -5,6 +5,7 @@ import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.GETFIELD;
 
+import dev.redflag.instrument.Optimization;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.ArrayList;
@@ -52,7 +53,10 @@ final class FieldArrays {
 
   /** Finds the accesses of a method into which nothing is woven yet. */
   static void bind(Body body, AbstractInsnNode[] code) {
-    if (!body.checked || !body.plan.prunes() || body.compact || code.length > MAX_INSTRUCTIONS) {
+    if (!body.checked
+        || !body.plan.prunes(Optimization.ARRAY_FIELDS)
+        || body.compact
+        || code.length > MAX_INSTRUCTIONS) {
       return;
     }
     Map<AbstractInsnNode, Integer> at = candidates(body, code);

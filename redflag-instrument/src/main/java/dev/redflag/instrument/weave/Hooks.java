@@ -96,6 +96,8 @@ enum Hooks {
   STATE_CHANGING("stateChanging", "(Ljava/lang/Object;II)Ljava/lang/Object;"),
   STATE_CHANGED("stateChanged", "(Ljava/lang/Object;Ljava/lang/Object;II)V"),
   STATE_CALL_AT("stateCall", "(Ljava/lang/Object;III)V"),
+  ITERATING("iterating", "(Ljava/lang/Object;I)V"),
+  ITERATOR_STEP("iteratorStep", "(Ljava/lang/Object;IIILdev/redflag/runtime/thread/ThreadState;)V"),
   BEFORE_HANDLE("beforeHandle", "(Ljava/lang/Object;Ljava/lang/Object;JII)V"),
   AFTER_HANDLE("afterHandle", "(ZLjava/lang/Object;Ljava/lang/Object;JII)V"),
   EXCHANGED_REFERENCE("exchanged", "(Ljava/lang/Object;Ljava/lang/Object;)Z"),

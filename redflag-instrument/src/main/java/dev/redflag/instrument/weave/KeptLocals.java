@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.Optimization;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ final class KeptLocals {
     boolean[] inLoop = loops(code);
     int accesses = 0;
     boolean loop = !body.loops.isEmpty() || body.isQuiet;
-    boolean monitors = body.plan.prunes() && body.isSynchronized();
+    boolean monitors = body.plan.prunes(Optimization.CALLS_IN_PLACE) && body.isSynchronized();
     for (int i = 0; i < code.length; i++) {
       if (body.barred.contains(code[i])
           || body.pruned.contains(code[i])
@@ -118,7 +119,8 @@ final class KeptLocals {
           accesses++;
           loop |= inLoop[i];
         }
-      } else if (body.plan.prunes() && code[i] instanceof MethodInsnNode call) {
+      } else if (body.plan.prunes(Optimization.CALLS_IN_PLACE)
+          && code[i] instanceof MethodInsnNode call) {
         if (call.owner.startsWith("java/util/") && call.getOpcode() != Opcodes.INVOKESTATIC) {
           accesses++; // of a collection, most likely, which has hooks as well
           loop |= inLoop[i];
@@ -132,7 +134,7 @@ final class KeptLocals {
         accesses++;
         loop |= inLoop[i];
       } else if (code[i].getOpcode() == Opcodes.MONITORENTER) {
-        monitors |= body.plan.prunes();
+        monitors |= body.plan.prunes(Optimization.CALLS_IN_PLACE);
       }
     }
     return loop || monitors || accesses >= MANY;

@@ -1,7 +1,9 @@
 package dev.redflag.instrument.weave;
 
 import java.util.Set;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -50,7 +52,56 @@ final class LocalCalls {
           "java/util/Collection",
           "java/util/AbstractCollection");
 
+  /** Methods that read an array which is their last argument, and hand it to nobody. */
+  private static final Set<String> READERS =
+      Set.of(
+          "java/lang/String.<init>",
+          "java/lang/String.format",
+          "java/lang/String.formatted",
+          "java/lang/String.join",
+          "java/lang/String.valueOf",
+          "java/util/Arrays.hashCode",
+          "java/util/Arrays.toString",
+          "java/util/List.of",
+          "java/util/Objects.hash",
+          "java/util/Set.of");
+
   private LocalCalls() {}
+
+  /** Whether an instruction calls one of {@link #READERS} with such an array. */
+  static boolean onlyReadsArray(AbstractInsnNode insn) {
+    if (!(insn instanceof MethodInsnNode call)
+        || call.desc.indexOf('[') < 0
+        || !READERS.contains(call.owner + "." + call.name)) {
+      return false;
+    }
+    Type[] arguments = Type.getArgumentTypes(call.desc);
+    return arguments.length > 0 && arguments[arguments.length - 1].getSort() == Type.ARRAY;
+  }
+
+  /** Whether it calls a method that returns an array which nobody else has seen. */
+  static boolean returnsNewArray(AbstractInsnNode insn) {
+    return insn instanceof MethodInsnNode call
+        && call.owner.equals("java/lang/String")
+        && (call.name.equals("toCharArray") || call.name.equals("split"));
+  }
+
+  /** Whether it asks what may be a collection of the JDK for its iterator. */
+  static boolean asksForIterator(AbstractInsnNode insn) {
+    return insn instanceof MethodInsnNode call
+        && (call.getOpcode() == Opcodes.INVOKEINTERFACE
+            || call.getOpcode() == Opcodes.INVOKEVIRTUAL)
+        && call.name.equals("iterator")
+        && call.desc.equals("()Ljava/util/Iterator;")
+        && call.owner.startsWith("java/");
+  }
+
+  /** Whether it is one of the two calls by which a loop goes on with an iterator. */
+  static boolean isStep(AbstractInsnNode insn) {
+    return insn instanceof MethodInsnNode call
+        && call.owner.equals("java/util/Iterator")
+        && (call.name.equals("hasNext") || call.name.equals("next"));
+  }
 
   /** The internal names of the classes whose objects are followed. */
   static Set<String> classes() {

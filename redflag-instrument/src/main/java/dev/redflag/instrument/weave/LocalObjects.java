@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -32,21 +33,42 @@ public final class LocalObjects {
   /** The flow of longer methods is not followed: they are few, and it costs time. */
   private static final int MAX_INSTRUCTIONS = 4_000;
 
-  private LocalObjects() {}
+  /** Of a method that has none, or is not followed. */
+  static final LocalObjects NONE = new LocalObjects(Set.of(), Map.of());
+
+  /** The accesses to such objects. */
+  final Set<AbstractInsnNode> accesses;
+
+  /**
+   * The steps of iterators that never leave, through what comes from elsewhere, each with the one
+   * call that asked for its iterator. Whether that is a new one is known when the method runs.
+   */
+  final Map<AbstractInsnNode, AbstractInsnNode> steps;
+
+  private LocalObjects(
+      Set<AbstractInsnNode> accesses, Map<AbstractInsnNode, AbstractInsnNode> steps) {
+    this.accesses = accesses;
+    this.steps = steps;
+  }
 
   /** The accesses to such objects in a method of the class {@code owner}. */
   public static Set<AbstractInsnNode> accesses(MethodNode method, String owner) {
+    return of(method, owner).accesses;
+  }
+
+  static LocalObjects of(MethodNode method, String owner) {
     if (!mayHave(method)) {
-      return Set.of();
+      return NONE;
     }
     Origins origins = new Origins();
     Frame<SourceValue>[] frames;
     try {
       frames = new Analyzer<>(origins).analyze(owner, method);
     } catch (AnalyzerException | RuntimeException e) {
-      return Set.of(); // odd beyond our reading: all is checked
+      return NONE; // odd beyond our reading: all is checked
     }
     Set<AbstractInsnNode> found = Collections.newSetFromMap(new IdentityHashMap<>());
+    Map<AbstractInsnNode, AbstractInsnNode> steps = new IdentityHashMap<>();
     AbstractInsnNode[] code = method.instructions.toArray();
     for (int i = 0; i < code.length; i++) {
       int depth = depth(code[i]);
@@ -54,10 +76,12 @@ public final class LocalObjects {
         SourceValue object = frames[i].getStack(frames[i].getStackSize() - depth);
         if (origins.isLocal(object)) {
           found.add(code[i]);
+        } else if (LocalCalls.isStep(code[i]) && origins.isLocalIterator(object)) {
+          steps.put(code[i], object.insns.iterator().next());
         }
       }
     }
-    return found;
+    return new LocalObjects(found, steps);
   }
 
   /** A glance: false where the method makes no such object or accesses none. */
@@ -68,7 +92,7 @@ public final class LocalObjects {
     boolean makes = false;
     boolean accesses = false;
     for (AbstractInsnNode insn : method.instructions) {
-      makes |= makes(insn);
+      makes |= makes(insn) || LocalCalls.isStep(insn);
       accesses |= depth(insn) > 0;
     }
     return makes && accesses;
@@ -79,6 +103,7 @@ public final class LocalObjects {
     return opcode == Opcodes.NEWARRAY
         || opcode == Opcodes.ANEWARRAY
         || opcode == Opcodes.MULTIANEWARRAY
+        || LocalCalls.returnsNewArray(insn)
         || opcode == Opcodes.NEW && LocalCalls.isFollowed(((TypeInsnNode) insn).desc);
   }
 
@@ -86,6 +111,9 @@ public final class LocalObjects {
    * How deep on the operand stack the object lies that is accessed, its top being 1; 0 for none.
    */
   private static int depth(AbstractInsnNode insn) {
+    if (LocalCalls.onlyReadsArray(insn)) {
+      return 1;
+    }
     return isCall(insn)
         ? Type.getArgumentTypes(((MethodInsnNode) insn).desc).length + 1
         : Elements.depthOfArray(insn.getOpcode());
@@ -116,11 +144,19 @@ public final class LocalObjects {
 
     boolean isLocal(SourceValue value) {
       for (AbstractInsnNode origin : value.insns) {
-        if (origin == ELSEWHERE || left.contains(origin)) {
+        if (origin == ELSEWHERE || left.contains(origin) || LocalCalls.asksForIterator(origin)) {
           return false;
         }
       }
       return !value.insns.isEmpty();
+    }
+
+    boolean isLocalIterator(SourceValue value) {
+      if (value.insns.size() != 1) {
+        return false;
+      }
+      AbstractInsnNode origin = value.insns.iterator().next();
+      return LocalCalls.asksForIterator(origin) && !left.contains(origin);
     }
 
     private void leaves(SourceValue value) {
@@ -195,8 +231,13 @@ public final class LocalObjects {
     @Override
     public SourceValue naryOperation(AbstractInsnNode insn, List<? extends SourceValue> values) {
       boolean call = isCall(insn) || isInitialization(insn);
-      for (SourceValue value : call ? values.subList(1, values.size()) : values) {
+      int end = values.size() - (LocalCalls.onlyReadsArray(insn) ? 1 : 0);
+      for (SourceValue value : values.subList(call ? 1 : 0, end)) {
         leaves(value);
+      }
+      if (LocalCalls.asksForIterator(insn) && values.get(0).insns.contains(ELSEWHERE)) {
+        leaves(values.get(0));
+        return new SourceValue(1, insn);
       }
       return isCall(insn) && LocalCalls.returnsReceiver((MethodInsnNode) insn)
           ? values.get(0)

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.Optimization;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class NewObjects {
   /** The writes of a method; none where it is no such constructor. */
   static Set<AbstractInsnNode> writes(Body body, AbstractInsnNode[] code) {
     if (!body.checked
-        || !body.plan.prunes()
+        || !body.plan.prunes(Optimization.FIRST_WRITES)
         || !body.isConstructor()
         || !body.plan.isSuperclass("java/lang/Object")
         || body.losesThis()

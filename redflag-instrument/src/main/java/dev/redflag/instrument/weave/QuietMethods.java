@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.Optimization;
 import java.util.HashSet;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
@@ -25,7 +26,7 @@ final class QuietMethods {
   /** Whether a method that is to be woven is one. */
   static boolean isOne(Body body, AbstractInsnNode[] code) {
     if (!body.checked
-        || !body.plan.prunes()
+        || !body.plan.prunes(Optimization.FOOTPRINTS)
         || body.plan.isSelective()
         || body.compact
         || body.isInitializer()

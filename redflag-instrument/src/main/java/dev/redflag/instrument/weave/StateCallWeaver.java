@@ -18,6 +18,7 @@ import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
 import dev.redflag.instrument.ObjectsCalls;
+import dev.redflag.instrument.Optimization;
 import dev.redflag.instrument.StateMethods;
 import dev.redflag.runtime.state.StateCalls;
 import dev.redflag.runtime.state.StateTable;
@@ -58,7 +59,7 @@ final class StateCallWeaver {
       streamed(body, insn, endsShort);
       return;
     }
-    if (body.plan.prunes() && body.plan.extendsObject(insn.owner)) {
+    if (body.plan.prunes(Optimization.CALLS_IN_PLACE) && body.plan.extendsObject(insn.owner)) {
       return; // the state of a JDK object is that of a superclass
     }
     int flags = methods.number(insn.owner, StreamUse.nameOf(body, insn), insn.desc);
@@ -78,6 +79,16 @@ final class StateCallWeaver {
       return;
     }
     Emitter before = Emitter.before(body.code, insn);
+    if (body.steps.containsValue(insn)) { //  collection
+      before.op(DUP).push(site).call(Hooks.ITERATING); // collection
+      body.askedAt.put(insn, site);
+    }
+    Integer loop = body.askedAt.get(body.steps.get(insn));
+    if (loop != null) { //  iterator
+      before.op(DUP).push(loop).push(number).push(site); // iterator iterator loop number site
+      before.pushThread(body).call(Hooks.ITERATOR_STEP); // iterator
+      return;
+    }
     Type[] arguments = Type.getArgumentTypes(insn.desc);
     if ((flags & StateMethods.KEYED) != 0) {
       keyed(body, insn, arguments, flags, number, site);

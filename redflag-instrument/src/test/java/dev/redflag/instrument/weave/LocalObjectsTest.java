@@ -11,6 +11,8 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -26,17 +28,37 @@ class LocalObjectsTest {
 
   @TestFactory
   List<DynamicTest> callsOnObjectsThatStayAreFoundAndNoOthers() throws IOException {
+    return eachMethod(SUBJECT, 21, LocalObjectsTest::check);
+  }
+
+  @TestFactory
+  List<DynamicTest> stepsOfIteratorsThatStayAreFoundAndNoOthers() throws IOException {
+    String subject = "subject/LocalIterators";
+    return eachMethod(
+        subject,
+        6,
+        method -> {
+          List<AbstractInsnNode> steps =
+              Stream.of(method.instructions.toArray()).filter(LocalCalls::isStep).toList();
+          assertThat(steps).isNotEmpty();
+          assertThat(LocalObjects.of(method, subject).steps)
+              .containsOnlyKeys(method.name.startsWith("stays") ? steps : List.of());
+        });
+  }
+
+  private List<DynamicTest> eachMethod(String name, int count, Consumer<MethodNode> check)
+      throws IOException {
     ClassNode subject = new ClassNode();
-    try (InputStream in = getClass().getResourceAsStream("/" + SUBJECT + ".class")) {
+    try (InputStream in = getClass().getResourceAsStream("/" + name + ".class")) {
       new ClassReader(in).accept(subject, 0);
     }
     List<DynamicTest> tests = new ArrayList<>();
     for (MethodNode method : subject.methods) {
       if (!method.name.contains("$") && !method.name.equals("<init>")) {
-        tests.add(DynamicTest.dynamicTest(method.name, () -> check(method)));
+        tests.add(DynamicTest.dynamicTest(method.name, () -> check.accept(method)));
       }
     }
-    assertThat(tests).hasSize(21);
+    assertThat(tests).hasSize(count);
     return tests;
   }
 

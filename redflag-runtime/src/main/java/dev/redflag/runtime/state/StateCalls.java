@@ -259,10 +259,7 @@ public final class StateCalls {
           access(t, receiver, effect.reported(), false, site);
         }
         if (effect.field() >= 0) {
-          passed(t, receiver, effect, effect.isOnReturn() ? "" : method, site);
-          if (effect.entry() >= 0 && method.equals("next")) {
-            recent(t).add(receiver);
-          }
+          wentThrough(t, receiver, effect, effect.isOnReturn() ? "" : method, site);
         }
       }
       case ENTRY -> entry(t, receiver, effect, access.write(), site);
@@ -275,6 +272,15 @@ public final class StateCalls {
           t.stateSite = each ? site | EACH : site;
         }
       }
+    }
+  }
+
+  /** Before a method of an iterator: what it does beside its own state. */
+  static void wentThrough(
+      ThreadState t, Object iterator, StateEffect effect, String method, int site) {
+    passed(t, iterator, effect, method, site);
+    if (effect.entry() >= 0 && method.equals("next")) {
+      recent(t).add(iterator);
     }
   }
 

@@ -73,6 +73,9 @@ final class StateEffects extends IdentityEntry {
   /** Whether it is one that looks at all that it is given first. */
   private final boolean checking;
 
+  /** Whether this is a class of collections that make a new iterator each time. */
+  private final boolean makesIterators;
+
   /** Whether this is a class of formats. */
   private final boolean ofText;
 
@@ -103,6 +106,7 @@ final class StateEffects extends IdentityEntry {
     checking = turning && row.name().equals("java.util.Collections$CheckedMap");
     ofText = concerned && row.name().startsWith("java.text.");
     compared = concerned && COMPARED.contains(row.name()) ? declaringEquals(c) : null;
+    makesIterators = LocalIterators.areMadeBy(c);
     map = StateOwners.field(c);
     comparing = c.getClassLoader() == null && COMPARING.contains(c.getName());
     size = concerned && !isJdk(c) ? offset(c, "size") : -1;
@@ -157,6 +161,11 @@ final class StateEffects extends IdentityEntry {
   /** See the field. */
   BufferLayout buffer() {
     return buffer;
+  }
+
+  /** See the field. */
+  boolean makesIterators() {
+    return makesIterators;
   }
 
   static StateEffects of(Class<?> c) {

@@ -93,6 +93,27 @@ class IdentityTableTest {
   }
 
   @Test
+  void insertionsDropWhatACollectionHasFound() {
+    Table table = new Table();
+    Object[] later = new Object[1_000];
+    List<Object> earlier = new ArrayList<>();
+    for (int i = 0; i < 20_000; i++) {
+      earlier.add(new Object());
+      table.get(earlier.get(i));
+    }
+    earlier.clear();
+    Garbage.collect();
+
+    for (int i = 0; i < later.length; i++) { // some for each segment, and too few to fill one
+      later[i] = new Object();
+      table.get(later[i]);
+    }
+
+    assertThat(table.disposed).hasValue(20_000);
+    assertThat(later).allMatch(o -> table.find(o) != null);
+  }
+
+  @Test
   void growsNoLargerThanWhatLives() {
     Table table = new Table();
     for (int round = 0; round < 20; round++) {
