@@ -14,6 +14,7 @@ import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.hook.SyncHooks;
+import dev.redflag.runtime.rule.Stamps;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.state.CallReceivers;
 import dev.redflag.runtime.state.LocalIterators;
@@ -1042,6 +1043,20 @@ public final class Hook {
   @Hidden
   public static void notifying(Object monitor) {
     SyncHooks.notifying(monitor);
+  }
+
+  // ---- optimistic reads -------------------------------------------------------------------------
+
+  /** A method has put what may be the stamp of an optimistic read into a variable. */
+  @Hidden
+  public static void stampKept(long stamp, boolean confined, int site) {
+    Stamps.kept(thread(), stamp, confined, site);
+  }
+
+  /** It is not going to look at that any more. */
+  @Hidden
+  public static void stampDone(int site) {
+    Stamps.done(thread(), site);
   }
 
   /** At the start of a finalizer. */

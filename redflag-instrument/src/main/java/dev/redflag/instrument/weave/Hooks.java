@@ -131,6 +131,8 @@ enum Hooks {
   BOXED_FLOAT("boxed", "(F)Ljava/lang/Object;"),
   BOXED_DOUBLE("boxed", "(D)Ljava/lang/Object;"),
   HANDLE_MADE("handleMade", "(Ljava/lang/Object;)V"),
+  STAMP_KEPT("stampKept", "(JZI)V"),
+  STAMP_DONE("stampDone", "(I)V"),
   FENCE("fence", "(I)V"),
   CONSTRUCTED("constructed", "(Ljava/lang/Object;)V"),
   REACHABLE("reachable", "(Ljava/lang/Object;)V"),

@@ -49,10 +49,12 @@ final class MethodWeaver {
     body.covered = CoveredAccesses.of(body, original);
     body.compared = body.checked ? ObjectsCalls.in(original) : Map.of();
     body.isQuiet = QuietMethods.isOne(body, original);
+    StampWeaver stamps = new StampWeaver(body, original);
     FieldArrays.bind(body, original);
     KeptLocals.bind(body, original);
     body.isQuiet &= body.stretch >= 0; // else the class is read again
     ExitWeaver exits = new ExitWeaver(body);
+    stamps.weave();
     boolean checked = body.checked;
     for (int i = 0; i < original.length; i++) {
       AbstractInsnNode insn = original[i];
@@ -85,6 +87,7 @@ final class MethodWeaver {
       Emitter.atStart(body.code).local(Opcodes.ALOAD, 0).call(Hooks.FINALIZING);
     }
     MonitorWeaver.guardExits(body);
+    stamps.guard();
     return body.code.size() != original.length;
   }
 

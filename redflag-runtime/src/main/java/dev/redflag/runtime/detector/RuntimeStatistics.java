@@ -7,6 +7,7 @@ import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncTable;
+import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.Threads;
 
 /**
@@ -33,27 +34,50 @@ public final class RuntimeStatistics {
     Detector detector = Detectors.installed();
     String[] first = detector == null ? new String[0] : detector.statistics();
     String[] second = {
-      "threads seen", Long.toString(Threads.seen()),
-      "threads living", Integer.toString(Threads.living()),
-      "thread numbers given out", Integer.toString(Threads.numbers()),
-      "thread numbers reused", Long.toString(Threads.reuse()),
-      "thread numbers taken by force", Long.toString(Threads.forcedReuse()),
-      "threads that share a number", Long.toString(Threads.sharedNumbers()),
-      "thread numbers used up", Long.toString(Threads.exhaustedNumbers()),
-      "shadows of arrays", Integer.toString(ShadowTable.ARRAYS.size()),
-      "bytes of them", Long.toString(ShadowTable.ARRAYS.weight()),
-      "shadows of JDK objects", Integer.toString(ShadowTable.STATES.size()),
-      "shadows of objects not woven", Integer.toString(ShadowTable.UNWOVEN.size()),
-      "monitors", Integer.toString(SyncTable.MONITORS.size()),
-      "locks, tasks and the like", Integer.toString(SyncTable.OBJECTS.size()),
-      "call chains taken for the history", Long.toString(Stacks.taken()),
-      "call chains that would have taken too long", Long.toString(Stacks.skipped()),
-      "sites", Integer.toString(Sites.count()),
-      "sites without a number", Integer.toString(Sites.dropped()),
-      "site numbers given again", Integer.toString(Sites.recycled()),
-      "accesses put off and lost", Long.toString(Footprints.dropped()),
-      "short locks taken from the dead", Integer.toString(Memory.stolen()),
-      "faults of Redflag itself", Integer.toString(Faults.count())
+      "threads seen",
+      Long.toString(Threads.seen()),
+      "threads living",
+      Integer.toString(Threads.living()),
+      "thread numbers given out",
+      Integer.toString(Threads.numbers()),
+      "thread numbers reused",
+      Long.toString(Threads.reuse()),
+      "thread numbers taken by force",
+      Long.toString(Threads.forcedReuse()),
+      "threads that share a number",
+      Long.toString(Threads.sharedNumbers()),
+      "thread numbers used up",
+      Long.toString(Threads.exhaustedNumbers()),
+      "shadows of arrays",
+      Integer.toString(ShadowTable.ARRAYS.size()),
+      "bytes of them",
+      Long.toString(ShadowTable.ARRAYS.weight()),
+      "shadows of JDK objects",
+      Integer.toString(ShadowTable.STATES.size()),
+      "shadows of objects not woven",
+      Integer.toString(ShadowTable.UNWOVEN.size()),
+      "monitors",
+      Integer.toString(SyncTable.MONITORS.size()),
+      "locks, tasks and the like",
+      Integer.toString(SyncTable.OBJECTS.size()),
+      "optimistic reads not checked",
+      Long.toString(HeldReads.dropped()),
+      "call chains taken for the history",
+      Long.toString(Stacks.taken()),
+      "call chains that would have taken too long",
+      Long.toString(Stacks.skipped()),
+      "sites",
+      Integer.toString(Sites.count()),
+      "sites without a number",
+      Integer.toString(Sites.dropped()),
+      "site numbers given again",
+      Integer.toString(Sites.recycled()),
+      "accesses put off and lost",
+      Long.toString(Footprints.dropped()),
+      "short locks taken from the dead",
+      Integer.toString(Memory.stolen()),
+      "faults of Redflag itself",
+      Integer.toString(Faults.count())
     };
     String[] all = new String[first.length + second.length];
     System.arraycopy(first, 0, all, 0, first.length);

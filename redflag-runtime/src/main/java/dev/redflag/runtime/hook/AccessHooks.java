@@ -18,6 +18,7 @@ import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.FieldSide;
 import dev.redflag.runtime.site.MemberOffsets;
 import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.misc.Unsafe;
@@ -427,7 +428,12 @@ public final class AccessHooks {
       for (Class<?> c = original.getClass(); c != null; c = c.getSuperclass()) {
         ClassRecord record = Sites.classRecord(c);
         if (record != null) {
+          HeldReads held = t.heldReads;
+          int heldBefore = held == null ? 0 : held.size();
           cloned(t, original, clone, c, record, site);
+          if (held != null) {
+            held.describe(heldBefore, record);
+          }
         }
       }
     } catch (Throwable error) {

@@ -420,7 +420,7 @@ public final class HandleHooks {
       case SEGMENT, UNKNOWN -> {}
     }
     if (held != null) {
-      held.madeByHandle(heldBefore, place);
+      held.describe(heldBefore, place);
     }
   }
 

@@ -139,7 +139,7 @@ public final class RuleBuilder {
   /** A stamped lock is turned into another mode; none for a plain edge. */
   public RuleBuilder convert(Path path, EdgeKind to) {
     before(new StampSteps.Converting(path, to));
-    after(Condition.TRUE, new StampSteps.Converted(path, to), new StampSteps.NotConverted());
+    after(Condition.TRUE, new StampSteps.Converted(path, to), new StampSteps.NotConverted(to));
     return this;
   }
 

@@ -86,20 +86,26 @@ final class StampSteps {
       if (to != EdgeKind.SHARED_LOCK) {
         gave(t, sync, true);
       }
+      if (to != EdgeKind.EDGE || Stamps.isOpen(t, sync)) {
+        DETECTOR.acquire(t, sync, EdgeKind.VOLATILE);
+        Stamps.valid(t, sync); // that of an optimistic read
+      }
       if (to == EdgeKind.EDGE) {
         Stamps.begin(t, sync, f.primitive);
       } else {
-        DETECTOR.acquire(t, sync, EdgeKind.VOLATILE);
-        Stamps.end(t, sync, true); // that of an optimistic read, which is valid
         take(t, sync, to == EdgeKind.SHARED_LOCK);
       }
     }
   }
 
   /** The lock was not turned. */
-  record NotConverted() implements Step {
+  record NotConverted(EdgeKind to) implements Step {
     @Override
     public void run(ThreadState t, CallFrame f) {
+      Stamps.invalid(t, f.kept);
+      if (to == EdgeKind.EDGE) {
+        Stamps.begin(t, f.kept, 0);
+      }
       EdgeSteps.retract(
           t, f, t.locks.holds(f.kept, false) ? EdgeKind.EXCLUSIVE_LOCK : EdgeKind.SHARED_LOCK);
     }
@@ -122,7 +128,7 @@ final class StampSteps {
     public void run(ThreadState t, CallFrame f) {
       SyncObject sync = sync(path, f);
       DETECTOR.acquire(t, sync, EdgeKind.VOLATILE);
-      Stamps.end(t, sync, true);
+      Stamps.valid(t, sync);
     }
   }
 
@@ -130,7 +136,7 @@ final class StampSteps {
   record Invalid(Path path) implements Step {
     @Override
     public void run(ThreadState t, CallFrame f) {
-      Stamps.end(t, sync(path, f), false);
+      Stamps.invalid(t, sync(path, f));
     }
   }
 }

@@ -3,13 +3,17 @@ package dev.redflag.runtime.rule;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.HandleTarget;
+import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.HeldReads;
+import dev.redflag.runtime.thread.HeldReads.Read;
+import dev.redflag.runtime.thread.Stamp;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
@@ -18,99 +22,183 @@ import dev.redflag.runtime.thread.ThreadState;
  * notice of such readers. A wrong one has them dropped, and counted. Where the stamp is never
  * looked at they are plain reads.
  *
+ * <p>A stamp is closed by the first look at it, or by the next stamp, unless a method keeps it for
+ * another look; see docs/decisions/optimistic-reads.md. Reads wait for all stamps that are open.
+ *
  * <p>This can hide a race: of a read under one lock's stamp with a write that another lock guards,
  * where the write comes later. It does not make that race safe.
  */
 public final class Stamps {
-  private static long dropped;
-
   private Stamps() {}
 
-  /** The number of reads that a wrong stamp had dropped. */
-  public static long dropped() {
-    return dropped;
-  }
-
-  /** From now on the thread's reads are held back, those of an earlier stamp no longer. */
+  /** From now on the thread's reads are held back under a stamp. */
   static void begin(ThreadState t, SyncObject lock, long stamp) {
-    flush(t);
-    t.heldReads = new HeldReads(lock, stamp);
+    for (Stamp s = innermost(t); s != null; s = s.outer) {
+      s.isOpen &= s.keeper != 0;
+    }
+    settle(t);
+    HeldReads held = t.heldReads == null ? new HeldReads(t) : t.heldReads;
+    held.open(lock, stamp);
+    t.heldReads = held;
   }
 
-  /** The lock was taken: what was read before was not validated. */
+  /**
+   * The method that has just got a stamp, at a site, keeps it until it says {@link #done}.
+   *
+   * @param confined whether it hands the stamp to nothing but the lock
+   */
+  public static void kept(ThreadState t, long stamp, boolean confined, int site) {
+    Stamp s = innermost(t);
+    if (s != null && s.value == stamp && s.keeper == 0) {
+      s.keeper = site;
+      s.isFollowed = confined;
+    }
+  }
+
+  /** That method looks at it no more. One that may have been handed on waits for its first look. */
+  public static void done(ThreadState t, int site) {
+    if (innermost(t) == null || t.inRuntime) {
+      return;
+    }
+    t.inRuntime = true; // a call chain that were taken here would not be that of a read
+    try {
+      for (Stamp s = innermost(t); s != null; s = s.outer) {
+        if (s.keeper == site) {
+          s.keeper = 0;
+          s.isOpen &= !s.isFollowed;
+          settle(t);
+          return;
+        }
+      }
+    } catch (Throwable error) {
+      Faults.caught("end of an optimistic read", error);
+    } finally {
+      t.inRuntime = false;
+    }
+  }
+
+  /** The lock was taken: what was read since the last look at its stamp was not validated. */
   static void taken(ThreadState t, SyncObject lock) {
-    HeldReads held = t.heldReads;
-    if (held != null && held.lock == lock) {
-      flush(t);
+    for (Stamp s = innermost(t); s != null; s = s.outer) {
+      s.isOpen &= s.lock != lock;
     }
+    settle(t);
   }
 
-  /** The stamp was looked at. */
-  static void end(ThreadState t, SyncObject lock, boolean right) {
-    HeldReads held = t.heldReads;
-    if (held == null || held.lock != lock) {
-      return;
-    }
-    t.heldReads = null;
-    if (!right) {
-      dropped += held.size(); // racy: a count for people
-      return;
-    }
-    check(t, held, true);
-  }
-
-  /** Checks what is held as any other reads: nobody looked at the stamp. */
-  static void flush(ThreadState t) {
-    HeldReads held = t.heldReads;
-    if (held != null) {
-      t.heldReads = null;
-      check(t, held, false);
-    }
-  }
-
-  private static void check(ThreadState t, HeldReads held, boolean validated) {
-    for (int i = 0; i < held.size(); i++) {
-      if (races(t, held, i, validated)) {
-        report(t, held, i);
+  /** Whether the thread reads under a stamp of a lock. */
+  static boolean isOpen(ThreadState t, SyncObject lock) {
+    for (Stamp s = innermost(t); s != null; s = s.outer) {
+      if (s.isOpen && s.lock == lock) {
+        return true;
       }
     }
-    dropped += held.outdated();
+    return false;
   }
 
-  private static boolean races(ThreadState t, HeldReads held, int i, boolean validated) {
+  /** The stamp was looked at, and is right. */
+  static void valid(ThreadState t, SyncObject lock) {
+    for (Stamp s = innermost(t); s != null; s = s.outer) {
+      if (s.isOpen && s.lock == lock) {
+        s.isFollowed = true;
+        s.validated = t.heldReads.size();
+        s.isOpen = s.keeper != 0;
+      }
+    }
+    settle(t);
+  }
+
+  /** The stamp was looked at, and is wrong. */
+  static void invalid(ThreadState t, SyncObject lock) {
+    if (isOpen(t, lock)) {
+      for (Stamp s = innermost(t); s != null; s = s.outer) {
+        if (s.lock == lock) {
+          s.isOpen &= s.keeper != 0;
+          s.isFollowed = true;
+        }
+      }
+      HeldReads.countDropped(t.heldReads.size());
+      goOn(t, t.heldReads);
+    }
+  }
+
+  /** The thread ends: nobody is going to look at its stamps. */
+  static void flush(ThreadState t) {
+    for (Stamp s = innermost(t); s != null; s = s.outer) {
+      s.isOpen = false;
+    }
+    settle(t);
+  }
+
+  private static Stamp innermost(ThreadState t) {
+    return t == null || t.heldReads == null ? null : t.heldReads.innermost();
+  }
+
+  /** Checks the reads, unless a stamp that is open has not been looked at since. */
+  private static void settle(ThreadState t) {
+    HeldReads held = t.heldReads;
+    if (held == null) {
+      return;
+    }
+    int validated = 0;
+    boolean isFollowed = false;
+    for (Stamp s = held.innermost(); s != null; s = s.outer) {
+      if (s.isOpen && s.validated < held.size()) {
+        return;
+      }
+      validated = Math.max(validated, s.validated);
+      isFollowed |= s.isFollowed;
+    }
+    t.heldReads = null; // or they would be held again
+    for (int i = 0; i < held.size(); i++) {
+      Read read = held.read(i);
+      if (isFollowed && read.epoch != t.epoch) {
+        HeldReads.countDropped(1); // a release came since: a write may be ordered after it
+      } else if (races(t, held, read, i < validated)) {
+        report(t, read);
+      }
+    }
+    goOn(t, held);
+  }
+
+  private static void goOn(ThreadState t, HeldReads held) {
+    t.heldReads = null;
+    held.clear();
+    t.heldReads = held.innermost() == null ? null : held;
+  }
+
+  private static boolean races(ThreadState t, HeldReads held, Read r, boolean validated) {
     Detector detector = Detectors.installed();
-    Object base = held.base(i);
-    Object side = held.side(i);
-    if (held.isAtomic(i)) {
+    if (r.isAtomic) {
       return validated
-          ? detector.checkAtomicRead(t, base, held.slot(i), side, held.site(i), held)
-          : detector.readAtomic(t, base, held.slot(i), side, held.site(i));
+          ? detector.checkAtomicRead(t, r.base, r.slot, r.side, r.site, held)
+          : detector.readAtomic(t, r.base, r.slot, r.side, r.site);
     }
     return validated
-        ? detector.checkRead(t, base, held.slot(i), side, held.site(i), held)
-        : detector.read(t, base, held.slot(i), side, held.site(i));
+        ? detector.checkRead(t, r.base, r.slot, r.side, r.site, held)
+        : detector.read(t, r.base, r.slot, r.side, r.site);
   }
 
-  private static void report(ThreadState t, HeldReads held, int i) {
-    int number = held.site(i);
-    Site site = Sites.site(number);
-    Object owner = held.side(i) instanceof TableShadow shadow ? shadow.get() : null;
+  private static void report(ThreadState t, Read read) {
+    Site site = Sites.site(read.site);
+    boolean call = read.target == null && site != null && site.operation() != null;
+    TableShadow shadow = read.side instanceof TableShadow table ? table : null;
+    Object owner = shadow == null ? null : shadow.get();
     boolean before = t.inRuntime;
     t.inRuntime = false;
     t.reportsLate = true;
     try {
-      HandleTarget target = (HandleTarget) held.target(i);
-      boolean call = target == null && site != null && site.operation() != null;
-      if (target != null && target.field != null) {
-        Races.field(t, target.field, number, false);
-      } else if (call && owner != null && owner.getClass() == Object[].class) {
-        Races.state(t, "java.util.ArrayList", number, false); // that of its elements
+      if (read.target instanceof HandleTarget handled && handled.field != null) {
+        Races.field(t, handled.field, read.site, false);
+      } else if (read.target instanceof ClassRecord cloned) {
+        Races.field(t, cloned, cloned.fields[Slot.ordinal(read.slot)], read.site, false);
+      } else if (call && shadow != null && shadow.name() != null) {
+        Races.state(t, shadow.name(), read.site, false);
       } else if (owner != null && owner.getClass().isArray()) {
-        Races.element(t, owner, Slot.ordinal(held.slot(i)), number, false);
+        Races.element(t, owner, Slot.ordinal(read.slot), read.site, false);
       } else if (call) {
-        Races.state(t, owner == null ? "an object" : owner.getClass().getName(), number, false);
+        Races.state(t, owner == null ? "an object" : owner.getClass().getName(), read.site, false);
       } else {
-        Races.field(t, number, false);
+        Races.field(t, read.site, false);
       }
     } finally {
       t.reportsLate = false;

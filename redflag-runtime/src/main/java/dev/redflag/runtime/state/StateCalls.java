@@ -32,7 +32,7 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class StateCalls {
   private static final Detector DETECTOR = Detectors.installed();
   static final boolean ON = DETECTOR != null && DETECTOR.layout() != ShadowLayout.NONE;
-  static final boolean NAMES = ON && DETECTOR.needsNames();
+  private static final boolean NAMES = ON && DETECTOR.needsNames();
 
   /** Whether the detector can tell from a location's words alone that an access changes nothing. */
   static final boolean WORDS =
@@ -63,6 +63,11 @@ public final class StateCalls {
       Memory.jdkClass("java.util.JumboEnumSet$EnumSetIterator");
 
   private StateCalls() {}
+
+  /** Whether a shadow must know the name of its state: a race may be told where no caller does. */
+  static boolean wantsNames(ThreadState t) {
+    return NAMES || t.heldReads != null;
+  }
 
   /**
    * Before a call that may read or write a state.
@@ -342,7 +347,7 @@ public final class StateCalls {
       StateEffect effect,
       boolean write,
       int site) {
-    if (NAMES) {
+    if (wantsNames(t)) {
       shadow.name(effect.reported());
     }
     if (check(t, shadow, location, write, site)) {
@@ -683,7 +688,7 @@ public final class StateCalls {
       return;
     }
     TableShadow shadow = t.arrays.shadowOf(array);
-    if (NAMES && name != null) {
+    if (wantsNames(t) && name != null) {
       shadow.name(name);
     }
     elements(t, shadow, name == null ? array : null, name, write, from, to, site);
@@ -692,7 +697,7 @@ public final class StateCalls {
   /** Bytes of a direct buffer, by the shadow of its memory and the name that reports give it. */
   static void bytes(
       ThreadState t, TableShadow shadow, String name, boolean write, int from, int to, int site) {
-    if (NAMES) {
+    if (wantsNames(t)) {
       shadow.name(name);
     }
     elements(t, shadow, null, name, write, from, to, site);
@@ -740,7 +745,7 @@ public final class StateCalls {
 
   private static void access(ThreadState t, Object owner, String name, boolean write, int site) {
     TableShadow shadow = t.arrays.stateOf(StateOwners.of(owner));
-    if (NAMES) {
+    if (wantsNames(t)) {
       shadow.name(name);
     }
     if (check(t, shadow, 0, write, site)) {
@@ -751,7 +756,7 @@ public final class StateCalls {
   /** An iterator goes on; at its end it throws, and stays as it is. */
   private static void moved(ThreadState t, Object iterator, String name, String method, int site) {
     TableShadow shadow = t.arrays.stateOf(iterator);
-    if (NAMES) {
+    if (wantsNames(t)) {
       shadow.name(name);
     }
     if (isRedundant(t, shadow, 0, true)) {

@@ -440,7 +440,7 @@ public final class ValueCalls {
       location = level.enter(place);
     }
     TableShadow locations = level.locations();
-    if (StateCalls.NAMES) {
+    if (StateCalls.wantsNames(t)) {
       locations.name(shown(map).reported());
     }
     if (StateCalls.check(t, locations, location, write, site)) {

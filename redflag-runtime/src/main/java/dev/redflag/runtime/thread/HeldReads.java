@@ -1,15 +1,14 @@
 package dev.redflag.runtime.thread;
 
-import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 import java.util.Arrays;
 
 /**
- * Reads that a thread makes under a stamp of a {@code StampedLock}, without its lock: whether they
- * race is known when the stamp is validated. Owned by the thread.
+ * Reads that a thread makes under stamps of {@code StampedLock}s, without their locks: whether they
+ * race is known when the stamps are validated. Owned by the thread.
  */
 public final class HeldReads {
-  /** Reads that are held under a stamp; the next one is checked at once. */
+  /** Reads that are held. More are dropped where a stamp has a keeper, else checked at once. */
   private static final int CAPACITY = 4096;
 
   /**
@@ -18,127 +17,156 @@ public final class HeldReads {
    */
   private static final int CAPACITY_WITHOUT_STAMP = 64;
 
-  /** The lock that gave the stamp. */
-  public final SyncObject lock;
+  /** Stamps at which the reads are dropped, so that the closed ones can be forgotten. */
+  private static final int MANY_STAMPS = 64;
 
-  /** The stamp; 0 where a writer held the lock. */
-  public final long stamp;
+  /** Written racily: a count for people. */
+  private static long dropped;
 
-  private Object[] bases = new Object[16];
-  private Object[] sides = new Object[16];
-  private long[] slots = new long[16];
-  private int[] sites = new int[16];
-  private boolean[] atomic = new boolean[16];
-  private Object[] targets = new Object[16];
+  /** One read, as a detector is told of it. */
+  public static final class Read {
+    public final Object base;
+    public final long slot;
+    public final Object side;
+    public final int site;
+
+    /** The thread's epoch at the time. */
+    public final long epoch;
+
+    /** Whether it races with plain writes alone. */
+    public boolean isAtomic;
+
+    /** Where its site does not tell what was read: the target of a handle, the class of a clone. */
+    public Object target;
+
+    private Read(Object base, long slot, Object side, int site, long epoch) {
+      this.base = base;
+      this.slot = slot;
+      this.side = side;
+      this.site = site;
+      this.epoch = epoch;
+    }
+  }
+
+  private final ThreadState thread;
+  private Read[] reads = new Read[8];
   private int size;
-  private int outdated;
 
-  public HeldReads(SyncObject lock, long stamp) {
-    this.lock = lock;
-    this.stamp = stamp;
+  /** The last of the stamps that are open, or that a read which is held may be made under. */
+  private Stamp innermost;
+
+  /** Stamps since the reads were last cleared. */
+  private int stamps;
+
+  public HeldReads(ThreadState thread) {
+    this.thread = thread;
+  }
+
+  /** The number of reads of all threads that were never checked. */
+  public static long dropped() {
+    return dropped;
+  }
+
+  /** Counts reads that are not checked. */
+  public static void countDropped(int count) {
+    dropped += count;
+  }
+
+  /** From now on reads are made under one more stamp. */
+  public void open(SyncObject lock, long stamp) {
+    if (++stamps > MANY_STAMPS) {
+      countDropped(size);
+      clear();
+    }
+    innermost = new Stamp(lock, stamp, innermost);
+  }
+
+  /** The stamp that was taken last, which leads to the others; null where none is left. */
+  public Stamp innermost() {
+    return innermost;
   }
 
   /** Holds a read back; false where it must be checked now. */
   public boolean hold(Object base, long slot, Object side, int site) {
-    if (size == (stamp == 0 ? CAPACITY_WITHOUT_STAMP : CAPACITY)) {
-      return false;
+    if (size >= (innermost.value == 0 ? CAPACITY_WITHOUT_STAMP : CAPACITY)) {
+      return dropWhereKept();
     }
-    if (size == slots.length) {
-      grow();
+    if (size == reads.length) {
+      reads = Arrays.copyOf(reads, size << 1);
     }
-    bases[size] = base;
-    slots[size] = slot;
-    sides[size] = side;
-    sites[size++] = site;
+    thread.epochUsed = true; // so that a release shows
+    reads[size] = new Read(base, slot, side, site, thread.epoch);
+    size++;
     return true;
   }
 
-  /** The same for a read that is atomic, and races with plain writes alone. */
+  private boolean dropWhereKept() {
+    for (Stamp s = innermost; s != null; s = s.outer) {
+      if (s.isOpen && s.keeper != 0) {
+        countDropped(1);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The same for a read that is atomic. */
   public boolean holdAtomic(Object base, long slot, Object side, int site) {
+    int number = size;
     boolean held = hold(base, slot, side, site);
-    if (held) {
-      atomic[size - 1] = true;
+    if (size > number) {
+      reads[number].isAtomic = true;
     }
     return held;
   }
 
-  /** Notes that the reads from a number on were made by a handle, and what that stands for. */
-  public void madeByHandle(int from, Object target) {
-    Arrays.fill(targets, from, size, target);
-  }
-
-  /** What the handle of a read stands for, which its site does not tell; null where it had none. */
-  public Object target(int i) {
-    return targets[i];
-  }
-
-  private void grow() {
-    int n = size << 1;
-    Object[] b = new Object[n];
-    Object[] d = new Object[n];
-    long[] s = new long[n];
-    int[] i = new int[n];
-    System.arraycopy(bases, 0, b, 0, size);
-    System.arraycopy(sides, 0, d, 0, size);
-    System.arraycopy(slots, 0, s, 0, size);
-    System.arraycopy(sites, 0, i, 0, size);
-    atomic = Arrays.copyOf(atomic, n);
-    targets = Arrays.copyOf(targets, n);
-    bases = b;
-    sides = d;
-    slots = s;
-    sites = i;
+  /** Sets the {@link Read#target} of the reads from a number on. */
+  public void describe(int from, Object target) {
+    for (int i = from; i < size; i++) {
+      reads[i].target = target;
+    }
   }
 
   public int size() {
     return size;
   }
 
-  public Object base(int i) {
-    return bases[i];
+  public Read read(int i) {
+    return reads[i];
   }
 
-  public long slot(int i) {
-    return slots[i];
+  /** Forgets the reads, and the stamps that are closed. */
+  public void clear() {
+    Arrays.fill(reads, 0, size, null);
+    size = 0;
+    stamps = 0;
+    innermost = firstOpen(innermost);
+    for (Stamp s = innermost; s != null; s = s.outer) {
+      s.validated = 0;
+      s.outer = firstOpen(s.outer);
+    }
   }
 
-  public Object side(int i) {
-    return sides[i];
-  }
-
-  public int site(int i) {
-    return sites[i];
-  }
-
-  public boolean isAtomic(int i) {
-    return atomic[i];
-  }
-
-  /** How many races were found that a later writer may have made. */
-  public int outdated() {
-    return outdated;
+  private static Stamp firstOpen(Stamp from) {
+    Stamp s = from;
+    while (s != null && !s.isOpen) {
+      s = s.outer;
+    }
+    return s;
   }
 
   /**
-   * Whether no writer has taken the lock up to now. A writer takes it before what it writes is
-   * known to the detector: a write that was found is not of such a one, if none has. Counts where
-   * one has.
+   * Whether no writer has taken one of the locks up to now. A writer takes it before what it writes
+   * is known to the detector: a write that was found is not of such a one, if none has. Counts
+   * where one has.
    */
   public boolean isStillValid() {
-    Object owner = lock.get();
-    if (!State.OWNER.isInstance(owner)) {
-      return true;
+    for (Stamp s = innermost; s != null; s = s.outer) {
+      if (!s.isStillValid()) {
+        countDropped(1);
+        return false;
+      }
     }
-    Memory.U.loadFence();
-    boolean valid = ((Memory.U.getLongVolatile(owner, State.OFFSET) ^ stamp) & ~State.READERS) == 0;
-    outdated += valid ? 0 : 1;
-    return valid;
-  }
-
-  /** Where a lock keeps what its stamps are made of: all but the count of readers. */
-  private static final class State {
-    static final Class<?> OWNER = Memory.jdkClass("java.util.concurrent.locks.StampedLock");
-    static final long OFFSET = Memory.U.objectFieldOffset(OWNER, "state");
-    static final long READERS = 127;
+    return true;
   }
 }
