@@ -1166,6 +1166,7 @@ public final class Hook {
 
   /** At a field access or a call inside of a JDK method that a rule names. */
   @Hidden
+  @ForceInline
   public static void at(Object owner, Object value, int rule) {
     CallHooks.at(rule, owner, value);
   }

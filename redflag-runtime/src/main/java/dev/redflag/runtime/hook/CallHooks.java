@@ -12,6 +12,7 @@ import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * What happens at JDK methods that a rule is for.
@@ -166,6 +167,7 @@ public final class CallHooks {
     }
   }
 
+  @DontInline
   private static void point(
       ThreadState t,
       CallRule rule,
@@ -191,7 +193,7 @@ public final class CallHooks {
   }
 
   /** At a field access or call inside of a JDK method that a rule names. */
-  @DontInline
+  @ForceInline
   public static void at(int number, Object owner, Object value) {
     if (DETECTOR == null) {
       return;
@@ -212,6 +214,7 @@ public final class CallHooks {
     }
   }
 
+  @ForceInline
   private static void point(
       ThreadState t, CallRule rule, PointStep step, Object owner, Object value) {
     t.inRuntime = true;

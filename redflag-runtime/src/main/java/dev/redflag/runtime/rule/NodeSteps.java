@@ -7,6 +7,7 @@ import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Nodes of maps: whoever reads a node's value is ordered after whoever wrote it. Where a map copies
@@ -64,6 +65,7 @@ final class NodeSteps {
     }
   }
 
+  @DontInline
   private static void get(ThreadState t, Object n) {
     SyncObject sync = n == null ? null : SyncTable.OBJECTS.find(n);
     CallFrame copier = t.calls.top();
