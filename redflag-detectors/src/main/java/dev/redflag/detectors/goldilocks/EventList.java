@@ -13,12 +13,23 @@ import java.lang.ref.WeakReference;
  * garbage. It is cut into segments. Where there are too many, the permits that stand in the oldest
  * are moved on to the next one (the partially eager evaluation of the Goldilocks paper).
  *
- * <p>Locks: a location's lock may be held while the list's or a segment's is taken, never the other
- * way round.
+ * <p>Locks: a location's lock may be held while the list's, a permit's or a segment's is taken,
+ * never the other way round.
  */
 final class EventList {
   private static final int SEGMENT_EVENTS = 1 << 12;
-  private static final int SEGMENTS = 64;
+
+  /** Bytes that an event is taken to cost, with the permit that may come with it. */
+  private static final int EVENT_BYTES = 64;
+
+  /**
+   * As many as take a quarter of the heap: to move permits on costs far more than to keep events.
+   */
+  private static final int SEGMENTS =
+      (int)
+          Math.min(
+              1 << 14, Runtime.getRuntime().maxMemory() / 4 / EVENT_BYTES / SEGMENT_EVENTS + 1);
+
   private static final long LOCK = Memory.offset(EventList.class, "lock");
 
   private final int segmentEvents;
@@ -28,11 +39,12 @@ final class EventList {
   private volatile int lock;
 
   private Segment oldest = new Segment(0);
-  private Segment newest = oldest;
-  private int inNewest;
+
+  /** Written under the lock, after the event that begins it. */
+  private volatile Segment newest = oldest;
 
   /** The last event; permits of the present stand here. Written under the lock. */
-  private volatile SyncEvent tail = new SyncEvent(null, null, null, oldest);
+  private volatile SyncEvent tail = new SyncEvent(null, null, 0);
 
   EventList() {
     this(SEGMENT_EVENTS, SEGMENTS);
@@ -42,42 +54,48 @@ final class EventList {
   EventList(int segmentEvents, int maxSegments) {
     this.segmentEvents = segmentEvents;
     this.maxSegments = maxSegments;
-    oldest.first = tail;
   }
 
-  /** The last event so far. */
-  SyncEvent tail() {
-    return tail;
+  /** The permit of the accesses that a thread makes now. */
+  Permit permitOf(GoldilocksThread thread) {
+    Permit permit = thread.permit;
+    if (permit == null) {
+      Segment notLater = newest;
+      permit = new Permit(thread, tail);
+      register(notLater, new WeakReference<>(permit));
+      thread.permit = permit;
+    }
+    return permit;
   }
 
-  /** Appends the event that gives {@code to} what {@code from} has. */
-  SyncEvent append(Object from, Object to) {
-    return append(from, to, null);
+  /** Appends the event that gives a thread what an object has. */
+  void acquire(Object from, GoldilocksThread to) {
+    append(from, to);
+  }
+
+  /** Appends the event that gives an object, or a new thread, what a thread has. */
+  Release release(GoldilocksThread from, Object to) {
+    from.permit = null;
+    return new Release(from, to, append(from, to));
   }
 
   /** Appends the event that takes another one back. */
-  void retract(SyncEvent event) {
-    append(null, null, event);
+  void retract(Release release) {
+    append(release, null);
   }
 
-  private SyncEvent append(Object from, Object to, SyncEvent retracted) {
+  private long append(Object from, Object to) {
     Segment full = null;
     SyncEvent event;
     lock();
     try {
-      boolean cut = inNewest == segmentEvents;
-      if (cut) {
-        newest.next = new Segment(newest.number + 1);
-        newest = newest.next;
-        inNewest = 0;
-      }
-      event = new SyncEvent(from, to, retracted, newest);
-      inNewest++;
+      event = new SyncEvent(from, to, tail.number + 1);
       tail.next = event;
       tail = event;
-      if (cut) {
-        newest.first = event;
-        if (newest.number - oldest.number >= maxSegments) {
+      if (event.number - newest.first >= segmentEvents) {
+        newest.next = new Segment(event.number);
+        newest = newest.next;
+        if (event.number - oldest.first >= (long) maxSegments * segmentEvents) {
           full = oldest;
           oldest = oldest.next;
         }
@@ -88,12 +106,7 @@ final class EventList {
     if (full != null) {
       moveOn(full);
     }
-    return event;
-  }
-
-  /** Notes a new location, none of whose permits stands before the present end. */
-  void register(WeakReference<GoldilocksVarState> member) {
-    register(tail.segment, member);
+    return event.number;
   }
 
   private void register(Segment from, WeakReference<?> member) {
@@ -116,14 +129,8 @@ final class EventList {
   private void moveOn(Segment full) {
     Segment after = next(full);
     for (WeakReference<?> member : full.take()) {
-      GoldilocksVarState x = (GoldilocksVarState) member.get();
-      if (x != null) {
-        x.lock();
-        try {
-          x.moveTo(after.first);
-        } finally {
-          x.unlock();
-        }
+      if (member.get() instanceof Permit permit) {
+        permit.moveTo(after);
         register(after, member);
       }
     }

@@ -1,6 +1,5 @@
 package dev.redflag.detectors.goldilocks;
 
-import dev.redflag.detectors.state.ThreadMark;
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.Detector;
@@ -9,7 +8,6 @@ import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
-import java.lang.ref.WeakReference;
 
 /**
  * Goldilocks (Elmas, Qadeer and Tasiran, PLDI 2007): each access has a set of threads, locks and
@@ -20,13 +18,16 @@ import java.lang.ref.WeakReference;
 public final class GoldilocksDetector extends Detector {
   private final EventList events;
 
-  /** What is kept of a sync object. */
+  /** What is kept of a sync object, and stands for it in locksets. */
   private static final class ObjectMark {
     /** Stands, in locksets, for its shared mode, which orders later exclusive acquires only. */
     final Object sharedMode = new Object();
 
-    /** The last release. */
-    volatile SyncEvent last;
+    /** The last release; null where that was retracted. */
+    volatile Release last;
+
+    /** Whether there was a release in the shared mode. Set before the first. */
+    volatile boolean wasShared;
   }
 
   public GoldilocksDetector() {
@@ -55,13 +56,17 @@ public final class GoldilocksDetector extends Detector {
 
   @Override
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {
-    if (kind == EdgeKind.SIGNAL) {
-      return;
-    }
-    events.append(object, ThreadMark.of(t));
     ObjectMark mark = (ObjectMark) object.detectorState;
-    if (kind == EdgeKind.EXCLUSIVE_LOCK && mark != null) {
-      events.append(mark.sharedMode, ThreadMark.of(t));
+    if (kind == EdgeKind.SIGNAL || mark == null) {
+      return; // what was never released is in no lockset
+    }
+    GoldilocksThread me = GoldilocksThread.of(t);
+    Release last = mark.last;
+    if (last == null || last.take(me)) {
+      events.acquire(mark, me);
+    }
+    if (kind == EdgeKind.EXCLUSIVE_LOCK && mark.wasShared) {
+      events.acquire(mark.sharedMode, me);
     }
   }
 
@@ -70,67 +75,54 @@ public final class GoldilocksDetector extends Detector {
     if (kind == EdgeKind.SIGNAL) {
       return;
     }
-    ObjectMark mark = mark(t, object);
-    Object to = kind == EdgeKind.SHARED_LOCK ? mark.sharedMode : object;
-    mark.last = events.append(ThreadMark.of(t), to);
+    ObjectMark mark = mark(object);
+    Object to = mark;
+    if (kind == EdgeKind.SHARED_LOCK) {
+      mark.wasShared = true;
+      to = mark.sharedMode;
+    }
+    mark.last = events.release(GoldilocksThread.of(t), to);
   }
 
   @Override
   public void retract(ThreadState t, SyncObject object, EdgeKind kind) {
     ObjectMark mark = (ObjectMark) object.detectorState;
-    SyncEvent last = mark == null ? null : mark.last;
-    if (last != null && last.from == ThreadMark.of(t)) { // else another thread released since
+    Release last = mark == null ? null : mark.last;
+    if (last != null && last.from == GoldilocksThread.of(t)) { // else another thread released since
       mark.last = null;
       events.retract(last);
     }
   }
 
-  private static ObjectMark mark(ThreadState t, SyncObject object) {
-    if (object.detectorState == null) {
-      boolean locked = t.writing == object;
-      if (!locked) {
-        object.lock();
-      }
-      try {
-        if (object.detectorState == null) {
-          object.detectorState = new ObjectMark();
-        }
-      } finally {
-        if (!locked) {
-          object.unlock();
-        }
-      }
-    }
-    return (ObjectMark) object.detectorState;
+  private static ObjectMark mark(SyncObject object) {
+    Object known = object.detectorState;
+    return (ObjectMark) (known != null ? known : object.putDetectorState(new ObjectMark()));
   }
 
   @Override
   public void fork(ThreadState parent, ThreadState child) {
-    events.append(ThreadMark.of(parent), ThreadMark.of(child));
+    GoldilocksThread started = GoldilocksThread.of(child);
+    started.start = events.release(GoldilocksThread.of(parent), started);
   }
 
   @Override
   public void join(ThreadState t, SyncObject ended) {
-    events.append(ended, ThreadMark.of(t));
+    acquire(t, ended, EdgeKind.EDGE);
   }
 
   @Override
   public void end(ThreadState t, SyncObject ended) {
+    GoldilocksThread me = GoldilocksThread.of(t);
+    me.last = events.permitOf(me);
     release(t, ended, EdgeKind.EDGE);
   }
 
   // ---- accesses --------------------------------------------------------------------------------
 
-  private GoldilocksVarState state(Object base, long slot) {
+  private static GoldilocksVarState state(Object base, long slot) {
     VarState there = VarState.find(base, slot);
-    if (there == null) {
-      GoldilocksVarState made = new GoldilocksVarState();
-      there = VarState.install(base, slot, made);
-      if (there == made) {
-        events.register(new WeakReference<>(made));
-      }
-    }
-    return (GoldilocksVarState) there;
+    return (GoldilocksVarState)
+        (there != null ? there : VarState.install(base, slot, new GoldilocksVarState()));
   }
 
   @Override
@@ -139,16 +131,16 @@ public final class GoldilocksDetector extends Detector {
       return false;
     }
     GoldilocksVarState x = state(base, slot);
-    ThreadMark me = ThreadMark.of(t);
+    GoldilocksThread me = GoldilocksThread.of(t);
+    Permit mine = events.permitOf(me);
     t.epochUsed = true;
     boolean race = false;
     x.lock();
     try {
-      SyncEvent now = events.tail();
       if (x.write != null && !x.write.permits(me)) {
-        race = t.prior.set(x.write.word, true);
+        race = t.prior.set(x.written, true);
       }
-      x.readOf(me).reset(me, now, Epoch.at(t.epoch, site));
+      x.read(mine, Epoch.at(t.epoch, site));
     } finally {
       x.unlock();
     }
@@ -162,8 +154,8 @@ public final class GoldilocksDetector extends Detector {
     x.lock();
     try {
       return x.write != null
-          && !x.write.permits(ThreadMark.of(t))
-          && t.prior.set(x.write.word, true);
+          && !x.write.permits(GoldilocksThread.of(t))
+          && t.prior.set(x.written, true);
     } finally {
       x.unlock();
     }
@@ -172,25 +164,21 @@ public final class GoldilocksDetector extends Detector {
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
     GoldilocksVarState x = state(base, slot);
-    ThreadMark me = ThreadMark.of(t);
+    GoldilocksThread me = GoldilocksThread.of(t);
+    Permit mine = events.permitOf(me);
     t.epochUsed = true;
     boolean race = false;
     x.lock();
     try {
-      SyncEvent now = events.tail();
       if (x.write != null && !x.write.permits(me)) {
-        race = t.prior.set(x.write.word, true);
+        race = t.prior.set(x.written, true);
       }
-      for (int i = 0; i < x.readCount() && !race; i++) {
-        if (!x.read(i).permits(me)) {
-          race = t.prior.set(x.read(i).word, false);
-        }
+      for (GoldilocksVarState.Read r = x.reads; r != null && !race; r = r.next) {
+        race = !r.permit.permits(me) && t.prior.set(r.word, false);
       }
-      x.clearReads();
-      if (x.write == null) {
-        x.write = new Permit();
-      }
-      x.write.reset(me, now, Epoch.at(t.epoch, site));
+      x.reads = null;
+      x.write = mine;
+      x.written = Epoch.at(t.epoch, site);
     } finally {
       x.unlock();
     }

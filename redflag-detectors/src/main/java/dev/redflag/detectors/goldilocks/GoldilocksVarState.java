@@ -1,98 +1,63 @@
 package dev.redflag.detectors.goldilocks;
 
-import dev.redflag.detectors.state.ThreadMark;
 import dev.redflag.detectors.state.VarState;
 
-/** A location's permits: of its last write, and of each thread that read since. */
+/** A location's last write, and the last read of each thread since, with their permits. */
 final class GoldilocksVarState extends VarState {
   private static final int PRUNE_FROM = 4;
+
+  /** The last read of a thread, in a list. */
+  static final class Read {
+    Permit permit;
+
+    /** Epoch and site. */
+    long word;
+
+    Read next;
+  }
 
   /** Of the last write; null where there was none. */
   Permit write;
 
-  /**
-   * Of the reads since the last write, with the readers at the same index; null behind the last.
-   */
-  private Permit[] reads;
+  /** Epoch and site of that write. */
+  long written;
 
-  private ThreadMark[] readers;
-  private int readCount;
+  /** The reads since, less those that no longer matter; null where there are none. */
+  Read reads;
 
-  /** The number of threads that read since the last write, less those that no longer matter. */
-  int readCount() {
-    return readCount;
-  }
-
-  Permit read(int i) {
-    return reads[i];
-  }
-
-  /** The permit of a thread's read, made now where it has none. */
-  Permit readOf(ThreadMark thread) {
-    for (int i = 0; i < readCount; i++) {
-      if (readers[i] == thread) {
-        return reads[i];
-      }
+  /** Enters a read in the place of the last one of its thread. */
+  void read(Permit permit, long word) {
+    Read own = reads;
+    int others = 0;
+    for (; own != null && own.permit.owner != permit.owner; own = own.next) {
+      others++;
     }
-    if (reads == null) {
-      reads = new Permit[2];
-      readers = new ThreadMark[2];
-    } else if (readCount == reads.length) {
-      if (readCount >= PRUNE_FROM) {
-        prune(thread);
+    if (own == null) {
+      own = new Read();
+      own.permit = permit;
+      own.next = reads;
+      reads = own;
+      if (others >= PRUNE_FROM && Integer.bitCount(others) == 1) {
+        prune(own);
       }
-      if (readCount == reads.length) {
-        grow();
-      }
+    } else if (own.permit != permit) {
+      own.permit = permit;
     }
-    Permit made = new Permit();
-    reads[readCount] = made;
-    readers[readCount++] = thread;
-    return made;
+    own.word = word;
   }
 
   /**
-   * Drops the reads that a thread's present read is ordered after: a later write that races with
-   * one of them races with that read too.
+   * Drops the reads that the first one is ordered after: a later write that races with one of them
+   * races with that read too.
    */
-  private void prune(ThreadMark thread) {
-    int kept = 0;
-    for (int i = 0; i < readCount; i++) {
-      if (!reads[i].permits(thread)) {
-        reads[kept] = reads[i];
-        readers[kept++] = readers[i];
+  private static void prune(Read first) {
+    Read kept = first;
+    while (kept.next != null) {
+      if (kept.next.permit.permits(first.permit.owner)) {
+        kept.next = kept.next.next;
+      } else {
+        kept = kept.next;
       }
-    }
-    for (int i = kept; i < readCount; i++) {
-      reads[i] = null;
-      readers[i] = null;
-    }
-    readCount = kept;
-  }
-
-  private void grow() {
-    Permit[] r = new Permit[readCount << 1];
-    ThreadMark[] t = new ThreadMark[readCount << 1];
-    System.arraycopy(reads, 0, r, 0, readCount);
-    System.arraycopy(readers, 0, t, 0, readCount);
-    reads = r;
-    readers = t;
-  }
-
-  /** Forgets all reads. */
-  void clearReads() {
-    reads = null;
-    readers = null;
-    readCount = 0;
-  }
-
-  /** Moves the permits that stand before a segment to its first event. */
-  void moveTo(SyncEvent first) {
-    if (write != null) {
-      write.moveTo(first);
-    }
-    for (int i = 0; i < readCount; i++) {
-      reads[i].moveTo(first);
     }
   }
 }

@@ -1,101 +1,92 @@
 package dev.redflag.detectors.goldilocks;
 
+import dev.redflag.runtime.lockfree.Memory;
+
 /**
- * The lockset of one access: the threads that may access the location next without a race with it,
- * and the locks and volatiles that hand the permission on. Guarded by the location's lock.
+ * The lockset of the accesses that a thread makes between two of its releases: the threads that may
+ * access their locations next without a race, and the locks and volatiles that hand the permission
+ * on. The paper has a set an access; these are all equal, since a set of one thread grows by a
+ * release of that thread alone.
  */
 final class Permit {
-  /** The word (epoch and site) of the access. */
-  long word;
+  private static final long LOCK = Memory.offset(Permit.class, "lock");
 
-  private Object[] members = new Object[2];
+  /** Who made the accesses. */
+  final GoldilocksThread owner;
 
-  /** By member the event that made it one; null for the thread of the access. */
-  private SyncEvent[] makers = new SyncEvent[2];
+  /** The number of the last event before the first of them. */
+  private final long begun;
 
-  private int size;
+  @SuppressWarnings("unused") // through LOCK
+  private volatile int lock;
 
-  /** The last event that the members take account of. */
+  /** The members beside the owner; null where there are none. Guarded by the lock. */
+  private Members members;
+
+  /** The last event that the members take account of. Guarded by the lock. */
   private SyncEvent position;
 
-  /** Starts anew: the accessing thread alone is permitted. */
-  void reset(Object thread, SyncEvent now, long accessWord) {
-    for (int i = 1; i < size; i++) {
-      members[i] = null;
-      makers[i] = null;
-    }
-    members[0] = thread;
-    makers[0] = null;
-    size = 1;
-    position = now;
-    word = accessWord;
-  }
-
-  /** Whether a thread is permitted, by the events up to the present end of the list. */
-  boolean permits(Object thread) {
-    if (contains(thread)) {
-      return true;
-    }
-    for (SyncEvent e = position.next; e != null; e = e.next) {
-      apply(e);
-      if (e.to == thread && contains(thread)) {
-        return true;
-      }
-    }
-    return false;
+  Permit(GoldilocksThread owner, SyncEvent now) {
+    this.owner = owner;
+    this.begun = now.number;
+    this.position = now;
   }
 
   /**
-   * Takes account of the events up to the first event of a later segment, where not done already.
+   * Whether a thread is permitted, by the events up to the present end of the list. The longest
+   * walks are cut short: the owner permits whom it has started since, and whom its end permits.
    */
-  void moveTo(SyncEvent end) {
-    while (position.segment.number < end.segment.number) {
-      apply(position.next);
+  boolean permits(GoldilocksThread thread) {
+    if (thread == owner
+        || thread.start != null && thread.start.from == owner && thread.start.number > begun) {
+      return true;
+    }
+    Permit last = owner.last;
+    return last != null && last.begun >= begun && last.reaches(thread) || reaches(thread);
+  }
+
+  private boolean reaches(GoldilocksThread thread) {
+    Memory.lock(this, LOCK);
+    try {
+      boolean permitted = contains(thread);
+      while (!permitted && position.next != null) {
+        step();
+        permitted = position.to == thread && contains(thread);
+      }
+      return permitted;
+    } finally {
+      Memory.unlock(this, LOCK);
     }
   }
 
-  private void apply(SyncEvent e) {
-    if (e.retracted != null) {
-      remove(e.retracted);
-    } else if (contains(e.from) && !contains(e.to)) {
-      if (size == members.length) {
-        grow();
+  /** Takes account of the events up to the first one of a segment, where not done already. */
+  void moveTo(Segment later) {
+    Memory.lock(this, LOCK);
+    try {
+      while (position.number < later.first) {
+        step();
       }
-      makers[size] = e;
-      members[size++] = e.to;
+    } finally {
+      Memory.unlock(this, LOCK);
+    }
+  }
+
+  private void step() {
+    SyncEvent e = position.next;
+    if (e.from instanceof Release retracted) {
+      if (members != null) {
+        members.remove(retracted.to, retracted.number);
+      }
+    } else if (contains(e.from)) {
+      if (members == null) {
+        members = new Members();
+      }
+      members.add(e.to, e.number);
     }
     position = e;
   }
 
-  private void grow() {
-    Object[] m = new Object[size << 1];
-    SyncEvent[] e = new SyncEvent[size << 1];
-    System.arraycopy(members, 0, m, 0, size);
-    System.arraycopy(makers, 0, e, 0, size);
-    members = m;
-    makers = e;
-  }
-
-  /** Takes out the member that an event made one. */
-  private void remove(SyncEvent maker) {
-    for (int i = 1; i < size; i++) {
-      if (makers[i] == maker) {
-        size--;
-        members[i] = members[size];
-        makers[i] = makers[size];
-        members[size] = null;
-        makers[size] = null;
-        return;
-      }
-    }
-  }
-
   private boolean contains(Object member) {
-    for (int i = 0; i < size; i++) {
-      if (members[i] == member) {
-        return true;
-      }
-    }
-    return false;
+    return member == owner || members != null && members.contains(member);
   }
 }

@@ -3,18 +3,15 @@ package dev.redflag.detectors.goldilocks;
 import java.lang.ref.WeakReference;
 
 /**
- * A stretch of the list of synchronization events, and the locations whose oldest permit may stand
- * in it. Members are added and taken under the segment's monitor.
+ * A stretch of the list of synchronization events, and the permits that may stand in it. Members
+ * are added and taken under the segment's monitor.
  */
 final class Segment {
-  /** Position among the segments, from 0. */
-  final int number;
+  /** The number of its first event. */
+  final long first;
 
   /** The stretch after this one, or null for the last. Guarded by the list's lock. */
   Segment next;
-
-  /** The first event of the stretch. Guarded by the list's lock. */
-  SyncEvent first;
 
   private WeakReference<?>[] members = new WeakReference<?>[16];
   private int size;
@@ -22,8 +19,8 @@ final class Segment {
   /** Whether the members were taken: a later one belongs to the next segment. */
   private boolean taken;
 
-  Segment(int number) {
-    this.number = number;
+  Segment(long first) {
+    this.first = first;
   }
 
   /** Adds a member; returns false where the members were taken already. */

@@ -1,0 +1,75 @@
+package dev.redflag.detectors.goldilocks;
+
+import static dev.redflag.testkit.dsl.Script.RACE;
+
+import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.testkit.dsl.Script;
+import dev.redflag.testkit.dsl.ScriptLocation;
+import dev.redflag.testkit.dsl.ScriptThread;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** In each test the first of two writes is handed on to a reader, and the second is not. */
+class GoldilocksTest {
+  private final GoldilocksDetector detector = new GoldilocksDetector(2, 2);
+  private final Script script = new Script(detector);
+  private final ScriptThread writer = script.thread();
+  private final ScriptLocation first = script.location("first");
+  private final ScriptLocation second = script.location("second");
+  private final SyncObject edge = script.sync("edge");
+  private ScriptThread reader = script.thread();
+
+  @AfterEach
+  void theSecondAloneRaces() {
+    reader.read(first);
+    reader.read(second, RACE);
+  }
+
+  @Test
+  void anAcquireIsEnteredAgainAfterEachRelease() {
+    writer.send(edge);
+    reader.receive(edge);
+    writer.write(first);
+    writer.send(edge);
+    writer.write(second);
+    reader.receive(edge);
+  }
+
+  @Test
+  void aRetractionTakesBackWhatItsReleaseAloneGave() {
+    writer.write(first);
+    writer.send(edge);
+    writer.write(second);
+    writer.send(edge);
+    detector.retract(writer.state, edge, EdgeKind.EDGE);
+    reader.receive(edge);
+  }
+
+  @Test
+  void aStartPermitsWhatCameBeforeIt() {
+    writer.write(first);
+    reader = writer.fork();
+    writer.write(second);
+  }
+
+  @Test
+  void anEndPermitsNobodyWhoDoesNotJoin() {
+    writer.write(first);
+    writer.send(edge);
+    writer.write(second);
+    writer.end();
+    reader.receive(edge);
+  }
+
+  @Test
+  void aLocksetKeepsItsMembersAsItGrowsAndIsMovedOn() {
+    writer.write(first);
+    writer.send(edge);
+    writer.write(second);
+    for (int i = 0; i < 1_000; i++) {
+      writer.send(script.sync("other"));
+    }
+    reader.receive(edge);
+  }
+}
