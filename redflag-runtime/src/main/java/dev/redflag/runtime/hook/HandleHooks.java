@@ -4,10 +4,12 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.AccessModes;
+import dev.redflag.runtime.handle.BoundHandles;
 import dev.redflag.runtime.handle.BufferAddress;
 import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.handle.HandleTargets;
 import dev.redflag.runtime.handle.SegmentAddress;
+import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
@@ -76,8 +78,8 @@ public final class HandleHooks {
     }
     try {
       leave(t);
-      HandleTarget place = place(t, handle, target, index);
-      if (isFit(place, target, index)) {
+      HandleTarget place = place(t, handle, target, index, site);
+      if (place != null) {
         before(t, handle, place, target, index, mode(handle, place, mode), site);
       }
     } catch (Throwable error) {
@@ -86,10 +88,25 @@ public final class HandleHooks {
     }
   }
 
-  private static HandleTarget place(ThreadState t, Object handle, Object target, long index) {
+  /** The locations of an access; null where it is not {@linkplain #isFit fit}. */
+  private static HandleTarget place(
+      ThreadState t, Object handle, Object target, long index, int site) {
+    HandleTarget bound = BoundHandles.find(site, handle, target, index);
+    return bound != null ? bound : bind(t, handle, target, index, site);
+  }
+
+  private static HandleTarget bind(
+      ThreadState t, Object handle, Object target, long index, int site) {
     t.inRuntime = true;
     try {
-      return HandleTargets.of(handle, target, index);
+      HandleTarget place = HandleTargets.of(handle, target, index);
+      if (!isFit(place, target, index)) {
+        return null;
+      }
+      if (place.kind == HandleTarget.Kind.INSTANCE) {
+        BoundHandles.keep(site, handle, target, index, place);
+      }
+      return place;
     } finally {
       t.inRuntime = false;
     }
@@ -175,9 +192,39 @@ public final class HandleHooks {
   @ForceInline
   public static void after(
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
-    if (ON && handle != null) {
+    if (ON
+        && handle != null
+        && !(AccessHooks.EPOCHS
+            && isPlainRead(mode)
+            && isRedundantRead(handle, target, index, site))) {
       accessed(wrote, handle, target, index, mode, site);
     }
+  }
+
+  @ForceInline
+  private static boolean isPlainRead(int mode) {
+    return (mode & (1 << AccessModes.WIDTH_SHIFT) - 1) == AccessModes.READ;
+  }
+
+  /**
+   * Whether a plain read is of a field that the thread has accessed plainly in its present epoch.
+   */
+  @DontInline
+  private static boolean isRedundantRead(Object handle, Object target, long index, int site) {
+    HandleTarget place = BoundHandles.find(site, handle, target, index);
+    ThreadState t = Threads.current();
+    if (place == null || t.writing != null) {
+      return false;
+    }
+    long slot = place.field.slot;
+    if (slot > 0) {
+      return t.hasRead(
+          Memory.U.getLong(target, Slot.writeOffset(slot)),
+          Memory.U.getLong(target, Slot.readOffset(slot)));
+    }
+    return slot == Slot.VOLATILE
+        && !(handle instanceof Field) // which reads it as a volatile
+        && VolatileChecks.isRedundantRead(t, place.field, target);
   }
 
   @DontInline
@@ -191,8 +238,8 @@ public final class HandleHooks {
       if (onlyReads(mode)) {
         leave(t);
       }
-      HandleTarget place = place(t, handle, target, index);
-      if (isFit(place, target, index)) {
+      HandleTarget place = place(t, handle, target, index, site);
+      if (place != null) {
         int m = mode(handle, place, mode);
         boolean changed = wrote || (m & AccessModes.COMPARES) == 0;
         after(t, changed, handle, place, target, index, m, site);

@@ -44,6 +44,14 @@ final class VolatileChecks {
     }
   }
 
+  /** Whether a plain read of an instance field changes nothing. */
+  static boolean isRedundantRead(ThreadState t, Sites.Binding b, Object target) {
+    SyncObject sync = ON && b.syncOffset >= 0 ? VolatileHooks.find(target, b) : null;
+    return sync != null
+        && sync.detectorState instanceof TableShadow shadow
+        && DETECTOR.isRedundantRead(t, shadow, 0);
+  }
+
   /** Checks an access; whether it races. */
   static boolean races(
       ThreadState t, Sites.Binding b, Object target, int site, boolean write, boolean atomic) {
