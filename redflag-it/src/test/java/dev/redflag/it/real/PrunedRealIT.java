@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What is left out as redundant hides no race of real programs: over ten runs each, every variable
- * that races with {@code prune=off} races with {@code prune=on}. Threads meet as they will, so
- * where one is missing both are given more runs, up to three times as many.
+ * What is left out as redundant hides no race of real programs, and invents none: over ten runs
+ * each, the same variables race with {@code prune=off} and with {@code prune=on}. Threads meet as
+ * they will, so where one is missing both are given more runs, up to three times as many.
  *
  * <p>Only {@code mvn verify -P pruned} runs it; {@code -Dredflag.real=a,b} takes these programs,
  * {@code -Dredflag.runs=N} another number of runs.
@@ -25,7 +25,7 @@ class PrunedRealIT {
   private static final int RUNS = Integer.getInteger("redflag.runs", 10);
 
   @TestFactory
-  Stream<DynamicTest> whatRacesWithoutPruningRacesWithIt() {
+  Stream<DynamicTest> theSameRacesWithAndWithoutPruning() {
     Jdk jdk = Jdk.all().get(0);
     return Subject.wanted(Path.of("src/real/programs.txt")).stream()
         .filter(subject -> jdk.feature() >= subject.oldest())
@@ -35,10 +35,12 @@ class PrunedRealIT {
   private static void check(Subject subject, Jdk jdk) {
     Set<String> pruned = new TreeSet<>();
     Set<String> whole = new TreeSet<>();
-    for (int i = 0; i < RUNS || i < 3 * RUNS && !pruned.containsAll(whole); i++) {
+    int runs = 0;
+    for (; runs < RUNS || runs < 3 * RUNS && !pruned.equals(whole); runs++) {
       pruned.addAll(RealRun.watched(subject, jdk, "pruned", "prune=on").variables());
       whole.addAll(RealRun.watched(subject, jdk, "whole", "prune=off").variables());
     }
-    assertThat(pruned).as("%s on %s", subject.name(), jdk).containsAll(whole);
+    System.out.println(subject.name() + ", " + runs + " runs each: " + whole.size() + " variables");
+    assertThat(pruned).as("%s on %s", subject.name(), jdk).containsExactlyElementsOf(whole);
   }
 }
