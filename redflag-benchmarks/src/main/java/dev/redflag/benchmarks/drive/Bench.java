@@ -172,6 +172,9 @@ public final class Bench {
     if (options.svg() != null) {
       Files.writeString(options.svg(), SvgChart.of(results));
     }
+    if (options.markdown() != null) {
+      Files.writeString(options.markdown(), MarkdownTable.of(results));
+    }
     return results.failures().isEmpty() ? 0 : 1;
   }
 

@@ -17,6 +17,7 @@ import java.util.Set;
  *
  * @param agent the agent's jar, or null to measure plain runs only
  * @param warmUpMs how long a measured JVM warms up, in milliseconds
+ * @param warmUpRealMs the same for the real programs
  * @param measureMs how long it measures, in milliseconds
  * @param settleMs how long a window's program runs before it, in milliseconds
  * @param rounds how many windows a setting has
@@ -27,6 +28,7 @@ import java.util.Set;
  * @param seed the number from which the chance is made
  * @param json where to write the results, or null
  * @param svg where to write the chart, or null
+ * @param markdown where to write the table for documents, or null
  * @param kernels names of the programs to run, in the order of tables
  */
 public record BenchOptions(
@@ -40,6 +42,7 @@ public record BenchOptions(
     int forks,
     int timeoutSeconds,
     int warmUpMs,
+    int warmUpRealMs,
     int measureMs,
     int settleMs,
     int rounds,
@@ -49,6 +52,7 @@ public record BenchOptions(
     long seed,
     Path json,
     Path svg,
+    Path markdown,
     List<String> kernels) {
 
   /** What {@code ./bench --help} prints. */
@@ -67,6 +71,7 @@ public record BenchOptions(
         --threads N        threads of each program, 1 to 64 (default: the processors, 2 to 8)
         --forks N          JVMs for each program and detector (default 3; 1 with --quick)
         --warm-up MS       how long each JVM warms up (default 3000; 500 with --quick)
+        --warm-up-real MS  the same for libraries and servers, which need longer (default: as above)
         --measure MS       how long it then measures (default 3000; 300 with --quick)
         --timeout SECONDS  the most that one JVM may take (default 600; 60 with --quick)
         --jdk HOME         the JDK to measure with (default: the one that runs the driver)
@@ -74,6 +79,7 @@ public record BenchOptions(
         --agent JAR        the agent (default redflag-agent/target/redflag.jar)
         --json FILE        writes the results as JSON
         --svg FILE         writes a bar chart of the slowdowns
+        --markdown FILE    writes them as a table with a column for each detector
         --proved N         counts instead in how many of N runs racechaser and litehb prove each race
                            that fasttrack reports
         --hooks            measures the single hooks with JMH instead, and that none allocates
@@ -114,6 +120,7 @@ public record BenchOptions(
     int forks = 0;
     int timeout = 0;
     int warmUp = 0;
+    int warmUpReal = 0;
     int measure = 0;
     int settle = 1_000;
     int rounds = 0;
@@ -123,6 +130,7 @@ public record BenchOptions(
     int seed = 0;
     Path json = null;
     Path svg = null;
+    Path markdown = null;
     List<String> names = new ArrayList<>();
     Words words = new Words(args);
     while (words.hasNext()) {
@@ -138,6 +146,7 @@ public record BenchOptions(
         case "--threads" -> threads = words.number(1, Crew.MAX_THREADS);
         case "--forks" -> forks = words.number(1, 100);
         case "--warm-up" -> warmUp = words.number(1, 600_000);
+        case "--warm-up-real" -> warmUpReal = words.number(1, 600_000);
         case "--measure" -> measure = words.number(1, 600_000);
         case "--settle" -> settle = words.number(1, 600_000);
         case "--rounds" -> rounds = words.number(1, 1_000);
@@ -150,6 +159,7 @@ public record BenchOptions(
         case "--from" -> from = words.value();
         case "--seed" -> seed = words.number(1, 999_999_999);
         case "--json" -> json = Path.of(words.value());
+        case "--markdown" -> markdown = Path.of(words.value());
         case "--svg" -> svg = Path.of(words.value());
         default -> {
           if (word.startsWith("-")) {
@@ -175,6 +185,7 @@ public record BenchOptions(
           UsageException.UNAVAILABLE,
           "there is no agent at " + agent + "; build it, or measure plain runs with --agent none");
     }
+    int warmUpMs = warmUp != 0 ? warmUp : quick ? 500 : 3_000;
     return new BenchOptions(
         quick ? Size.QUICK : Size.FULL,
         specs,
@@ -185,7 +196,8 @@ public record BenchOptions(
         threads,
         forks != 0 ? forks : quick ? 1 : 3,
         timeout != 0 ? timeout : quick ? 60 : 600,
-        warmUp != 0 ? warmUp : quick ? 500 : 3_000,
+        warmUpMs,
+        warmUpReal != 0 ? warmUpReal : warmUpMs,
         measure != 0 ? measure : quick ? 300 : 3_000,
         settle,
         rounds != 0 ? rounds : quick ? 3 : 6,
@@ -195,6 +207,7 @@ public record BenchOptions(
         seed != 0 ? seed : 1,
         json,
         svg,
+        markdown,
         kernels);
   }
 
@@ -220,9 +233,17 @@ public record BenchOptions(
   private static List<String> unnamed(boolean quick) {
     return Kernels.all().stream()
         .map(Kernel::name)
-        .filter(
-            name -> !quick || Kernels.of(Group.REAL).stream().noneMatch(k -> k.name().equals(name)))
+        .filter(name -> !quick || !isReal(name))
         .toList();
+  }
+
+  private static boolean isReal(String kernel) {
+    return Kernels.of(Group.REAL).stream().anyMatch(k -> k.name().equals(kernel));
+  }
+
+  /** How long the JVM of a program warms up, in milliseconds. */
+  int warmUpMs(String kernel) {
+    return isReal(kernel) ? warmUpRealMs : warmUpMs;
   }
 
   /** Whether the programs are those where none is named. */

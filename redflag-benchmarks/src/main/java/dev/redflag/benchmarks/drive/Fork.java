@@ -138,7 +138,7 @@ record Fork(
     command.add(kernel);
     command.add(size == Size.QUICK ? "quick" : "full");
     command.add(Integer.toString(options.threads()));
-    command.add(Integer.toString(options.warmUpMs()));
+    command.add(Integer.toString(options.warmUpMs(kernel)));
     command.add(Integer.toString(options.measureMs()));
     return command;
   }

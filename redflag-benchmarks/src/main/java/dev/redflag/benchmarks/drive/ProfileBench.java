@@ -65,7 +65,7 @@ final class ProfileBench {
     System.err.println("bench: " + program + ", " + detector.label());
     Path recording = Files.createTempFile("redflag-profile", ".jfr");
     try {
-      Fork.run(options, program, options.size(), detector, recorder(recording));
+      Fork.run(options, program, options.size(), detector, recorder(program, recording));
       tell(program, detector, recording);
       return true;
     } catch (Fork.FailedException e) {
@@ -79,8 +79,8 @@ final class ProfileBench {
   /**
    * Flags for a recorder that begins when the JVM has warmed up, a second from its start at least.
    */
-  private List<String> recorder(Path recording) {
-    int seconds = Math.max(1, (options.warmUpMs() + 999) / 1000);
+  private List<String> recorder(String program, Path recording) {
+    int seconds = Math.max(1, (options.warmUpMs(program) + 999) / 1000);
     return List.of(
         "-XX:+UnlockDiagnosticVMOptions",
         "-XX:+DebugNonSafepoints",

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** All rows of one run of the driver, and what failed. */
@@ -36,9 +37,14 @@ final class Results {
 
   /** The means of each detector, in the order of its first row; of one group or (null) of all. */
   Map<String, Mean> means(Group group) {
+    return meansOf(row -> group == null || row.group() == group);
+  }
+
+  /** The same of some rows. */
+  Map<String, Mean> meansOf(Predicate<Row> within) {
     Map<String, List<Row>> byDetector = new LinkedHashMap<>();
     for (Row row : rows) {
-      if (group == null || row.group() == group) {
+      if (within.test(row)) {
         byDetector.computeIfAbsent(row.detector(), name -> new ArrayList<>()).add(row);
       }
     }

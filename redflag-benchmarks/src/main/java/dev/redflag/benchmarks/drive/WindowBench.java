@@ -193,14 +193,15 @@ final class WindowBench {
       command.add(program);
       command.add(options.size() == Size.QUICK ? "quick" : "full");
       command.add(Integer.toString(options.threads()));
-      command.add(Integer.toString(options.warmUpMs()));
+      command.add(Integer.toString(options.warmUpMs(program)));
       command.add(Integer.toString(options.measureMs()));
       command.add(Integer.toString(options.settleMs()));
       command.add(Integer.toString(rounds()));
       command.add(options.agent().toAbsolutePath().toString());
       command.add(file.toString());
       long windows = (long) rounds() * (options.detectors().size() + 1);
-      long millis = options.warmUpMs() + 4 * windows * (options.measureMs() + options.settleMs());
+      long millis =
+          options.warmUpMs(program) + 4 * windows * (options.measureMs() + options.settleMs());
       List<String> lines = Fork.lines(command, output, (int) (millis / 1000) + PATIENCE_SECONDS);
       List<Windows.Step> steps = Windows.Step.in(lines);
       if (options.drawn() == 0) {

@@ -41,6 +41,15 @@ class BenchOptionsTest {
   }
 
   @Test
+  void realProgramsWarmUpAsTheOthersUnlessTold() throws Exception {
+    BenchOptions options = parse("--warm-up-real", "900", "--warm-up", "200");
+
+    assertThat(options.warmUpMs("sor")).isEqualTo(200);
+    assertThat(options.warmUpMs("h2")).isEqualTo(900);
+    assertThat(parse("--warm-up", "200").warmUpMs("h2")).isEqualTo(200);
+  }
+
+  @Test
   void quickTakesOneForkUnlessToldOtherwise() throws Exception {
     assertThat(parse("--quick").forks()).isEqualTo(1);
     assertThat(parse("--quick", "--forks=5").forks()).isEqualTo(5);

@@ -115,6 +115,17 @@ class ResultsTest {
   }
 
   @Test
+  void theTableForDocumentsSaysWhereAMeanLacksAProgram() {
+    assertThat(MarkdownTable.of(results()).lines())
+        .containsExactly(
+            "| program | plain, ms | `fasttrack` | `empty` |",
+            "| --- | --- | --- | --- |",
+            "| `sor` | 10 | 2.0 (1.5) | 1.0 (1.0) |",
+            "| `tsp` | 10 | 8.0 (3.0) | - |",
+            "| **kernels** |  | **4.0 (2.1)** | **1.0 (1.0)** of 1 |");
+  }
+
+  @Test
   void theJsonHasTheAgreedMembers() throws Exception {
     BenchOptions options =
         BenchOptions.parse(new String[] {"--agent", "none", "--threads", "4"}, Path.of("."));
