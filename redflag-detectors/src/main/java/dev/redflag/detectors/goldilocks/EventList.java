@@ -13,8 +13,7 @@ import java.lang.ref.WeakReference;
  * garbage. It is cut into segments. Where there are too many, the permits that stand in the oldest
  * are moved on to the next one (the partially eager evaluation of the Goldilocks paper).
  *
- * <p>Locks: a location's lock may be held while the list's, a permit's or a segment's is taken,
- * never the other way round.
+ * <p>Locks: those of the list, a segment, a permit and a location are never held together.
  */
 final class EventList {
   private static final int SEGMENT_EVENTS = 1 << 12;
@@ -70,13 +69,13 @@ final class EventList {
 
   /** Appends the event that gives a thread what an object has. */
   void acquire(Object from, GoldilocksThread to) {
-    append(from, to);
+    append(from, to.mark);
   }
 
   /** Appends the event that gives an object, or a new thread, what a thread has. */
   Release release(GoldilocksThread from, Object to) {
     from.permit = null;
-    return new Release(from, to, append(from, to));
+    return new Release(from.mark, to, append(from.mark, to));
   }
 
   /** Appends the event that takes another one back. */
@@ -129,9 +128,12 @@ final class EventList {
   private void moveOn(Segment full) {
     Segment after = next(full);
     for (WeakReference<?> member : full.take()) {
-      if (member.get() instanceof Permit permit) {
+      Permit permit = (Permit) member.get();
+      if (permit != null && permit.isUsed()) {
         permit.moveTo(after);
         register(after, member);
+      } else if (permit != null && permit.owner.last == permit) {
+        permit.owner.last = null;
       }
     }
   }

@@ -62,7 +62,7 @@ public final class GoldilocksDetector extends Detector {
     }
     GoldilocksThread me = GoldilocksThread.of(t);
     Release last = mark.last;
-    if (last == null || last.take(me)) {
+    if (last == null || last.take(me.mark)) {
       events.acquire(mark, me);
     }
     if (kind == EdgeKind.EXCLUSIVE_LOCK && mark.wasShared) {
@@ -88,7 +88,8 @@ public final class GoldilocksDetector extends Detector {
   public void retract(ThreadState t, SyncObject object, EdgeKind kind) {
     ObjectMark mark = (ObjectMark) object.detectorState;
     Release last = mark == null ? null : mark.last;
-    if (last != null && last.from == GoldilocksThread.of(t)) { // else another thread released since
+    if (last != null
+        && last.from == GoldilocksThread.of(t).mark) { // else another thread released since
       mark.last = null;
       events.retract(last);
     }
@@ -102,7 +103,7 @@ public final class GoldilocksDetector extends Detector {
   @Override
   public void fork(ThreadState parent, ThreadState child) {
     GoldilocksThread started = GoldilocksThread.of(child);
-    started.start = events.release(GoldilocksThread.of(parent), started);
+    started.start = events.release(GoldilocksThread.of(parent), started.mark);
   }
 
   @Override
@@ -130,58 +131,25 @@ public final class GoldilocksDetector extends Detector {
     if (t.holdsBack(base, slot, side, site)) {
       return false;
     }
-    GoldilocksVarState x = state(base, slot);
-    GoldilocksThread me = GoldilocksThread.of(t);
-    Permit mine = events.permitOf(me);
     t.epochUsed = true;
-    boolean race = false;
-    x.lock();
-    try {
-      if (x.write != null && !x.write.permits(me)) {
-        race = t.prior.set(x.written, true);
-      }
-      x.read(mine, Epoch.at(t.epoch, site));
-    } finally {
-      x.unlock();
-    }
+    boolean race =
+        state(base, slot)
+            .read(events.permitOf(GoldilocksThread.of(t)), Epoch.at(t.epoch, site), t.prior);
     Stacks.remember(t, site);
     return race;
   }
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    GoldilocksVarState x = state(base, slot);
-    x.lock();
-    try {
-      return x.write != null
-          && !x.write.permits(GoldilocksThread.of(t))
-          && t.prior.set(x.written, true);
-    } finally {
-      x.unlock();
-    }
+    return state(base, slot).checkRead(GoldilocksThread.of(t), t.prior);
   }
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    GoldilocksVarState x = state(base, slot);
-    GoldilocksThread me = GoldilocksThread.of(t);
-    Permit mine = events.permitOf(me);
     t.epochUsed = true;
-    boolean race = false;
-    x.lock();
-    try {
-      if (x.write != null && !x.write.permits(me)) {
-        race = t.prior.set(x.written, true);
-      }
-      for (GoldilocksVarState.Read r = x.reads; r != null && !race; r = r.next) {
-        race = !r.permit.permits(me) && t.prior.set(r.word, false);
-      }
-      x.reads = null;
-      x.write = mine;
-      x.written = Epoch.at(t.epoch, site);
-    } finally {
-      x.unlock();
-    }
+    boolean race =
+        state(base, slot)
+            .write(events.permitOf(GoldilocksThread.of(t)), Epoch.at(t.epoch, site), t.prior);
     Stacks.remember(t, site);
     return race;
   }

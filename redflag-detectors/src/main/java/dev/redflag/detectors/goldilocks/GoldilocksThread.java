@@ -2,8 +2,11 @@ package dev.redflag.detectors.goldilocks;
 
 import dev.redflag.runtime.thread.ThreadState;
 
-/** Stands for a thread in locksets, and keeps nothing of it alive. */
+/** What is kept of a thread, as long as it or one of its permits lives. */
 final class GoldilocksThread {
+  /** Stands for it in locksets and events, which must not keep its permits alive. */
+  final Object mark = new Object();
+
   /**
    * The permit of the thread's accesses since its last release; null where it made none. Set by the
    * thread, taken away by who appends a release of it.
@@ -13,7 +16,9 @@ final class GoldilocksThread {
   /** What started the thread; null where that was not seen. Set before it runs. */
   Release start;
 
-  /** The permit that its end handed on; null while it lives. Set by the thread. */
+  /**
+   * The permit that its end handed on; null while it lives, and once that would hold old events.
+   */
   volatile Permit last;
 
   private GoldilocksThread() {}

@@ -2,7 +2,7 @@ package dev.redflag.detectors.goldilocks;
 
 /**
  * The members of a lockset, each with the number of the event that made it one: an open-addressed
- * table by identity. Guarded by the lock of its permit.
+ * table by identity. Guarded by the monitor of its permit.
  */
 final class Members {
   /** In place of the number of an event: no member, or none any more. */

@@ -9,7 +9,8 @@ import dev.redflag.runtime.lockfree.Memory;
  * release of that thread alone.
  */
 final class Permit {
-  private static final long LOCK = Memory.offset(Permit.class, "lock");
+
+  private static final long USES = Memory.offset(Permit.class, "uses");
 
   /** Who made the accesses. */
   final GoldilocksThread owner;
@@ -17,14 +18,14 @@ final class Permit {
   /** The number of the last event before the first of them. */
   private final long begun;
 
-  @SuppressWarnings("unused") // through LOCK
-  private volatile int lock;
-
-  /** The members beside the owner; null where there are none. Guarded by the lock. */
+  /** The members beside the owner; null where there are none. Guarded by the monitor. */
   private Members members;
 
-  /** The last event that the members take account of. Guarded by the lock. */
+  /** The last event that the members take account of. Guarded by the monitor. */
   private SyncEvent position;
+
+  /** How many accesses that locations remember have it. No verdict depends on that. */
+  private volatile int uses;
 
   Permit(GoldilocksThread owner, SyncEvent now) {
     this.owner = owner;
@@ -38,36 +39,42 @@ final class Permit {
    */
   boolean permits(GoldilocksThread thread) {
     if (thread == owner
-        || thread.start != null && thread.start.from == owner && thread.start.number > begun) {
+        || thread.start != null && thread.start.from == owner.mark && thread.start.number > begun) {
       return true;
     }
     Permit last = owner.last;
-    return last != null && last.begun >= begun && last.reaches(thread) || reaches(thread);
+    return last != null && last.begun >= begun && last.reaches(thread.mark) || reaches(thread.mark);
   }
 
-  private boolean reaches(GoldilocksThread thread) {
-    Memory.lock(this, LOCK);
-    try {
-      boolean permitted = contains(thread);
-      while (!permitted && position.next != null) {
-        step();
-        permitted = position.to == thread && contains(thread);
-      }
-      return permitted;
-    } finally {
-      Memory.unlock(this, LOCK);
+  /** Not under a short lock, which is taken from who holds it for as long as a walk may last. */
+  private synchronized boolean reaches(Object thread) {
+    boolean permitted = contains(thread);
+    while (!permitted && position.next != null) {
+      step();
+      permitted = position.to == thread && contains(thread);
+    }
+    return permitted;
+  }
+
+  /** A location has one permit in the place of another; either may be null. */
+  static void replace(Permit old, Permit by) {
+    if (old != by && old != null) {
+      Memory.U.getAndAddInt(old, USES, -1);
+    }
+    if (old != by && by != null) {
+      Memory.U.getAndAddInt(by, USES, 1);
     }
   }
 
+  /** Whether a location has the permit, or may get it. The collector tells that too late. */
+  boolean isUsed() {
+    return owner.permit == this || uses > 0;
+  }
+
   /** Takes account of the events up to the first one of a segment, where not done already. */
-  void moveTo(Segment later) {
-    Memory.lock(this, LOCK);
-    try {
-      while (position.number < later.first) {
-        step();
-      }
-    } finally {
-      Memory.unlock(this, LOCK);
+  synchronized void moveTo(Segment later) {
+    while (position.number < later.first) {
+      step();
     }
   }
 
@@ -87,6 +94,6 @@ final class Permit {
   }
 
   private boolean contains(Object member) {
-    return member == owner || members != null && members.contains(member);
+    return member == owner.mark || members != null && members.contains(member);
   }
 }

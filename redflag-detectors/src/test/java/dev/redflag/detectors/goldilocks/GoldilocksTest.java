@@ -1,16 +1,18 @@
 package dev.redflag.detectors.goldilocks;
 
 import static dev.redflag.testkit.dsl.Script.RACE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.testkit.dsl.Script;
 import dev.redflag.testkit.dsl.ScriptLocation;
 import dev.redflag.testkit.dsl.ScriptThread;
+import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** In each test the first of two writes is handed on to a reader, and the second is not. */
+/** After each test a reader may read the first of two locations, and not the second. */
 class GoldilocksTest {
   private final GoldilocksDetector detector = new GoldilocksDetector(2, 2);
   private final Script script = new Script(detector);
@@ -60,6 +62,36 @@ class GoldilocksTest {
     writer.write(second);
     writer.end();
     reader.receive(edge);
+  }
+
+  @Test
+  void aLocksetKeepsNothingOfThreadsThatHaveEnded() {
+    writer.write(first);
+    ScriptThread child = writer.fork();
+    child.end();
+    writer.join(child);
+    writer.send(edge);
+    writer.write(second);
+    reader.receive(edge);
+    reader.read(first);
+    WeakReference<Object> kept = new WeakReference<>(child.state.detectorState);
+    child.state.detectorState = null;
+
+    System.gc();
+
+    assertThat(kept.get()).isNull();
+  }
+
+  @Test
+  void aReadOutlastsManyThatAreNotOrderedAfterIt() {
+    script.thread().read(second);
+    for (int i = 0; i < 20; i++) {
+      ScriptThread child = writer.fork();
+      child.read(second);
+      child.end();
+      writer.join(child);
+    }
+    writer.write(second, RACE);
   }
 
   @Test
