@@ -173,7 +173,7 @@ public final class Bench {
       Files.writeString(options.svg(), SvgChart.of(results));
     }
     if (options.markdown() != null) {
-      Files.writeString(options.markdown(), MarkdownTable.of(results));
+      Files.writeString(options.markdown(), MarkdownTable.of(results, options));
     }
     return results.failures().isEmpty() ? 0 : 1;
   }

@@ -237,7 +237,8 @@ public record BenchOptions(
         .toList();
   }
 
-  private static boolean isReal(String kernel) {
+  /** Whether a program is a library or a server. */
+  static boolean isReal(String kernel) {
     return Kernels.of(Group.REAL).stream().anyMatch(k -> k.name().equals(kernel));
   }
 

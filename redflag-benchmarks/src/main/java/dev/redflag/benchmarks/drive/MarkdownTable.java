@@ -1,57 +1,56 @@
 package dev.redflag.benchmarks.drive;
 
-import dev.redflag.benchmarks.Group;
+import dev.redflag.benchmarks.Size;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Writes results as the documents have them: a program a line, a detector a column, each cell the
- * slowdown with the memory in brackets.
+ * slowdown with the memory in brackets. What failed is a dash, and left out of the mean.
  */
 final class MarkdownTable {
   private static final String FAILED = "-";
 
   private final Results results;
+  private final BenchOptions options;
   private final List<String> detectors;
   private final StringBuilder text = new StringBuilder();
 
-  private MarkdownTable(Results results) {
+  private MarkdownTable(Results results, BenchOptions options) {
     this.results = results;
-    this.detectors =
-        Stream.concat(
-                results.rows().stream().map(Row::detector),
-                results.failures().stream().map(Results.Failure::detector))
-            .filter(Objects::nonNull)
-            .distinct()
-            .toList();
+    this.options = options;
+    this.detectors = options.detectors().stream().map(DetectorSpec::label).toList();
   }
 
-  static String of(Results results) {
-    MarkdownTable table = new MarkdownTable(results);
-    table.line("program", "plain, ms", table.detectors.stream().map(d -> "`" + d + "`").toList());
+  static String of(Results results, BenchOptions options) {
+    MarkdownTable table = new MarkdownTable(results, options);
+    table.line("program", "plain, ms", options.detectors().stream().map(table::heading).toList());
     table.line("---", "---", Collections.nCopies(table.detectors.size(), "---"));
-    table.part("kernels", row -> row.group() != Group.REAL);
-    table.part("real programs", row -> row.group() == Group.REAL);
+    table.part("kernels", program -> !BenchOptions.isReal(program));
+    table.part("real programs", BenchOptions::isReal);
     return table.text.toString();
+  }
+
+  private String heading(DetectorSpec detector) {
+    boolean smaller = detector.isSlow() && options.size() == Size.FULL;
+    return "`" + detector.label() + "`" + (smaller ? ", quick inputs" : "");
   }
 
   /**
    * Some of the programs, and their means; one that leaves a program out says of how many it is.
    */
-  private void part(String name, Predicate<Row> within) {
-    List<String> programs =
-        results.rows().stream().filter(within).map(Row::benchmark).distinct().toList();
+  private void part(String name, Predicate<String> within) {
+    List<String> programs = options.kernels().stream().filter(within).toList();
     if (programs.isEmpty()) {
       return;
     }
     programs.forEach(this::program);
-    Map<String, Results.Mean> means = results.meansOf(within);
+    Map<String, Results.Mean> means = results.meansOf(row -> within.test(row.benchmark()));
     List<String> cells = new ArrayList<>();
     for (String detector : detectors) {
       Results.Mean mean = means.get(detector);
@@ -67,16 +66,24 @@ final class MarkdownTable {
   }
 
   private void program(String name) {
-    List<Row> rows = results.rows().stream().filter(row -> row.benchmark().equals(name)).toList();
-    List<String> cells = new ArrayList<>(Collections.nCopies(detectors.size(), FAILED));
-    for (Row row : rows) {
-      cells.set(detectors.indexOf(row.detector()), cell(row.slowdown(), row.memoryRatio()));
+    String plain = FAILED;
+    Map<String, String> cells = new HashMap<>();
+    for (Row row : results.rows()) {
+      if (row.benchmark().equals(name)) {
+        plain = row.size() == options.size() ? number(row.baseMs()) : plain;
+        cells.put(row.detector(), cell(row.slowdown(), row.memoryRatio()));
+      }
     }
-    line("`" + name + "`", number(rows.get(0).baseMs()), cells);
+    line(
+        "`" + name + "`",
+        plain,
+        detectors.stream().map(d -> cells.getOrDefault(d, FAILED)).toList());
   }
 
   private void line(String program, String plain, List<String> cells) {
-    text.append("| " + program + " | " + plain + " | " + String.join(" | ", cells) + " |\n");
+    text.append("| " + program + " | " + plain + " |");
+    cells.forEach(cell -> text.append(" " + cell + " |"));
+    text.append('\n');
   }
 
   private static String cell(double slowdown, double memory) {

@@ -10,11 +10,13 @@ import dev.redflag.benchmarks.Group;
 import dev.redflag.benchmarks.Measurement;
 import dev.redflag.benchmarks.Size;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.xml.sax.InputSource;
 
 class ResultsTest {
@@ -115,14 +117,20 @@ class ResultsTest {
   }
 
   @Test
-  void theTableForDocumentsSaysWhereAMeanLacksAProgram() {
-    assertThat(MarkdownTable.of(results()).lines())
+  void theTableForDocumentsShowsWhatFailedAndWhatHadSmallerInputs(@TempDir Path root)
+      throws Exception {
+    Path agent = Files.createFile(root.resolve("redflag.jar"));
+    String[] words = {"--agent=" + agent, "--detectors=fasttrack,empty,djit", "sor", "tsp", "h2"};
+
+    assertThat(MarkdownTable.of(results(), BenchOptions.parse(words, root)).lines())
         .containsExactly(
-            "| program | plain, ms | `fasttrack` | `empty` |",
-            "| --- | --- | --- | --- |",
-            "| `sor` | 10 | 2.0 (1.5) | 1.0 (1.0) |",
-            "| `tsp` | 10 | 8.0 (3.0) | - |",
-            "| **kernels** |  | **4.0 (2.1)** | **1.0 (1.0)** of 1 |");
+            "| program | plain, ms | `fasttrack` | `empty` | `djit`, quick inputs |",
+            "| --- | --- | --- | --- | --- |",
+            "| `sor` | 10 | 2.0 (1.5) | 1.0 (1.0) | - |",
+            "| `tsp` | 10 | 8.0 (3.0) | - | - |",
+            "| **kernels** |  | **4.0 (2.1)** | **1.0 (1.0)** of 1 | - |",
+            "| `h2` | - | - | - | - |",
+            "| **real programs** |  | - | - | - |");
   }
 
   @Test
