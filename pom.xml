@@ -56,6 +56,10 @@
     <postgresql.version>42.7.14</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jmh.version>1.37</jmh.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <!-- The last Error Prone that runs on JDK 17. -->
+    <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Newer ones need a newer JDK; what they write is the same. -->
     <format.version>1.28.0</format.version>
     <!-- Options of a module's own for its test JVM. -->
@@ -144,6 +148,13 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- Compile time only: the JVM ignores annotations whose classes are missing. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>${jspecify.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -292,6 +303,46 @@
   </build>
 
   <profiles>
+    <!-- Error Prone and NullAway on the files that .ci/lint-exempt.txt does not list. Run .ci/lint. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${maven.multiModuleProjectDirectory}/.ci/lint.xml" inheritRefs="true">
+                      <property name="lint.root" value="${maven.multiModuleProjectDirectory}"/>
+                      <property name="lint.module" value="${project.artifactId}"/>
+                      <property name="lint.output" value="${project.build.directory}/lint"/>
+                    </ant>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>format-on-newer-jdk</id>
       <activation>
