@@ -1,0 +1,43 @@
+package dev.redflag.analysis.run;
+
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Something that the user must know about a run, other than a finding.
+ *
+ * @param kind how the notice affects the result
+ * @param text one or more complete sentences that name the cause and the remedy
+ */
+@NullMarked
+public record Notice(Kind kind, String text) {
+  /** How a notice affects the result of a run. */
+  public enum Kind {
+    /** The result stands. */
+    WARNING,
+    /**
+     * The result stands, but an option had no effect in this JVM. The notice is dropped when runs
+     * are merged, unless every JVM has it.
+     */
+    UNUSED,
+    /** This JVM checked nothing. If no JVM of a run checked anything, the status is 69. */
+    NOTHING_CHECKED,
+    /** A finding may have been lost, so the run cannot pass. The status is 70. */
+    INCOMPLETE;
+
+    /** Returns the name of this kind in files. */
+    public String key() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the kind with this name in files. An unknown name stands for a warning. */
+    public static Kind ofKey(String key) {
+      for (Kind kind : values()) {
+        if (kind.key().equals(key)) {
+          return kind;
+        }
+      }
+      return WARNING;
+    }
+  }
+}
