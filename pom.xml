@@ -21,6 +21,7 @@
 
   <modules>
     <module>redflag-api</module>
+    <module>redflag-text</module>
     <module>redflag-runtime</module>
     <module>redflag-detectors</module>
     <module>redflag-happens-before</module>

@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-text</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-runtime</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -68,6 +68,15 @@ class LayersTest {
                   "jdk.internal.misc..",
                   "jdk.internal.vm.annotation.."));
 
+  @ArchTest
+  static final ArchRule theTextReaderStandsOnTheJdkAlone =
+      classes()
+          .that()
+          .resideInAPackage("dev.redflag.text..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage("dev.redflag.text..", "java..", "org.jspecify..");
+
   /** One class for each of the ways to weave, of which a JVM sees one. */
   @ArchTest
   static final ArchRule wovenCodeCallsOneClass =

@@ -1,5 +1,6 @@
 package dev.redflag.instrument;
 
+import dev.redflag.text.Glob;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,37 +34,10 @@ final class NamePattern {
   /** Whether one of the patterns matches the whole name. */
   boolean matches(String name) {
     for (int i = 0; i < patterns.size(); i++) {
-      if (matches(patterns.get(i), name)) {
+      if (Glob.matches(patterns.get(i), name)) {
         return true;
       }
     }
     return false;
-  }
-
-  /** Matches greedily, and goes back to the last asterisk where that fails. */
-  private static boolean matches(String pattern, String name) {
-    int p = 0;
-    int n = 0;
-    int asterisk = -1;
-    int resume = 0;
-    while (n < name.length()) {
-      char c = p < pattern.length() ? pattern.charAt(p) : 0;
-      if (c == '*') {
-        asterisk = p++;
-        resume = n;
-      } else if (c == '?' || c == name.charAt(n) && p < pattern.length()) {
-        p++;
-        n++;
-      } else if (asterisk >= 0) {
-        p = asterisk + 1;
-        n = ++resume;
-      } else {
-        return false;
-      }
-    }
-    while (p < pattern.length() && pattern.charAt(p) == '*') {
-      p++;
-    }
-    return p == pattern.length();
   }
 }

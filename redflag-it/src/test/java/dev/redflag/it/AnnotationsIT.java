@@ -70,7 +70,7 @@ class AnnotationsIT {
         .doesNotContain("Variable: programs.Meant.hint")
         .contains(
             "the suppression 'Annotation RacyByDesign' (@RacyByDesign) covers 2 findings:"
-                + " the code says that it is meant");
+                + " the code marks the race as intentional");
   }
 
   @Test

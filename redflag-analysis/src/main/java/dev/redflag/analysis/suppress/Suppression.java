@@ -3,6 +3,8 @@ package dev.redflag.analysis.suppress;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.text.Glob;
+import java.util.List;
 
 /**
  * One line of a suppression file: races on a field, or with an access in a method or class, that
@@ -75,14 +77,17 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
 
   /** How a line of kind {@link Kind#RACE} names a finding: the same however lines shift. */
   static String raceName(Finding finding) {
+    return String.join(" ", raceNames(finding));
+  }
+
+  /** Returns the variable and the two methods of a finding, the methods in alphabetical order. */
+  static List<String> raceNames(Finding finding) {
     String one = NormalizedNames.place(finding.current());
     String other = NormalizedNames.place(finding.earlier());
-    boolean ordered = one.compareTo(other) <= 0;
-    return NormalizedNames.className(finding.variable())
-        + " "
-        + (ordered ? one : other)
-        + " "
-        + (ordered ? other : one);
+    String variable = NormalizedNames.className(finding.variable());
+    return one.compareTo(other) <= 0
+        ? List.of(variable, one, other)
+        : List.of(variable, other, one);
   }
 
   static String declaringClass(Finding finding) {
@@ -103,27 +108,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
   }
 
   private boolean matches(String text) {
-    return matches(name, 0, text, 0);
-  }
-
-  private static boolean matches(String pattern, int p, String text, int t) {
-    int at = t;
-    for (int i = p; i < pattern.length(); i++) {
-      char c = pattern.charAt(i);
-      if (c == '*') {
-        for (int end = text.length(); end >= at; end--) {
-          if (matches(pattern, i + 1, text, end)) {
-            return true;
-          }
-        }
-        return false;
-      }
-      if (at == text.length() || c != '?' && c != text.charAt(at)) {
-        return false;
-      }
-      at++;
-    }
-    return at == text.length();
+    return Glob.matches(name, text);
   }
 
   @Override

@@ -1,11 +1,21 @@
 package dev.redflag.analysis.suppress;
 
-import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.suppress.Suppression.Kind;
+import dev.redflag.text.Blanks;
+import dev.redflag.text.Excerpt;
+import dev.redflag.text.Line;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.Quotes;
+import dev.redflag.text.Spelling;
+import dev.redflag.text.TextException;
+import java.io.IOException;
 import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Reads the lines of one suppression file: {@code Field}, {@code Method}, {@code Class}, {@code
@@ -18,7 +28,7 @@ final class SuppressionFile {
   private static final String UNWATCHED = "nomonitor";
   private static final String ID = "[0-9a-f]{16}";
 
-  private final String file;
+  private static final List<String> SETTINGS = List.of("reason", "owner", "expires");
 
   /** Whether a command wrote it, and not a user. */
   private final boolean isBaseline;
@@ -29,82 +39,81 @@ final class SuppressionFile {
   private final List<Suppression> open = new ArrayList<>();
 
   private String id;
-  private int head;
+  private Line head;
   private String reason;
   private String owner;
   private LocalDate expires;
 
-  private SuppressionFile(String file, boolean isBaseline) {
-    this.file = file;
+  private SuppressionFile(boolean isBaseline) {
     this.isBaseline = isBaseline;
   }
 
   /**
-   * Reads a file's lines.
+   * Reads a suppression file or a baseline.
    *
-   * @param file its name, for sentences
+   * @throws TextException if a line is not valid
    */
-  static List<Suppression> parse(String file, List<String> texts) throws SuppressionException {
-    return parse(new SuppressionFile(file, false), texts);
-  }
-
-  /** Reads the lines of a baseline. */
-  static List<Suppression> parseBaseline(String file, List<String> texts)
-      throws SuppressionException {
-    return parse(new SuppressionFile(file, true), texts);
-  }
-
-  private static List<Suppression> parse(SuppressionFile read, List<String> texts)
-      throws SuppressionException {
-    for (int i = 0; i < texts.size(); i++) {
-      String text = texts.get(i).replaceFirst("(^|\\s)#.*", "").trim();
-      if (!text.isEmpty()) {
-        read.line(text, i + 1);
-      }
+  static List<Suppression> parse(LineReader in, boolean isBaseline) throws IOException {
+    SuppressionFile read = new SuppressionFile(isBaseline);
+    for (Line line = in.nextNonBlank(); line != null; line = in.nextNonBlank()) {
+      read.line(line);
     }
     read.endStanza();
     return read.lines;
   }
 
-  private void line(String text, int number) throws SuppressionException {
+  private void line(Line line) throws TextException {
+    int end = SuppressionLine.commentStart(line.raw(), false);
+    String text = Blanks.normalize(line.raw().substring(0, end));
+    int equals = text.indexOf('=');
     if (text.startsWith("[")) {
       if (!text.endsWith("]") || text.length() < 3) {
-        throw refused(number, text, "write an id between brackets, like '[cache-hits]'");
+        throw refused(line, text, "write an id between brackets, like '[cache-hits]'");
       }
       endStanza();
       id = text.substring(1, text.length() - 1).trim();
-      head = number;
-    } else if (text.contains("=")) {
-      setting(text, number);
-    } else {
-      Suppression made = parse(text, number);
-      (id == null ? lines : open).add(made);
+      head = line;
+    } else if (equals >= 0 && text.substring(0, equals).trim().indexOf(' ') < 0) {
+      setting(line, text, text.substring(0, equals).trim());
+    } else if (!text.isEmpty()) {
+      suppressions(line, Blanks.normalize(line.before(end)));
     }
   }
 
-  private void setting(String text, int number) throws SuppressionException {
-    int equals = text.indexOf('=');
-    String key = text.substring(0, equals).trim();
-    String value = text.substring(equals + 1).trim();
+  private void setting(Line line, String text, String typed) throws TextException {
+    String key = typed.toLowerCase(Locale.ROOT);
+    String rest = line.raw().substring(line.raw().indexOf('=') + 1);
+    int end = SuppressionLine.commentStart(rest, !key.equals("expires"));
+    String value = Quotes.unquote(Blanks.normalize(rest.substring(0, end)));
     if (id == null || value.isEmpty()) {
       throw refused(
-          number, text, "a stanza begins with '[id]', and each of its settings has a value");
+          line, text, "a stanza begins with '[id]', and each of its settings has a value");
     }
     switch (key) {
       case "reason" -> reason = value;
       case "owner" -> owner = value;
-      case "expires" -> {
-        try {
-          expires = LocalDate.parse(value);
-        } catch (DateTimeParseException e) {
-          throw refused(number, text, "write the day as in 'expires = 2027-01-31'");
-        }
-      }
-      default -> throw refused(number, text, "the settings are reason, owner and expires");
+      case "expires" -> expires = date(line, text, value);
+      default ->
+          throw refused(
+              line,
+              text,
+              "the settings are reason, owner and expires" + Spelling.hint(key, SETTINGS));
     }
   }
 
-  private void endStanza() throws SuppressionException {
+  /** Accepts only dates that start with the year, because the other orders are ambiguous. */
+  private LocalDate date(Line line, String text, String value) throws TextException {
+    try {
+      return LocalDate.parse(
+          value.replace('/', '-').replace('.', '-'),
+          DateTimeFormatter.ofPattern("uuuu-M-d", Locale.ROOT)
+              .withResolverStyle(ResolverStyle.STRICT));
+    } catch (DateTimeParseException e) {
+      throw refused(line, text, "write the date as in 'expires = 2027-01-31'");
+    }
+  }
+
+  private void endStanza() throws TextException {
     if (id != null) {
       if (reason == null || open.isEmpty()) {
         String missing = reason == null ? "'reason = …'" : "a line such as 'Field com.acme.B.f'";
@@ -122,35 +131,75 @@ final class SuppressionFile {
     expires = null;
   }
 
-  private Suppression parse(String text, int number) throws SuppressionException {
-    String[] words = text.split("\\s+");
-    boolean unwatched = words[0].equals(UNWATCHED);
-    int at = unwatched ? 1 : 0;
-    for (Kind kind : Kind.values()) {
-      if (words.length == at + 1 + kind.names() && kind.word().equals(words[at])) {
-        if (unwatched && !kind.isOfCode()) {
-          throw refused(number, text, "nomonitor goes before Field, Method or Class");
-        }
-        String name = String.join(" ", List.of(words).subList(at + 1, words.length));
-        if (kind == Kind.FINDING && !name.matches(ID)) {
-          throw refused(
-              number, text, "the id of a finding has 16 digits, like 'Finding 7f68874becb01eb6'");
-        }
-        return new Suppression(
-            kind, name, unwatched, new Stanza(file + ":" + number, null, null, null));
-      }
+  private void suppressions(Line line, String text) throws TextException {
+    boolean unwatched = firstWord(text).equalsIgnoreCase(UNWATCHED);
+    String rest = unwatched ? afterFirstWord(text) : text;
+    Kind kind = kind(firstWord(rest));
+    List<String> names =
+        kind == null ? List.of() : SuppressionLine.names(kind, afterFirstWord(rest));
+    if (names.isEmpty()) {
+      throw refused(line, text, form(kind, firstWord(rest)));
     }
-    throw refused(
-        number,
-        text,
-        "write Field, Method or Class and one name, like 'Field com.acme.Account.balance'");
+    if (unwatched && !kind.isOfCode()) {
+      throw refused(line, text, "nomonitor can only precede Field, Method or Class");
+    }
+    for (String name : names) {
+      if (kind != Kind.RACE && Quotes.hasTypographic(name)) {
+        throw refused(line, text, Quotes.TYPOGRAPHIC);
+      }
+      if (kind == Kind.FINDING && !name.matches(ID)) {
+        throw refused(
+            line,
+            text,
+            "a finding id has 16 lower-case hexadecimal digits, like 'Finding 7f68874becb01eb6'");
+      }
+      Stanza own = new Stanza(line.place(), null, null, null);
+      (id == null ? lines : open).add(new Suppression(kind, name, unwatched, own));
+    }
   }
 
-  private SuppressionException refused(int number, String text, String mend) {
+  private static String firstWord(String text) {
+    int space = text.indexOf(' ');
+    return space < 0 ? text : text.substring(0, space);
+  }
+
+  private static String afterFirstWord(String text) {
+    return text.substring(firstWord(text).length()).trim();
+  }
+
+  /** Returns the kind with this keyword, or null. */
+  private static Kind kind(String word) {
+    for (Kind kind : Kind.values()) {
+      if (kind.word().equalsIgnoreCase(word)) {
+        return kind;
+      }
+    }
+    return null;
+  }
+
+  /** Describes the form of a line. The kind is null if the keyword is unknown. */
+  private static String form(Kind kind, String word) {
+    if (kind == Kind.RACE) {
+      return "write Race, a variable and two methods, and quote names that contain spaces";
+    }
+    if (kind != null) {
+      return "write " + kind.word() + " and one name, or several names separated by commas";
+    }
+    List<String> keywords = new ArrayList<>(List.of(UNWATCHED));
+    for (Kind known : Kind.values()) {
+      keywords.add(known.word());
+    }
+    return "write Field, Method or Class and a name, like 'Field com.acme.Account.balance'"
+        + Spelling.hint(word, keywords);
+  }
+
+  private TextException refused(Line line, String text, String remedy) {
+    boolean mistyped = kind(firstWord(text)) != null || remedy.endsWith("?)");
     String what =
         isBaseline
-            ? "' is not a line of a baseline; name a file that redflag baseline wrote"
-            : "' is not a suppression; " + mend;
-    return new SuppressionException(file + ":" + number + ": '" + Printable.of(text) + what);
+            ? " is not a baseline entry; "
+                + (mistyped ? remedy : "use a file that 'redflag baseline' wrote")
+            : " is not a suppression; " + remedy;
+    return line.error(Excerpt.quoted(text) + what);
   }
 }

@@ -2,12 +2,11 @@ package dev.redflag.analysis.suppress;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.suppress.Suppression.Kind;
-import java.io.BufferedReader;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.TextException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ public final class Suppressions {
   }
 
   private static Suppression annotated(String name) {
-    Stanza stanza = new Stanza("@" + name, "the code says that it is meant", null, null);
+    Stanza stanza = new Stanza("@" + name, "the code marks the race as intentional", null, null);
     return new Suppression(Kind.ANNOTATION, name, false, stanza);
   }
 
@@ -105,13 +104,11 @@ public final class Suppressions {
   static Suppressions read(Sources sources, LocalDate day) throws SuppressionException {
     List<Suppression> lines = new ArrayList<>();
     for (Path file : sources.files()) {
-      lines.addAll(SuppressionFile.parse(file.toString(), texts(file, "suppression file")));
+      lines.addAll(parse(file, false));
     }
     if (sources.baseline() != null) {
-      String file = sources.baseline().toString();
       Stanza known = new Stanza(Finding.BASELINE, null, null, null);
-      for (Suppression line :
-          SuppressionFile.parseBaseline(file, texts(sources.baseline(), "baseline"))) {
+      for (Suppression line : parse(sources.baseline(), true)) {
         lines.add(new Suppression(line.kind(), line.name(), line.unwatched(), known));
       }
     }
@@ -124,22 +121,24 @@ public final class Suppressions {
     return new Suppressions(lines, sources.shipped(), today);
   }
 
-  private static List<String> texts(Path file, String what) throws SuppressionException {
-    try {
-      return Files.readAllLines(file);
+  private static List<Suppression> parse(Path file, boolean isBaseline)
+      throws SuppressionException {
+    try (LineReader in = LineReader.open(file, SizeLimit.SETTINGS)) {
+      return SuppressionFile.parse(in, isBaseline);
+    } catch (TextException e) {
+      throw new SuppressionException(e.getMessage());
     } catch (IOException e) {
+      String what = isBaseline ? "baseline" : "suppression file";
       throw new SuppressionException(
           "cannot read the " + what + " '" + file + "'; check its path and that it is text");
     }
   }
 
   private static List<Suppression> shipped() {
-    try (InputStream in = Suppressions.class.getResourceAsStream(SHIPPED);
-        BufferedReader reader =
-            new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
-      return SuppressionFile.parse("shipped", reader.lines().toList());
-    } catch (IOException | SuppressionException e) {
-      throw new IllegalStateException("cannot read the suppressions that Redflag brings", e);
+    try (InputStream in = Suppressions.class.getResourceAsStream(SHIPPED)) {
+      return SuppressionFile.parse(LineReader.of("shipped", in, SizeLimit.SETTINGS), false);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot read the built-in suppressions", e);
     }
   }
 
@@ -150,7 +149,9 @@ public final class Suppressions {
   public static String baseline(Collection<Finding> findings) {
     TreeSet<String> names = new TreeSet<>();
     for (Finding f : findings) {
-      names.add(Suppression.raceName(f));
+      names.add(
+          String.join(
+              " ", Suppression.raceNames(f).stream().map(SuppressionLine::quoteIfNeeded).toList()));
     }
     StringBuilder out = new StringBuilder("# Races that were known when this baseline was made.\n");
     for (String name : names) {

@@ -66,14 +66,15 @@ class SuppressionsTest {
         .hasMessageEndingWith(
             "known.txt:1: 'Finding "
                 + id
-                + "' is not a suppression; the id of a finding has 16 digits, like 'Finding"
+                + "' is not a suppression; a finding id has 16 lower-case hexadecimal digits, like 'Finding"
                 + " 7f68874becb01eb6'");
   }
 
   @Test
   void nomonitorGoesBeforeCodeOnly() {
     assertThatThrownBy(() -> read("nomonitor Annotation Ours"))
-        .hasMessageEndingWith("is not a suppression; nomonitor goes before Field, Method or Class");
+        .hasMessageEndingWith(
+            "is not a suppression; nomonitor can only precede Field, Method or Class");
   }
 
   @ParameterizedTest
@@ -208,7 +209,7 @@ class SuppressionsTest {
         "reason = b | :1: 'reason = b' is not a suppression; a stanza begins with '[id]'",
         "[a]\\nreason =\\nField a.B.c | and each of its settings has a value",
         "[a]\\nwhy = b\\nField a.B.c | :2: 'why = b' is not a suppression; the settings are",
-        "[a]\\nexpires = soon\\nField a.B.c | write the day as in 'expires = 2027-01-31'"
+        "[a]\\nexpires = soon\\nField a.B.c | write the date as in 'expires = 2027-01-31'"
       })
   void refusesAStanzaThatIsNone(String text, String sentence) {
     assertThatThrownBy(() -> read(text.replace("\\n", "\n")))
@@ -256,8 +257,7 @@ class SuppressionsTest {
         .isInstanceOf(SuppressionException.class)
         .hasMessage(
             file
-                + ":1: 'garb\\u001b[31mage' is not a line of a baseline; name a file that redflag"
-                + " baseline wrote");
+                + ":1: 'garb\\u001b[31mage' is not a baseline entry; use a file that 'redflag baseline' wrote");
     Path none = folder.resolve("none");
     assertThatThrownBy(() -> Suppressions.read(new Suppressions.Sources(List.of(), none, false)))
         .hasMessage("cannot read the baseline '" + none + "'; check its path and that it is text");

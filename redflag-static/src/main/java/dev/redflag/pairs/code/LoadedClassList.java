@@ -22,6 +22,7 @@ public final class LoadedClassList {
           "dev.redflag.analysis.",
           "dev.redflag.detectors.",
           "dev.redflag.happensbefore.",
+          "dev.redflag.text.",
           "dev.redflag.instrument.",
           "dev.redflag.report.",
           "dev.redflag.runtime.",

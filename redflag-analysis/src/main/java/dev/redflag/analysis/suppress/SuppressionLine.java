@@ -1,0 +1,83 @@
+package dev.redflag.analysis.suppress;
+
+import dev.redflag.analysis.suppress.Suppression.Kind;
+import dev.redflag.text.Blanks;
+import dev.redflag.text.Quotes;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The spelling of comments and names in the lines of a suppression file. */
+@NullMarked
+final class SuppressionLine {
+  private SuppressionLine() {}
+
+  /**
+   * Returns the index at which a comment starts, or the length of the text. A comment starts with a
+   * {@code #} at the start of a word, outside quotes.
+   *
+   * @param prose true for free text, in which {@code #123} is not a comment
+   */
+  static int commentStart(String text, boolean prose) {
+    for (int i = 0; i < text.length(); i++) {
+      if (i > 0 && !Blanks.isBlank(text.charAt(i - 1))) {
+        continue;
+      }
+      if (text.charAt(i) == '#') {
+        char next = i + 1 < text.length() ? text.charAt(i + 1) : ' ';
+        if (!prose || next == '#' || Blanks.isBlank(next)) {
+          return i;
+        }
+      }
+      i = Math.max(i, Quotes.closing(text, i));
+    }
+    return text.length();
+  }
+
+  /**
+   * Returns the names that follow a keyword, one for each suppression, or an empty list if the text
+   * does not have the form that the keyword requires.
+   */
+  static List<String> names(Kind kind, String text) {
+    List<String> names = new ArrayList<>();
+    if (kind.names() > 1) {
+      for (String word : Quotes.split(text, " ,")) {
+        names.add(withDots(word));
+      }
+      return names.size() == kind.names() ? List.of(String.join(" ", names)) : List.of();
+    }
+    List<String> parts = Quotes.split(text, ",");
+    if (!parts.equals(Quotes.split(text, " ,"))) {
+      return List.of(); // A space separates two words, which may be a typing error in one name.
+    }
+    for (String part : parts) {
+      String name = withDots(part);
+      if (kind == Kind.METHOD && name.endsWith("()")) {
+        name = name.substring(0, name.length() - 2);
+      } else if (kind == Kind.ANNOTATION && name.startsWith("@")) {
+        name = name.substring(1);
+      }
+      names.add(name);
+    }
+    return names;
+  }
+
+  /** Accepts {@code Class#member} and {@code Class::member} for {@code Class.member}. */
+  private static String withDots(String name) {
+    // A trace calls an unknown field Class.#3, and a method name with spaces may contain anything.
+    return name.contains(".#") || name.contains(" ")
+        ? name
+        : name.replace('#', '.').replace("::", ".");
+  }
+
+  /** Returns a name as a file must spell it. Kotlin and Groovy methods may contain spaces. */
+  static String quoteIfNeeded(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (Blanks.isBlank(name.charAt(i)) || name.charAt(i) == ',') {
+        String quote = name.indexOf('"') < 0 ? "\"" : "'";
+        return quote + name + quote;
+      }
+    }
+    return name;
+  }
+}
