@@ -12,11 +12,22 @@ import picocli.CommandLine.ParameterException;
 
 /** The entry of {@code redflag}. */
 public final class Main {
+  private static final int INTERNAL_ERROR = 70;
+  private static final String OUT_OF_MEMORY =
+      "redflag: ran out of memory; give the command a larger heap, for example with"
+          + " JAVA_TOOL_OPTIONS=-Xmx4g.";
+
   private Main() {}
 
   /** Runs the command line and ends the JVM with its status. */
   public static void main(String[] arguments) {
-    int status = commandLine(arguments.length == 0 ? "" : arguments[0]).execute(arguments);
+    int status;
+    try {
+      status = commandLine(arguments.length == 0 ? "" : arguments[0]).execute(arguments);
+    } catch (OutOfMemoryError e) {
+      System.err.println(OUT_OF_MEMORY);
+      status = INTERNAL_ERROR;
+    }
     System.exit(isLost() && status == ExitStatus.FINE ? ExitStatus.WRONG_USE : status);
   }
 
@@ -25,8 +36,7 @@ public final class Main {
     boolean lost = System.out.checkError();
     if (lost) {
       System.err.println(
-          "redflag: cannot write to standard output: it is full or closed, and what it was to hold"
-              + " is not whole.");
+          "redflag: cannot write to standard output: it is full or closed, so the output is incomplete.");
     }
     return lost;
   }
@@ -82,6 +92,11 @@ public final class Main {
     if (e instanceof CommandException failed) {
       command.getErr().println("redflag: " + e.getMessage() + ".");
       return failed.status();
+    }
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof OutOfMemoryError memory) {
+        throw memory;
+      }
     }
     throw e;
   }

@@ -4,6 +4,7 @@ import dev.redflag.cli.replay.StdCopy;
 import dev.redflag.cli.replay.TraceReplay;
 import dev.redflag.detectors.DetectorCatalog;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -103,7 +104,13 @@ final class ReplayCommand implements Callable<Integer> {
     }
     return new TraceReplay(
             trace,
-            new TraceReplay.Settings(detector, pair, json, suppressions.sources(), stats, exitCode),
+            new TraceReplay.Settings(
+                detector.toLowerCase(Locale.ROOT),
+                pair,
+                json,
+                suppressions.sources(),
+                stats,
+                exitCode),
             spec.commandLine().getErr())
         .run();
   }

@@ -4,7 +4,6 @@ import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.fleet.RunReport.Kind;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -66,7 +65,7 @@ final class Spool {
             run, text.getProperty("first"), text.getProperty("second"), false);
       }
       if (text.containsKey("pairs")) {
-        BufferedReader pairs = new BufferedReader(new StringReader(text.getProperty("pairs")));
+        String pairs = text.getProperty("pairs");
         return new Assignment.Observe(
             run, PairsFile.read(pairs, "the last assignment"), new TreeSet<>(list(text, "seen")));
       }

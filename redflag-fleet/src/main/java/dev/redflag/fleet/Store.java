@@ -6,9 +6,7 @@ import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.fleet.RunReport.Kind;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.sql.Connection;
@@ -414,7 +412,7 @@ public final class Store implements AutoCloseable {
 
   private static Pairs parse(String text) throws SQLException {
     try {
-      return PairsFile.read(new BufferedReader(new StringReader(text)), "the pairs in the store");
+      return PairsFile.read(text, "the pairs in the store");
     } catch (IOException | PairsFileException e) {
       throw new SQLException(e);
     }

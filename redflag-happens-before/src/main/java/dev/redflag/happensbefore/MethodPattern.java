@@ -19,6 +19,22 @@ public record MethodPattern(String name, String parameters) {
     return name.equals(ANY);
   }
 
+  /** Returns the number of parameters of an exact pattern. */
+  public int parameterCount() {
+    int count = parameters.isEmpty() ? 0 : 1;
+    for (int i = 0; i < parameters.length(); i++) {
+      count += parameters.charAt(i) == ',' ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** Returns N if the object of an action is argN or a field of it, and otherwise 0. */
+  public static int argumentOf(String object) {
+    boolean isArgument =
+        object.startsWith("arg") && (object.length() == 4 || object.startsWith(".", 4));
+    return isArgument ? Math.max(0, Character.digit(object.charAt(3), 10)) : 0;
+  }
+
   @Override
   public String toString() {
     return isRest() ? ANY : name + "(" + parameters + ")";

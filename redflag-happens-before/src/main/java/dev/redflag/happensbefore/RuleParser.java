@@ -3,6 +3,10 @@ package dev.redflag.happensbefore;
 import dev.redflag.runtime.rule.Condition;
 import dev.redflag.runtime.rule.FieldTest;
 import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.text.Excerpt;
+import dev.redflag.text.Plural;
+import dev.redflag.text.Quotes;
+import dev.redflag.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,47 +68,118 @@ final class RuleParser {
     if (s.isEmpty()) {
       return;
     }
-    if (s.startsWith("class ")) {
-      className = s.substring(6).strip();
-      if (className.indexOf(' ') >= 0 || className.indexOf('/') >= 0 || className.isEmpty()) {
-        throw error("A class is named like java.lang.Thread, not " + className + ".");
+    if (Quotes.hasTypographic(s)) {
+      throw error("The line is not valid: " + Quotes.TYPOGRAPHIC + ".");
+    }
+    if (s.regionMatches(true, 0, "class ", 0, 6)) {
+      className = Quotes.unquote(s.substring(6).strip());
+      if (!isClassName(className)) {
+        throw error("Write a class name like java.lang.Thread, not " + Excerpt.of(className) + ".");
       }
       return;
     }
-    if (className == null) {
-      throw error("A row needs a line \"class NAME\" before it.");
+    String misspelt = s.indexOf(':') < 0 ? Spelling.hint(words(s).get(0), List.of("class")) : "";
+    if (className == null || !misspelt.isEmpty()) {
+      throw error("A rule needs a line \"class NAME\" before it" + misspelt + ".");
     }
     row(s);
   }
 
-  private void row(String s) {
-    int colon = s.indexOf(" :");
-    if (colon < 0) {
-      throw error("A row is a number, methods, \" :\" and actions.");
+  private static boolean isClassName(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (" /\"',;:{".indexOf(name.charAt(i)) >= 0) {
+        return false;
+      }
     }
-    List<String> head = words(s.substring(0, colon));
-    if (!numbered && !head.isEmpty() && head.get(0).indexOf('(') > 0) {
+    return !name.isEmpty();
+  }
+
+  /** Removes the spaces that Java allows around the parentheses and commas of a method list. */
+  private static String withoutOptionalSpaces(String head) {
+    StringBuilder out = new StringBuilder();
+    for (String word : words(head)) {
+      if (out.length() > 0
+          && "(,".indexOf(out.charAt(out.length() - 1)) < 0
+          && "(),[".indexOf(word.charAt(0)) < 0) {
+        out.append(' ');
+      }
+      out.append(word);
+    }
+    return out.toString();
+  }
+
+  private void row(String s) {
+    int colon = s.indexOf(':');
+    if (colon < 0) {
+      throw error("A rule needs a colon between its methods and its actions.");
+    }
+    List<String> head = words(withoutOptionalSpaces(s.substring(0, colon)));
+    if (!numbered && !head.isEmpty() && !Character.isDigit(head.get(0).charAt(0))) {
       head.add(0, "0");
     }
     if (head.size() < 2) {
-      throw error("A row begins with its number in the table and its methods.");
+      throw error(
+          numbered
+              ? "A rule begins with its number in the table and its methods."
+              : "A rule needs a method before its colon.");
     }
     int number;
     try {
       number = Integer.parseInt(head.get(0));
     } catch (NumberFormatException e) {
-      throw error("A row begins with its number in the table, not " + head.get(0) + ".");
+      throw error(
+          "A rule begins with its number in the table, not " + Excerpt.of(head.get(0)) + ".");
     }
     List<Action> actions = new ArrayList<>();
-    for (String action : split(s.substring(colon + 2), ';')) {
+    for (String action : split(s.substring(colon + 1), ';')) {
       actions.add(action(words(action)));
     }
     if (actions.isEmpty()) {
-      throw error("A row needs an action after its colon.");
+      throw error("A rule needs an action after its colon.");
     }
-    String text = s.substring(colon + 2).strip();
-    rows.add(
-        new Row(file, line, number, className, methods(head.get(1)), point(head), actions, text));
+    String text = s.substring(colon + 1).strip();
+    List<MethodPattern> methods = methods(head.get(1));
+    if (!numbered) {
+      checkArguments(methods, actions);
+    }
+    rows.add(new Row(file, line, number, className, methods, point(head), actions, text));
+  }
+
+  /** Refuses an action on an argument that one of the methods does not have. */
+  private void checkArguments(List<MethodPattern> methods, List<Action> actions) {
+    for (Action action : actions) {
+      for (String object : action.verb() == Verb.CALLBACK ? List.<String>of() : action.objects()) {
+        int argument = MethodPattern.argumentOf(object);
+        for (MethodPattern method : methods) {
+          if (method.isExact() && method.parameterCount() < argument) {
+            throw error(
+                "The rule uses arg"
+                    + argument
+                    + ", but "
+                    + Excerpt.of(method.toString())
+                    + " has "
+                    + Plural.of(method.parameterCount(), "parameter")
+                    + ".");
+          }
+        }
+      }
+    }
+  }
+
+  /** Accepts qualified types and varargs, and returns the types as patterns spell them. */
+  private static String simpleTypes(String parameters) {
+    if (parameters.indexOf('.') < 0 && parameters.indexOf('$') < 0) {
+      return parameters;
+    }
+    List<String> types = new ArrayList<>();
+    for (String type : split(parameters.replace("...", "[]"), ',')) {
+      types.add(type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1));
+    }
+    return String.join(",", types);
+  }
+
+  private static String lower(String word) {
+    return word.toLowerCase(Locale.ROOT);
   }
 
   private List<MethodPattern> methods(String s) {
@@ -118,9 +193,11 @@ final class RuleParser {
       int open = s.indexOf('(', from);
       int close = s.indexOf(')', from);
       if (open <= from || close < open) {
-        throw error("A method is written name(Type,Type), not " + s.substring(from) + ".");
+        throw error(
+            "A method is written name(Type,Type), not " + Excerpt.of(s.substring(from)) + ".");
       }
-      all.add(new MethodPattern(s.substring(from, open), s.substring(open + 1, close)));
+      all.add(
+          new MethodPattern(s.substring(from, open), simpleTypes(s.substring(open + 1, close))));
       from = close + 1;
       if (from < s.length() && s.charAt(from++) != ',') {
         throw error("Methods are separated by commas.");
@@ -133,7 +210,7 @@ final class RuleParser {
     if (head.size() == 2) {
       return null;
     }
-    Point.Kind kind = Point.Kind.of(head.get(2));
+    Point.Kind kind = Point.Kind.of(lower(head.get(2)));
     if (kind == null || head.size() < 4 || head.size() > 5) {
       throw error("A point is get FIELD, put FIELD, or call CLASS.METHOD ARGUMENT.");
     }
@@ -141,7 +218,7 @@ final class RuleParser {
     if (head.size() == 5) {
       String n = head.get(4);
       if (n.length() != 1 || n.charAt(0) < '0' || n.charAt(0) > '9') {
-        throw error("The argument of a call is a digit, not " + n + ".");
+        throw error("The argument of a call is a digit, not " + Excerpt.of(n) + ".");
       }
       argument = n.charAt(0) - '0';
     }
@@ -152,9 +229,13 @@ final class RuleParser {
     if (words.isEmpty()) {
       throw error("An action is missing.");
     }
-    Verb verb = Verb.of(words.get(0));
+    Verb verb = Verb.of(lower(words.get(0)));
     if (verb == null) {
-      throw error("Unknown verb " + words.get(0) + ".");
+      List<String> verbs = new ArrayList<>();
+      for (Verb known : Verb.values()) {
+        verbs.add(known.word());
+      }
+      throw unknown("verb", words.get(0), verbs);
     }
     EdgeKind kind = EdgeKind.EDGE;
     Condition condition = Condition.ALWAYS;
@@ -165,15 +246,15 @@ final class RuleParser {
     while (i < words.size()) {
       String word = words.get(i);
       boolean last = i + 1 == words.size();
-      switch (word) {
+      switch (verb == Verb.CALLBACK ? word : lower(word)) {
         case "as", "if", "on", "unless" -> {
           if (last) {
-            throw error("Nothing after \"" + word + "\".");
+            throw error("A value is missing after \"" + word + "\".");
           }
           String value = words.get(i + 1);
-          switch (word) {
-            case "as" -> kind = kind(value);
-            case "if" -> condition = condition(value);
+          switch (lower(word)) {
+            case "as" -> kind = kind(lower(value));
+            case "if" -> condition = condition(lower(value));
             case "unless" -> unless = test(value);
             default -> exceptions.addAll(split(value, ','));
           }
@@ -187,12 +268,19 @@ final class RuleParser {
     }
     if (verb != Verb.CALLBACK && objects.size() != verb.objects()) {
       throw error(
-          verb.word() + " takes " + verb.objects() + " object(s), not " + objects.size() + ".");
+          verb.word()
+              + " takes "
+              + Plural.of(verb.objects(), "object")
+              + ", not "
+              + objects.size()
+              + ".");
     }
     return new Action(verb, objects, kind, condition, unless, exceptions);
   }
 
-  private String object(String word) {
+  private String object(String typed) {
+    int field = typed.indexOf('.') < 0 ? typed.length() : typed.indexOf('.');
+    String word = lower(typed.substring(0, field)) + typed.substring(field);
     if (word.equals("this[arg1]") || word.equals("field-of-arg1") || word.endsWith("-or-this")) {
       return word;
     }
@@ -211,7 +299,8 @@ final class RuleParser {
     if (!known || word.endsWith(".")) {
       throw error(
           "An object is this, arg1, result, value, kept or thread, or a field of it, not "
-              + word
+              + Excerpt.of(word)
+              + Spelling.hint(base, List.of("this", "result", "kept", "thread", "value"))
               + ".");
     }
     return word;
@@ -222,13 +311,13 @@ final class RuleParser {
     int atLeast = word.indexOf(">=");
     int at = Math.max(less, atLeast);
     if (at <= 0) {
-      throw error("A test is FIELD>=NUMBER or FIELD<NUMBER, not " + word + ".");
+      throw error("A test is FIELD>=NUMBER or FIELD<NUMBER, not " + Excerpt.of(word) + ".");
     }
     try {
       int bound = Integer.parseInt(word.substring(at + (less < 0 ? 2 : 1)));
       return new FieldTest(word.substring(0, at), less < 0, bound);
     } catch (NumberFormatException e) {
-      throw error("A test is FIELD>=NUMBER or FIELD<NUMBER, not " + word + ".");
+      throw error("A test is FIELD>=NUMBER or FIELD<NUMBER, not " + Excerpt.of(word) + ".");
     }
   }
 
@@ -239,17 +328,25 @@ final class RuleParser {
       case "barrier" -> EdgeKind.BARRIER;
       case "volatile" -> EdgeKind.VOLATILE;
       case "edge" -> EdgeKind.EDGE;
-      default -> throw error("Unknown kind " + word + ".");
+      default ->
+          throw unknown("kind", word, List.of("lock", "shared", "barrier", "volatile", "edge"));
     };
   }
 
   private Condition condition(String word) {
+    List<String> known = new ArrayList<>();
     for (Condition c : Condition.values()) {
-      if (c.name().replace('_', '-').toLowerCase(Locale.ROOT).equals(word)) {
+      String name = lower(c.name().replace('_', '-'));
+      if (name.equals(word)) {
         return c;
       }
+      known.add(name);
     }
-    throw error("Unknown condition " + word + ".");
+    throw unknown("condition", word, known);
+  }
+
+  private RuleSyntaxException unknown(String what, String word, List<String> known) {
+    return error("Unknown " + what + " " + Excerpt.of(word) + Spelling.hint(word, known) + ".");
   }
 
   private static List<String> words(String s) {

@@ -72,19 +72,19 @@ class RuleParserTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "class a.B@1 m() : | 2: A row needs an action after its colon.",
-        "1 m() : mute | 1: A row needs a line \"class NAME\" before it.",
-        "class a/B | 1: A class is named like java.lang.Thread, not a/B.",
-        "class a.B@x m() : mute | 2: A row begins with its number in the table, not x.",
-        "class a.B@1 m() mute | 2: A row is a number, methods, \" :\" and actions.",
+        "class a.B@1 m() : | 2: A rule needs an action after its colon.",
+        "1 m() : mute | 1: A rule needs a line \"class NAME\" before it.",
+        "class a/B | 1: Write a class name like java.lang.Thread, not a/B.",
+        "class a.B@x m() : mute | 2: A rule begins with its number in the table, not x.",
+        "class a.B@1 m() mute | 2: A rule needs a colon between its methods and its actions.",
         "class a.B@1 m : mute | 2: A method is written name(Type,Type), not m.",
         "class a.B@1 m() : shout | 2: Unknown verb shout.",
-        "class a.B@1 m() : acquire | 2: acquire takes 1 object(s), not 0.",
+        "class a.B@1 m() : acquire | 2: acquire takes 1 object, not 0.",
         "class a.B@1 m() : acquire that | 2: An object is this, arg1, result, value, kept or"
             + " thread, or a field of it, not that.",
         "class a.B@1 m() : acquire this as cheese | 2: Unknown kind cheese.",
         "class a.B@1 m() : acquire this if blue | 2: Unknown condition blue.",
-        "class a.B@1 m() : acquire this if | 2: Nothing after \"if\".",
+        "class a.B@1 m() : acquire this if | 2: A value is missing after \"if\".",
         "class a.B@1 m() : mute;; acquire this; shout | 2: Unknown verb shout.",
         "class a.B@1 m() stroke x : mute | 2: A point is get FIELD, put FIELD, or call"
             + " CLASS.METHOD ARGUMENT.",

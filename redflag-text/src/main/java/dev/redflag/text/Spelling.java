@@ -15,7 +15,7 @@ public final class Spelling {
       return null;
     }
     String closest = null;
-    int fewest = Math.min(MAX_EDITS, typed.length() / 2) + 1;
+    int fewest = Math.min(MAX_EDITS, (typed.length() + 2) / 4) + 1;
     for (String name : names) {
       if (Math.abs(name.length() - typed.length()) < fewest) {
         int edits = edits(typed, name);

@@ -6,6 +6,7 @@ import dev.redflag.detectors.racechaser.ChaserSettings;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.runtime.site.SiteNameException;
 import dev.redflag.runtime.site.SitePair;
+import dev.redflag.text.Excerpt;
 import java.util.List;
 import java.util.Map;
 
@@ -58,6 +59,10 @@ public record ChaseOptions(
               + "' needs the option 'pair', two sites as the line 'Pair:' of a finding names them");
     }
     Options.refuseRecord(detector, texts);
+    return pair(pair);
+  }
+
+  static SitePair pair(String pair) throws OptionException {
     try {
       return SitePair.parse(pair);
     } catch (SiteNameException e) {
@@ -94,7 +99,9 @@ public record ChaseOptions(
       // said below
     }
     throw new OptionException(
-        "option 'budget' is '" + text + "', but must be a share of 0 to 100 per cent, like 5%");
+        "option 'budget' is '"
+            + Excerpt.of(text)
+            + "', but must be a share of 0 to 100 per cent, like 5%");
   }
 
   static int delay(String text, int byDefault) throws OptionException {
@@ -111,7 +118,7 @@ public record ChaseOptions(
     }
     throw new OptionException(
         "option 'delay' is '"
-            + text
+            + Excerpt.of(text)
             + "', but must be a number of milliseconds from 1 to "
             + LONGEST_DELAY);
   }
@@ -120,7 +127,8 @@ public record ChaseOptions(
     try {
       return text == null ? System.nanoTime() : Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw new OptionException("option 'seed' is '" + text + "', but must be a whole number");
+      throw new OptionException(
+          "option 'seed' is '" + Excerpt.of(text) + "', but must be a whole number");
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SiteNameException;
+import dev.redflag.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public record CollideOptions(
     }
   }
 
-  private static double rate(String text) throws OptionException {
+  static double rate(String text) throws OptionException {
     if (text == null) {
       return RATE;
     }
@@ -84,18 +85,18 @@ public record CollideOptions(
     }
     throw new OptionException(
         "option 'rate' is '"
-            + text
+            + Excerpt.of(text)
             + "', but must be a number from 0 to 10000, of samples a second");
   }
 
-  private static List<SiteName> sites(String text) throws OptionException {
+  static List<SiteName> sites(String text) throws OptionException {
     List<SiteName> sites = new ArrayList<>();
     if (text != null) {
       String[] names = text.split(",");
       if (names.length == 0) {
         throw new OptionException(
             "option 'sites' is '"
-                + text
+                + Excerpt.of(text)
                 + "', but must be names of accesses, as the line 'Pair:' of a finding has them");
       }
       for (String site : names) {
@@ -124,6 +125,7 @@ public record CollideOptions(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException("option 'for' is '" + text + "', but must be a time like 60s or 5m");
+    throw new OptionException(
+        "option 'for' is '" + Excerpt.of(text) + "', but must be a time like 60s or 5m");
   }
 }

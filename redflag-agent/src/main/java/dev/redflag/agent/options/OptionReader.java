@@ -1,18 +1,16 @@
 package dev.redflag.agent.options;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -42,7 +40,7 @@ public final class OptionReader {
     Map<Option, String> given = parse(argument);
     String session = given.get(Option.LAUNCH);
     if (session != null) {
-      reader.addFile(Path.of(session, SESSION_FILE));
+      reader.addSession(Path.of(session, SESSION_FILE));
     }
     return reader.read(given, property, variable);
   }
@@ -102,7 +100,7 @@ public final class OptionReader {
       Option option = agentOption(name, "the agent's argument");
       if (option.place() == Option.Place.COMMAND) {
         throw new OptionException(
-            "option '" + name + "' is one of redflag run, since an agent changes no exit status");
+            "option '" + name + "' is only available with 'redflag run', not as an agent option");
       }
       if (equals < 0 && option.type() != Option.Type.FLAG) {
         throw new OptionException(
@@ -118,20 +116,19 @@ public final class OptionReader {
   /** The value of an option that is given twice. */
   private static String both(Option option, String name, String before, String value)
       throws OptionException {
-    return switch (option.type()) {
-      case FILES, FOLDERS -> before + File.pathSeparator + value;
-      case PATTERNS -> before + ":" + value;
-      case FLAG, NAME, NUMBER, PAIR, SITES, SHARE, DURATION, FILE, FOLDER ->
-          throw new OptionException("option '" + name + "' is given twice; give it once");
-    };
+    String separator = OptionValues.separator(option);
+    if (separator == null) {
+      throw new OptionException("option '" + name + "' is given twice; give it once");
+    }
+    return before + separator + value;
   }
 
-  /** Parts between commas; a comma before a site, which has parentheses, belongs to the value. */
+  /** Splits at commas, except for those before a further site or class pattern of a value. */
   private static List<String> parts(String argument) {
     List<String> parts = new ArrayList<>();
     for (String part : argument.split(",")) {
       int last = parts.size() - 1;
-      if (last >= 0 && part.indexOf('(') >= 0 && part.indexOf('=') < 0) {
+      if (last >= 0 && continues(parts.get(last), part)) {
         parts.set(last, parts.get(last) + "," + part);
       } else {
         parts.add(part);
@@ -140,75 +137,69 @@ public final class OptionReader {
     return parts;
   }
 
-  private void addFile(Path file) throws OptionException {
+  private static boolean continues(String previous, String part) {
+    if (part.indexOf('=') >= 0) {
+      return false;
+    }
+    Option option = OptionNames.find(previous.substring(0, Math.max(0, previous.indexOf('='))));
+    boolean afterPattern = option != null && option.type() == Option.Type.PATTERNS;
+    return part.contains("(") || (afterPattern && (part.contains(".") || part.contains("*")));
+  }
+
+  /** Adds the options that {@link #writeSession} wrote. */
+  private void addSession(Path file) throws OptionException {
     Properties properties = new Properties();
     try (Reader in = Files.newBufferedReader(file)) {
       properties.load(in);
-    } catch (IllegalArgumentException e) {
-      throw new OptionException(
-          "the options file '"
-              + file
-              + "' has a '\\u' without four digits; write '\\\\' for a"
-              + " backslash");
-    } catch (CharacterCodingException e) {
-      throw new OptionException(
-          "the options file '" + file + "' is not text in UTF-8; write it anew as that");
-    } catch (IOException e) {
+    } catch (IOException | IllegalArgumentException e) {
       throw new OptionException("cannot read the options file '" + file + "'; check its path");
     }
-    Map<Option, String> given = new EnumMap<>(Option.class);
     for (String name : new TreeSet<>(properties.stringPropertyNames())) {
-      given.put(agentOption(name, "'" + file + "'"), properties.getProperty(name).trim());
+      add(agentOption(name, "'" + file + "'"), properties.getProperty(name).trim());
     }
-    add(given);
+  }
+
+  /** Adds a user's file. Repeated lists accumulate; of other repeated options the last counts. */
+  private void addFile(Path file) throws OptionException {
+    Map<Option, OptionsFile.Entry> last = new EnumMap<>(Option.class);
+    Map<Option, StringJoiner> lists = new EnumMap<>(Option.class);
+    for (OptionsFile.Entry entry : OptionsFile.read(file)) {
+      Option option = entry.option();
+      if (texts.containsKey(option)) {
+        continue;
+      }
+      String separator = OptionValues.separator(option);
+      if (separator == null) {
+        last.put(option, entry);
+      } else {
+        lists.putIfAbsent(option, new StringJoiner(separator));
+        lists.get(option).add(checked(entry));
+      }
+    }
+    for (OptionsFile.Entry entry : last.values()) {
+      add(entry.option(), checked(entry));
+    }
+    for (Map.Entry<Option, StringJoiner> list : lists.entrySet()) {
+      add(list.getKey(), list.getValue().toString());
+    }
+  }
+
+  private static String checked(OptionsFile.Entry entry) throws OptionException {
+    String value = OptionValues.normalize(entry.option(), entry.value());
+    try {
+      Options.check(entry.option(), value);
+      return value;
+    } catch (OptionException e) {
+      throw new OptionException(entry.line().place() + ": " + e.getMessage());
+    }
   }
 
   private static Option agentOption(String name, String place) throws OptionException {
-    Option option = Option.named(name);
+    Option option = OptionNames.find(name);
     if (option == null) {
-      throw new OptionException(unknown(name, agentNames()) + " in " + place);
+      throw new OptionException(OptionNames.unknown(name) + " in " + place);
     }
     return option;
-  }
-
-  private static List<String> agentNames() {
-    List<String> names = new ArrayList<>();
-    for (Option option : Option.values()) {
-      if (option.place() == Option.Place.BOTH) {
-        names.add(option.agentKey());
-      }
-    }
-    return names;
-  }
-
-  /** The clause that refuses a name and says which one may have been meant. */
-  static String unknown(String name, List<String> names) {
-    String nearest = Collections.min(names, (a, b) -> distance(name, a) - distance(name, b));
-    String mend =
-        distance(name, nearest) <= 2
-            ? "did you mean '" + nearest + "'?"
-            : "the options are " + String.join(", ", names);
-    return "unknown option '" + name + "' (" + mend + ")";
-  }
-
-  /** Levenshtein distance, without regard to case. */
-  private static int distance(String from, String to) {
-    int[] row = new int[to.length() + 1];
-    for (int j = 0; j < row.length; j++) {
-      row[j] = j;
-    }
-    for (int i = 1; i <= from.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
-      for (int j = 1; j < row.length; j++) {
-        boolean same =
-            Character.toLowerCase(from.charAt(i - 1)) == Character.toLowerCase(to.charAt(j - 1));
-        int replaced = diagonal + (same ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-      }
-    }
-    return row[to.length()];
   }
 
   private void add(Map<Option, String> given) {
@@ -220,7 +211,7 @@ public final class OptionReader {
   /** Takes a value unless one of higher precedence is there. */
   private void add(Option option, String text) {
     if (text != null) {
-      texts.putIfAbsent(option, text);
+      texts.putIfAbsent(option, OptionValues.normalize(option, text));
     }
   }
 }

@@ -10,6 +10,8 @@ import dev.redflag.instrument.Optimization;
 import dev.redflag.instrument.Pruning;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.runtime.thread.HistorySize;
+import dev.redflag.text.Excerpt;
+import dev.redflag.text.Spelling;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -123,6 +125,33 @@ public record Options(
         exitCode(texts.get(Option.EXIT_CODE)));
   }
 
+  /** Checks one value on its own, so that the caller can say where it was written. */
+  static void check(Option option, String text) throws OptionException {
+    switch (option) {
+      case DETECTOR -> detector(text);
+      case INCLUDES, EXCLUDES -> patterns(option, text);
+      case JSON, RECORD, SESSION -> file(option, text);
+      case SUPPRESSIONS -> files(option, "suppression file", text);
+      case RULES -> files(option, "rule file", text);
+      case SOURCE_ROOT -> sourceRoots(text);
+      case PRUNE -> pruning(text);
+      case HISTORY -> history(text);
+      case EXIT_CODE -> exitCode(text);
+      case PAIR -> ChaseOptions.pair(text);
+      case BUDGET -> ChaseOptions.share(text);
+      case DELAY -> ChaseOptions.delay(text, 0);
+      case SEED -> ChaseOptions.seed(text);
+      case RATE -> CollideOptions.rate(text);
+      case SITES -> CollideOptions.sites(text);
+      case FOR -> CollideOptions.millis(text);
+      default -> {
+        if (option.type() == Option.Type.FLAG) {
+          flag(option, Map.of(option, text));
+        }
+      }
+    }
+  }
+
   private static String detector(String name) throws OptionException {
     if (OF_SOME_EVENTS.contains(name)) {
       return name;
@@ -132,12 +161,16 @@ public record Options(
       return name;
     }
     boolean unknown = problem.startsWith("must be one of");
+    List<String> names = new ArrayList<>(List.of(DetectorCatalog.names()));
+    names.addAll(OF_SOME_EVENTS);
     throw new OptionException(
         "option 'detector' is '"
-            + name
+            + Excerpt.of(name)
             + "', but "
-            + problem
-            + (unknown ? ", " + String.join(", ", OF_SOME_EVENTS) : ""));
+            + Excerpt.of(problem)
+            + (unknown
+                ? ", " + String.join(", ", OF_SOME_EVENTS) + Spelling.hint(name, names)
+                : ""));
   }
 
   /** A trace is of all events, of which a detector that samples gets none. */
@@ -181,10 +214,10 @@ public record Options(
               "option '"
                   + option.key()
                   + "' has '"
-                  + c
+                  + Excerpt.of(String.valueOf(c))
                   + "' in '"
-                  + pattern
-                  + "', but takes class names with * and ?, like com.acme.*, separated by colons");
+                  + Excerpt.of(pattern)
+                  + "', but takes class names with * and ?, like com.acme.*, separated by colons or commas");
         }
       }
     }
@@ -196,7 +229,7 @@ public record Options(
       Path file = path(option, text.replace("%p", "0"));
       if (Files.isDirectory(file)) {
         throw new OptionException(
-            "option '" + option.key() + "' names a folder, '" + text + "', not a file");
+            "option '" + option.key() + "' names a folder, '" + Excerpt.of(text) + "', not a file");
       }
     }
     return text;
@@ -205,7 +238,8 @@ public record Options(
   private static Path report(String text) throws OptionException {
     Path folder = path(Option.REPORT, text);
     if (folder != null && Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw new OptionException("option 'report' names a file, '" + text + "', not a folder");
+      throw new OptionException(
+          "option 'report' names a file, '" + Excerpt.of(text) + "', not a folder");
     }
     return folder;
   }
@@ -216,7 +250,8 @@ public record Options(
       for (String name : text.split(File.pathSeparator)) {
         Path folder = path(Option.SOURCE_ROOT, name);
         if (!Files.isDirectory(folder)) {
-          throw new OptionException("the source root '" + name + "' is no folder; check its path");
+          throw new OptionException(
+              "the source root '" + Excerpt.of(name) + "' is no folder; check its path");
         }
         folders.add(folder);
       }
@@ -230,7 +265,8 @@ public record Options(
       for (String name : text.split(File.pathSeparator)) {
         Path file = path(option, name);
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
-          throw new OptionException("cannot read the " + what + " '" + name + "'; check its path");
+          throw new OptionException(
+              "cannot read the " + what + " '" + Excerpt.of(name) + "'; check its path");
         }
         files.add(file);
       }
@@ -251,9 +287,10 @@ public record Options(
       if (!words.containsKey(word)) {
         throw new OptionException(
             "option 'prune' is '"
-                + text
+                + Excerpt.of(text)
                 + "', but must be on or off, or some of these with colons between: "
-                + String.join(", ", words.keySet()));
+                + String.join(", ", words.keySet())
+                + Spelling.hint(word, words.keySet()));
       }
       pruning = pruning.without(words.get(word));
     }
@@ -263,13 +300,17 @@ public record Options(
   private static boolean flag(Option option, Map<Option, String> texts) throws OptionException {
     String text = texts.getOrDefault(option, "false");
     switch (text) {
-      case "true", "on", "":
+      case "true", "on", "yes", "":
         return true;
-      case "false", "off":
+      case "false", "off", "no":
         return false;
       default:
         throw new OptionException(
-            "option '" + option.key() + "' is '" + text + "', but must be true or false");
+            "option '"
+                + option.key()
+                + "' is '"
+                + Excerpt.of(text)
+                + "', but must be true or false");
     }
   }
 
@@ -287,7 +328,7 @@ public record Options(
     }
     throw new OptionException(
         "option 'history' is '"
-            + text
+            + Excerpt.of(text)
             + "', but must be a number of accesses from 1 to "
             + HistorySize.MOST);
   }
@@ -305,7 +346,7 @@ public record Options(
       // said below
     }
     throw new OptionException(
-        "option 'exit-code' is '" + text + "', but must be a number from 0 to 255");
+        "option 'exit-code' is '" + Excerpt.of(text) + "', but must be a number from 0 to 255");
   }
 
   static Path path(Option option, String text) throws OptionException {
@@ -319,7 +360,7 @@ public record Options(
       return Path.of(text);
     } catch (InvalidPathException e) {
       throw new OptionException(
-          "option '" + option.key() + "' is '" + text + "', which is not a path");
+          "option '" + option.key() + "' is '" + Excerpt.of(text) + "', which is not a path");
     }
   }
 }

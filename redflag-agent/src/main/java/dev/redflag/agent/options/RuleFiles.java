@@ -2,9 +2,11 @@ package dev.redflag.agent.options;
 
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleSyntaxException;
+import dev.redflag.happensbefore.RuleText;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.TextException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,11 +21,13 @@ public final class RuleFiles {
    */
   public static RuleSet addTo(RuleSet rules, List<Path> files) throws OptionException {
     for (Path file : files) {
-      try {
-        rules.addOwn(file.toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+      try (LineReader in = LineReader.open(file, SizeLimit.SETTINGS)) {
+        rules.addOwn(file.toString(), RuleText.read(in));
       } catch (RuleSyntaxException e) {
         String sentence = e.getMessage();
         throw new OptionException(sentence.substring(0, sentence.length() - 1));
+      } catch (TextException e) {
+        throw new OptionException(e.getMessage());
       } catch (IOException e) {
         throw new OptionException("cannot read the rule file '" + file + "' (" + e + ")");
       }

@@ -2,13 +2,16 @@ package dev.redflag.agent.transform;
 
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleSyntaxException;
+import dev.redflag.happensbefore.RuleText;
 import dev.redflag.instrument.jdk.OwnRules;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.TextException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.ProtectionDomain;
 import java.util.Enumeration;
@@ -63,8 +66,7 @@ final class JarRules {
     } catch (ZipException noJar) {
       // a source file that is run as such, say: it ships no rules
     } catch (IOException | IllegalArgumentException e) {
-      warnings.accept(
-          "The rules in " + location + " cannot be looked for: " + e.getMessage() + ".");
+      warnings.accept("Cannot search " + location + " for rule files: " + e.getMessage() + ".");
     }
   }
 
@@ -72,7 +74,9 @@ final class JarRules {
     File[] files = folder.listFiles((in, name) -> name.endsWith(SUFFIX));
     if (files != null) {
       for (File file : files) {
-        add(file.getPath(), Files.readAllBytes(file.toPath()));
+        try (InputStream in = Files.newInputStream(file.toPath())) {
+          add(file.getPath(), in);
+        }
       }
     }
   }
@@ -84,18 +88,21 @@ final class JarRules {
         String name = entry.getName();
         if (name.startsWith(FOLDER) && name.endsWith(SUFFIX)) {
           try (InputStream in = jar.getInputStream(entry)) {
-            add(file.getName() + "!/" + name, in.readAllBytes());
+            add(file.getName() + "!/" + name, in);
           }
         }
       }
     }
   }
 
-  private void add(String name, byte[] text) {
+  private void add(String name, InputStream in) throws IOException {
     try {
-      rules.add(RuleSet.empty().addOwn(name, new String(text, StandardCharsets.UTF_8)));
+      rules.add(
+          RuleSet.empty().addOwn(name, RuleText.read(LineReader.of(name, in, SizeLimit.SETTINGS))));
     } catch (RuleSyntaxException e) {
       warnings.accept("The rules of this file are left out: " + e.getMessage());
+    } catch (TextException e) {
+      warnings.accept("The rules of this file are left out: " + e.getMessage() + ".");
     }
   }
 }

@@ -209,7 +209,7 @@ class OptionReaderTest {
         "json=/|option 'json' names a folder, '/', not a file",
         "json=a,session=./a|options 'json' and 'session' both name the file './a'",
         "json=|option 'json' is empty; give it a path",
-        "exit-code=3|option 'exit-code' is one of redflag run",
+        "exit-code=3|option 'exit-code' is only available with 'redflag run'",
         "launch=/none/there|cannot read the options file '/none/there/options.properties'"
       })
   void refusesInASentenceThatNamesTheMend(String argument, String sentence) {
@@ -233,7 +233,7 @@ class OptionReaderTest {
     Files.writeString(file, "detecter=fasttrack\n");
     assertThatThrownBy(() -> read("config=" + file))
         .isInstanceOf(OptionException.class)
-        .hasMessageContaining("did you mean 'detector'?) in '" + file + "'");
+        .hasMessageContaining(file + ":1: unknown option 'detecter' (did you mean 'detector'?)");
   }
 
   @ParameterizedTest
@@ -259,13 +259,11 @@ class OptionReaderTest {
     assertThatThrownBy(() -> read("config=" + file))
         .isInstanceOf(OptionException.class)
         .hasMessage(
-            "the options file '"
-                + file
-                + "' has a '\\u' without four digits; write '\\\\' for a backslash");
+            file
+                + ":1: the backslash in 'C:\\users\\x.json' starts an escape sequence; write '/' or '\\\\' instead");
     Path binary = Files.write(folder.resolve("binary"), new byte[] {'a', (byte) 0xff, '\n'});
     assertThatThrownBy(() -> read("config=" + binary))
-        .hasMessage(
-            "the options file '" + binary + "' is not text in UTF-8; write it anew as that");
+        .hasMessage(binary + ":1: the byte in column 2 is not valid UTF-8; save the file as UTF-8");
   }
 
   @Test

@@ -3,16 +3,17 @@ package dev.redflag.analysis.pairs;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SiteNameException;
-import java.io.BufferedReader;
+import dev.redflag.text.Blanks;
+import dev.redflag.text.Excerpt;
+import dev.redflag.text.Line;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.TextException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
-import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -111,10 +112,17 @@ public final class PairsFile {
 
   /** Whether a file is one of pairs, by its first bytes; it may be damaged still. */
   public static boolean isOne(Path file) throws IOException {
-    byte[] head = HEAD.getBytes(StandardCharsets.UTF_8);
-    try (InputStream in = Files.newInputStream(file)) {
-      return Arrays.equals(in.readNBytes(head.length), head);
+    try (LineReader in = LineReader.open(file, SizeLimit.NONE)) {
+      Line first = in.nextNonBlank();
+      return first != null && clean(first).startsWith(HEAD);
+    } catch (TextException e) {
+      return false;
     }
+  }
+
+  /** Returns a line as it was written, before an editor changed its white space. */
+  static String clean(Line line) {
+    return Blanks.strip(line.raw()).replace('\t', ' ');
   }
 
   /**
@@ -123,11 +131,10 @@ public final class PairsFile {
    * @throws PairsFileException where it is none, or damaged
    */
   public static Pairs read(Path file) throws IOException, PairsFileException {
-    try (BufferedReader in = Files.newBufferedReader(file)) {
-      return read(in, file.toString());
-    } catch (MalformedInputException e) {
-      throw new PairsFileException(
-          "'" + file + "' is no file of pairs; make it with redflag pairs");
+    try (LineReader in = LineReader.open(file, SizeLimit.PAIRS)) {
+      return new Reading(file.toString(), in).read();
+    } catch (TextException e) {
+      throw new PairsFileException(e.getMessage());
     }
   }
 
@@ -137,21 +144,22 @@ public final class PairsFile {
    * @param name what messages call it
    * @throws PairsFileException where it is none, or damaged
    */
-  public static Pairs read(BufferedReader in, String name) throws IOException, PairsFileException {
-    return new Reading(name, in).read();
+  public static Pairs read(String text, String name) throws IOException, PairsFileException {
+    return new Reading(name, LineReader.of(name, text)).read();
   }
 
   private static final class Reading {
     private final String file;
-    private final BufferedReader in;
+    private final LineReader in;
     private final CRC32 crc = new CRC32();
     private final List<PairGroup> groups = new ArrayList<>();
     private String variable;
     private List<PairSite> sites = new ArrayList<>();
-    private int number;
+    private long number;
+    private long linesRead;
     private boolean withLocks;
 
-    Reading(String file, BufferedReader in) {
+    Reading(String file, LineReader in) {
       this.file = file;
       this.in = in;
     }
@@ -168,7 +176,7 @@ public final class PairsFile {
             "'"
                 + file
                 + "' is of version "
-                + head.substring(HEAD.length())
+                + Excerpt.of(head.substring(HEAD.length()))
                 + " of the format, but this Redflag reads versions "
                 + VERSION
                 + " and "
@@ -183,7 +191,7 @@ public final class PairsFile {
         if (line.startsWith(END)) {
           closeGroup();
           Pairs pairs = new Pairs(main.substring(MAIN.length()), List.copyOf(groups));
-          if (!line.equals(endLine(pairs, crc)) || in.readLine() != null) {
+          if (!line.equals(endLine(pairs, crc)) || next() != null) {
             throw damaged();
           }
           return pairs;
@@ -206,9 +214,10 @@ public final class PairsFile {
 
     /** The next line; counted, unless it may be the last. */
     private String next() throws IOException {
-      String line = in.readLine();
-      number++;
-      if (number <= 2 && line != null) {
+      Line read = in.nextNonBlank();
+      number = read == null ? number + 1 : read.number();
+      String line = read == null ? null : clean(read);
+      if (linesRead++ < 2 && line != null) {
         count(crc, line);
       }
       return line;

@@ -1,6 +1,10 @@
 package dev.redflag.analysis.pairs;
 
 import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.text.Line;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.TextException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -66,13 +70,19 @@ public record SeenSites(long runs, SortedSet<String> sites) {
    * @throws PairsFileException where it is damaged
    */
   public static SeenSites read(Path file) throws IOException, PairsFileException {
-    List<String> lines;
-    try {
-      lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+    List<String> lines = new ArrayList<>();
+    try (LineReader in = LineReader.open(file, SizeLimit.PAIRS)) {
+      for (Line line = in.nextNonBlank(); line != null; line = in.nextNonBlank()) {
+        lines.add(PairsFile.clean(line));
+      }
+    } catch (TextException e) {
+      throw new PairsFileException(e.getMessage());
     } catch (NoSuchFileException e) {
       return none();
     }
-    if (lines.size() < 3 || !lines.get(0).equals(HEAD) || !lines.get(1).startsWith(RUNS)) {
+    if (lines.size() < 3
+        || !lines.get(0).equals(HEAD)
+        || !lines.get(1).matches(RUNS + "\\d{1,18}")) {
       throw damaged(file);
     }
     List<String> body = lines.subList(0, lines.size() - 1);

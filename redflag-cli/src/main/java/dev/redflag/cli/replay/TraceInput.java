@@ -2,15 +2,18 @@ package dev.redflag.cli.replay;
 
 import dev.redflag.cli.CommandException;
 import dev.redflag.cli.ExitStatus;
+import dev.redflag.text.Line;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.TextException;
 import dev.redflag.trace.binary.BinaryTraceReader;
 import dev.redflag.trace.event.EventSink;
 import dev.redflag.trace.event.Names;
 import dev.redflag.trace.event.TraceException;
 import dev.redflag.trace.std.StdReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -55,8 +58,13 @@ final class TraceInput {
       if (binary) {
         BinaryTraceReader.read(in, names, sink);
       } else {
-        StdReader.read(new InputStreamReader(in, StandardCharsets.UTF_8), names, sink);
+        StdReader.read(LineReader.of(file.toString(), in, SizeLimit.NONE), names, sink);
+        if (names.threads() == 0) {
+          throw new CommandException(ExitStatus.CORRUPT, "'" + file + "' contains no events");
+        }
       }
+    } catch (TextException e) {
+      throw new CommandException(ExitStatus.CORRUPT, e.getMessage());
     } catch (TraceException e) {
       throw new CommandException(ExitStatus.CORRUPT, "'" + file + "': " + clause(e));
     }
@@ -65,8 +73,10 @@ final class TraceInput {
   /** Whether a file begins as a text does. */
   private boolean isText() throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      for (byte b : in.readNBytes(LOOKED_AT)) {
-        if (b >= 0 && b < ' ' && b != '\n' && b != '\r' && b != '\t') {
+      InputStream start = new ByteArrayInputStream(in.readNBytes(LOOKED_AT));
+      LineReader lines = LineReader.of(file.toString(), start, SizeLimit.NONE);
+      for (Line line = lines.next(); line != null; line = lines.next()) {
+        if (line.raw().chars().anyMatch(c -> c < ' ' && c != '\t' && c != '\f' && c != 0x1A)) {
           return false;
         }
       }

@@ -84,7 +84,11 @@ public record SiteName(
     Kind kind = kind(at < 0 ? rest : rest.substring(0, at), text);
     if (line < 0 && index < 0) {
       throw new SiteNameException(
-          "site '" + text + "' names no line; write " + FORM + ", one of line and index at least");
+          "site '"
+              + shown(text)
+              + "' names no line; write "
+              + FORM
+              + ", one of line and index at least");
     }
     return new SiteName(
         trimmed.substring(slash + 1, dot),
@@ -120,8 +124,13 @@ public record SiteName(
     throw bad(whole);
   }
 
+  /** Shortens what a message quotes. */
+  static String shown(String text) {
+    return text.length() <= 400 ? text : text.substring(0, 400) + "...";
+  }
+
   private static SiteNameException bad(String text) {
-    return new SiteNameException("site '" + text + "' is not of the form " + FORM);
+    return new SiteNameException("site '" + shown(text) + "' is not of the form " + FORM);
   }
 
   /** Whether an access of that class and method, there and of that kind, has this name. */

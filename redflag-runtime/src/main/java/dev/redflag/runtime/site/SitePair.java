@@ -15,14 +15,16 @@ public record SitePair(SiteName first, SiteName second) {
     int comma = close < 0 ? -1 : text.indexOf(',', close);
     if (comma < 0 || text.indexOf(',', text.indexOf(')', comma) + 1) > comma) {
       throw new SiteNameException(
-          "pair '" + text + "' is not two sites with a comma between them, each as reports print");
+          "pair '"
+              + SiteName.shown(text)
+              + "' is not two sites with a comma between them, each as reports print");
     }
     SitePair pair =
         new SitePair(
             SiteName.parse(text.substring(0, comma)), SiteName.parse(text.substring(comma + 1)));
     if (pair.first.kind() == SiteName.Kind.READ && pair.second.kind() == SiteName.Kind.READ) {
       throw new SiteNameException(
-          "pair '" + text + "' is two reads, which cannot race; name a write");
+          "pair '" + SiteName.shown(text) + "' is two reads, which cannot race; name a write");
     }
     return pair;
   }

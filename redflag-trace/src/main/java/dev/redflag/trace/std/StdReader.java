@@ -1,6 +1,11 @@
 package dev.redflag.trace.std;
 
 import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.text.Blanks;
+import dev.redflag.text.Line;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
+import dev.redflag.text.Spelling;
 import dev.redflag.trace.event.Event;
 import dev.redflag.trace.event.EventSink;
 import dev.redflag.trace.event.Names;
@@ -8,22 +13,19 @@ import dev.redflag.trace.event.Names.SiteName;
 import dev.redflag.trace.event.Names.TracedObject;
 import dev.redflag.trace.event.Trace;
 import dev.redflag.trace.event.TraceException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads STD: one event a line, {@code THREAD|OP(ARG)|LOC}, with no header, comment or blank line.
- * Operations are {@code r w acq rel fork join begin end}; variables, locks and threads are separate
- * name spaces.
+ * Reads STD: one event a line, {@code THREAD|OP(ARG)|LOC}, with no header. Operations are {@code r
+ * w acq rel fork join begin end}; variables, locks and threads are separate name spaces. RAPID's
+ * {@code begin} and {@code end} without an argument are accepted, and its {@code req} and {@code
+ * branch}, which order nothing, are skipped, as are blank lines and comments.
  *
  * <p>Taken as they come: a {@code begin} before the thread's {@code fork}, repeated {@code begin}s,
  * events after {@code end}, and the inner acquires and releases of a re-entrant lock, which are
@@ -33,6 +35,10 @@ import java.util.Map;
 public final class StdReader {
   /** Chars of a line that a sentence shows. */
   private static final int SHOWN = 60;
+
+  private static final List<String> OPERATIONS =
+      List.of("r", "w", "acq", "rel", "fork", "join", "begin", "end");
+  private static final List<String> WITHOUT_ARGUMENT = List.of("begin", "end", "branch");
 
   private final Names names;
   private final EventSink sink;
@@ -44,7 +50,7 @@ public final class StdReader {
   /** Who holds a lock, by its number. */
   private final Map<Integer, Hold> holds = new HashMap<>();
 
-  private int line;
+  private long line;
 
   /** A thread that holds a lock, and how often it took it. */
   private static final class Hold {
@@ -63,17 +69,17 @@ public final class StdReader {
 
   /** Reads a file whole. */
   public static Trace read(Path file) throws IOException {
-    try (Reader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+    try (LineReader in = LineReader.open(file, SizeLimit.NONE)) {
       return read(in);
     }
   }
 
   /** Reads a text whole. */
   public static Trace read(String text) throws IOException {
-    return read(new StringReader(text));
+    return read(LineReader.of("trace", text));
   }
 
-  private static Trace read(Reader in) throws IOException {
+  private static Trace read(LineReader in) throws IOException {
     Names names = new Names();
     List<Event> events = new ArrayList<>();
     read(in, names, events::add);
@@ -81,33 +87,36 @@ public final class StdReader {
   }
 
   /** Hands every event to {@code sink} as it is read; fills {@code names} on the way. */
-  public static void read(Reader in, Names names, EventSink sink) throws IOException {
+  public static void read(LineReader in, Names names, EventSink sink) throws IOException {
     StdReader reader = new StdReader(names, sink);
-    BufferedReader lines = new BufferedReader(in);
-    for (String text = lines.readLine(); text != null; text = lines.readLine()) {
-      reader.line++;
-      reader.event(text);
+    for (Line line = in.nextNonBlank(); line != null; line = in.nextNonBlank()) {
+      reader.line = line.number();
+      String text = Blanks.strip(line.raw());
+      if (!isComment(text)) {
+        reader.event(text);
+      }
     }
   }
 
+  /** A thread's name may start with # too, so such a line is a comment only if it has no bar. */
+  private static boolean isComment(String text) {
+    return text.startsWith("# ") || (text.startsWith("#") && text.indexOf('|') < 0);
+  }
+
   private void event(String text) throws IOException {
-    if (text.isBlank()) {
-      throw malformed("is blank", "delete it");
-    }
     int afterThread = text.indexOf('|');
     int afterOp = text.lastIndexOf('|');
-    int open = text.indexOf('(', afterThread + 1);
-    if (afterThread < 0
-        || afterOp == afterThread
-        || open < 0
-        || open > afterOp
-        || text.charAt(afterOp - 1) != ')') {
+    String call =
+        afterOp > afterThread ? Blanks.strip(text.substring(afterThread + 1, afterOp)) : "";
+    int open = call.indexOf('(');
+    String op = Blanks.strip(open < 0 ? call : call.substring(0, open)).toLowerCase(Locale.ROOT);
+    boolean bare = WITHOUT_ARGUMENT.contains(op);
+    if (open < 0 ? !bare : !call.endsWith(")")) {
       throw malformed("is \"" + shown(text) + "\"", "write THREAD|OP(ARG)|LOC");
     }
     String thread = name(text.substring(0, afterThread), "thread");
-    String op = text.substring(afterThread + 1, open);
-    String argument = name(text.substring(open + 1, afterOp - 1), "argument");
-    int site = site(text.substring(afterOp + 1));
+    String argument = bare ? "" : name(call.substring(open + 1, call.length() - 1), "argument");
+    int site = site(Blanks.strip(text.substring(afterOp + 1)));
     Event event = event(thread, op, argument, site);
     if (event != null) {
       sink.accept(event);
@@ -125,10 +134,11 @@ public final class StdReader {
       case "join" -> new Event.Join(t, thread(argument), site);
       case "begin" -> new Event.Begin(t, site);
       case "end" -> new Event.End(t, site);
+      case "req", "branch" -> null;
       default ->
           throw malformed(
               "has the operation \"" + shown(op) + "\"",
-              "use one of r, w, acq, rel, fork, join, begin, end");
+              "use one of " + String.join(", ", OPERATIONS) + Spelling.hint(op, OPERATIONS));
     };
   }
 
@@ -142,8 +152,8 @@ public final class StdReader {
     }
     if (!thread.equals(hold.thread)) {
       throw malformed(
-          "acquires " + lock + ", which " + hold.thread + " holds",
-          "let " + hold.thread + " release it first");
+          "acquires " + shown(lock) + ", which " + shown(hold.thread) + " holds",
+          "let " + shown(hold.thread) + " release it first");
     }
     hold.depth++;
     return null;
@@ -155,8 +165,8 @@ public final class StdReader {
     Hold hold = holds.get(sync);
     if (hold == null || !thread.equals(hold.thread)) {
       throw malformed(
-          "releases " + lock + ", which " + thread + " does not hold",
-          "write its acquire before, or delete the line");
+          "releases " + shown(lock) + ", which " + shown(thread) + " does not hold",
+          "add the acquire before it, or delete the line");
     }
     if (--hold.depth > 0) {
       return null;
@@ -165,7 +175,8 @@ public final class StdReader {
     return new Event.Release(t, sync, EdgeKind.EXCLUSIVE_LOCK, site);
   }
 
-  private String name(String text, String what) throws TraceException {
+  private String name(String typed, String what) throws TraceException {
+    String text = Blanks.strip(typed);
     if (text.isEmpty()) {
       throw malformed("has no " + what, "write THREAD|OP(ARG)|LOC");
     }
@@ -174,7 +185,7 @@ public final class StdReader {
       if (Character.isWhitespace(c) || c == '|') {
         throw malformed(
             "has the " + what + " \"" + shown(text) + "\"",
-            "use a name without white space and bars");
+            "use a name without white space or bars");
       }
     }
     return text;
@@ -197,7 +208,7 @@ public final class StdReader {
       int number = Integer.parseInt(text);
       return sites.computeIfAbsent(number, n -> names.addSite(SiteName.numbered(n)));
     } catch (NumberFormatException e) {
-      throw malformed("has the location \"" + shown(text) + "\"", "write a decimal int");
+      throw malformed("has the location \"" + shown(text) + "\"", "write a decimal integer");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.redflag.trace.std;
 
 import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.text.Blanks;
 import dev.redflag.trace.event.Event;
 import dev.redflag.trace.event.EventSink;
 import dev.redflag.trace.event.Location;
@@ -10,6 +11,8 @@ import dev.redflag.trace.event.Trace;
 import dev.redflag.trace.event.TraceException;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Writes STD. What STD has no event for (volatile fields, barriers, plain edges, shared locks,
@@ -44,6 +47,12 @@ public final class StdWriter implements EventSink {
 
   /** Sync objects that are held as exclusive locks. */
   private final BitSet held = new BitSet();
+
+  /** The first thread, lock and object to use each name. Later ones get their number appended. */
+  private final Map<String, Integer> threadNames = new HashMap<>();
+
+  private final Map<String, Integer> lockNames = new HashMap<>();
+  private final Map<String, Integer> variableNames = new HashMap<>();
 
   public StdWriter(Names names, Appendable out, Encoding encoding) {
     this.names = names;
@@ -139,40 +148,50 @@ public final class StdWriter implements EventSink {
   }
 
   private String thread(int number) {
-    return unique(names.thread(number), number);
+    return unique(threadNames, names.thread(number), number);
   }
 
   private String lock(int number) {
-    return unique(names.sync(number), number);
+    return unique(lockNames, names.sync(number), number);
   }
 
   /** A name that stands for this location alone. */
   private String variable(Location location) {
     String described = names.describe(location);
     boolean alone = names.object(location.object()).type().equals(described);
-    return alone ? clean(described) : clean(described) + "@" + location.object();
+    String name = clean(described);
+    return alone && isFirstUser(variableNames, name, location.object())
+        ? name
+        : name + "@" + location.object();
   }
 
   /** Different threads or locks can bear one name; the number tells them apart where they may. */
-  private static String unique(String name, int number) {
-    return isPlain(name) ? name : clean(name) + "#" + number;
+  private static String unique(Map<String, Integer> used, String name, int number) {
+    return isPlain(name) && isFirstUser(used, name, number) ? name : clean(name) + "#" + number;
   }
 
-  /** Whether a name is of the short kind that traces use, and so is taken as unique. */
+  private static boolean isFirstUser(Map<String, Integer> used, String name, int number) {
+    return used.computeIfAbsent(name, n -> number) == number;
+  }
+
+  /** Whether a name is of the short kind that traces use. */
   private static boolean isPlain(String name) {
     for (int i = 0; i < name.length(); i++) {
       if (!Character.isLetterOrDigit(name.charAt(i))) {
         return false;
       }
     }
-    return true;
+    return !name.isEmpty();
   }
 
   private static String clean(String name) {
     StringBuilder text = new StringBuilder(name.length());
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
-      text.append(Character.isWhitespace(c) || c == '|' || c == '(' || c == ')' ? '_' : c);
+      text.append(
+          Blanks.isBlank(c) || Character.isISOControl(c) || c == '|' || c == '(' || c == ')'
+              ? '_'
+              : c);
     }
     return text.toString();
   }

@@ -75,20 +75,19 @@ class StdReaderTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "'T0|w(V)|1\n\n'; Line 2 is blank: delete it.",
         "T0 w(V) 1; Line 1 is \"T0 w(V) 1\": write THREAD|OP(ARG)|LOC.",
         "T0|w(V)1; Line 1 is \"T0|w(V)1\": write THREAD|OP(ARG)|LOC.",
         "T0|w V|1; Line 1 is \"T0|w V|1\": write THREAD|OP(ARG)|LOC.",
         "T0|w(V|1; Line 1 is \"T0|w(V|1\": write THREAD|OP(ARG)|LOC.",
         "|w(V)|1; Line 1 has no thread: write THREAD|OP(ARG)|LOC.",
         "T0|w()|1; Line 1 has no argument: write THREAD|OP(ARG)|LOC.",
-        "T0|w(V 1)|1; Line 1 has the argument \"V 1\": use a name without white space and bars.",
+        "T0|w(V 1)|1; Line 1 has the argument \"V 1\": use a name without white space or bars.",
         "T0|lock(L)|1; 'Line 1 has the operation \"lock\": use one of r, w, acq, rel, fork, join,"
             + " begin, end.'",
-        "T0|w(V)|x; Line 1 has the location \"x\": write a decimal int.",
-        "T0|w(V)|; Line 1 has the location \"\": write a decimal int.",
+        "T0|w(V)|x; Line 1 has the location \"x\": write a decimal integer.",
+        "T0|w(V)|; Line 1 has the location \"\": write a decimal integer.",
         "'T0|acq(L)|1\nT1|acq(L)|2'; 'Line 2 acquires L, which T0 holds: let T0 release it first.'",
-        "T0|rel(L)|1; 'Line 1 releases L, which T0 does not hold: write its acquire before, or"
+        "T0|rel(L)|1; 'Line 1 releases L, which T0 does not hold: add the acquire before it, or"
             + " delete the line.'",
       })
   void namesLineAndMend(String text, String message) {
