@@ -181,7 +181,7 @@ class AgentIT {
         .filteredOn(line -> line.matches("    at programs.Racy.main\\(Racy.java:1[45]\\)"))
         .hasSize(2);
     assertThat(outcome.stderr()).doesNotContain("redflag.");
-    assertThat(lines).last().isEqualTo("Redflag: 1 findings (0 suppressed) in programs.Racy");
+    assertThat(lines).last().isEqualTo("Redflag: 1 finding (0 suppressed) in programs.Racy");
   }
 
   @ParameterizedTest
@@ -433,7 +433,7 @@ class AgentIT {
         .isEqualTo(new Outcome(0, "finalized 3\n", ""));
     assertThat(watched().option(collector).run("programs.Racy").stderr())
         .contains("Variable: programs.Racy.shared")
-        .endsWith("Redflag: 1 findings (0 suppressed) in programs.Racy\n");
+        .endsWith("Redflag: 1 finding (0 suppressed) in programs.Racy\n");
   }
 
   @Test
@@ -489,7 +489,7 @@ class AgentIT {
             0
             1
             WARNING: DATA RACE
-            Redflag: 1 findings (0 suppressed) in programs.Managed
+            Redflag: 1 finding (0 suppressed) in programs.Managed
             true
             """);
     Path loaded = folder.resolve("loaded.txt");

@@ -14,7 +14,9 @@ import com.tngtech.archunit.lang.ArchRule;
     packages = {"dev.redflag", "java.redflag"},
     importOptions = {ImportOption.DoNotIncludeTests.class, LayersTest.NoTestkit.class})
 class LayersTest {
-  private static final String[] JAVA = {"java.lang..", "java.util", "java.util.function"};
+  private static final String[] JAVA = {
+    "java.lang..", "java.util", "java.util.function", "org.jspecify.annotations"
+  };
 
   /** The testkit is on the class path, but not in the jar. */
   static final class NoTestkit implements ImportOption {
@@ -88,7 +90,9 @@ class LayersTest {
           .orShould()
           .haveSimpleName("SiteHook")
           .orShould()
-          .haveSimpleName("EscapeHook");
+          .haveSimpleName("EscapeHook")
+          .orShould()
+          .haveSimpleName("TestHook");
 
   @ArchTest
   static final ArchRule theFirstClassesNeedNothing =

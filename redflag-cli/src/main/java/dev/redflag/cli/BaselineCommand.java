@@ -1,7 +1,7 @@
 package dev.redflag.cli;
 
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.analysis.suppress.Baseline;
 import dev.redflag.cli.session.SessionInput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ final class BaselineCommand implements Callable<Integer> {
     Run run = input.read(files);
     try {
       Files.createDirectories(out.toAbsolutePath().getParent());
-      Files.writeString(out, Suppressions.baseline(run.findings()));
+      Files.writeString(out, Baseline.of(run.findings()));
     } catch (IOException e) {
       throw new CommandException(
           ExitStatus.WRONG_USE, "cannot write the baseline '" + out + "'; check its path");

@@ -1,6 +1,7 @@
 package dev.redflag.cli;
 
 import dev.redflag.cli.launch.Diagnosis;
+import dev.redflag.cli.launch.ProgramEnvironment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
-    Diagnosis diagnosis = new Diagnosis(System.getenv(), spec.commandLine().getOut());
+    Diagnosis diagnosis = new Diagnosis(ProgramEnvironment.get(), spec.commandLine().getOut());
     int status = diagnosis.machine();
     return command.isEmpty() ? status : Math.max(status, diagnosis.command(command));
   }

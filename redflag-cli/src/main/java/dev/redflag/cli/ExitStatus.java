@@ -1,5 +1,7 @@
 package dev.redflag.cli;
 
+import dev.redflag.analysis.run.Verdict;
+
 /** The exit statuses of {@code redflag}, beside the program's own. */
 public final class ExitStatus {
   /** Nothing to complain of. */
@@ -11,10 +13,27 @@ public final class ExitStatus {
   /** A trace or a session that is damaged. */
   public static final int CORRUPT = 65;
 
-  /** No JVM was attached to. */
+  /** No JVM was attached to, or nothing was checked. */
   public static final int NOT_ATTACHED = 69;
 
+  /** An internal error may have lost a finding. */
+  public static final int INCOMPLETE = 70;
+
   private ExitStatus() {}
+
+  /**
+   * Returns the status for a verdict.
+   *
+   * @param onRace the status that the user chose for a race
+   */
+  public static int of(Verdict verdict, int onRace) {
+    return switch (verdict) {
+      case CLEAN -> FINE;
+      case RACE -> onRace;
+      case INCOMPLETE -> INCOMPLETE;
+      case NOTHING_CHECKED -> NOT_ATTACHED;
+    };
+  }
 
   /** Refuses what {@code --exit-code} of a command cannot be. */
   public static void check(int chosen) throws CommandException {

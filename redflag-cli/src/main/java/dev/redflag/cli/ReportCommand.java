@@ -1,5 +1,8 @@
 package dev.redflag.cli;
 
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.ReportingOptions;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.cli.session.SessionReport;
 import dev.redflag.cli.session.SessionReport.Outputs;
 import dev.redflag.report.source.SourceRoots;
@@ -57,6 +60,22 @@ final class ReportCommand implements Callable<Integer> {
   @Mixin private SuppressionOptions suppressions;
 
   @Option(
+      names = "--fail-on",
+      paramLabel = "all|project",
+      defaultValue = "all",
+      description = {
+        "Which findings count for --exit-code and are printed in full.",
+        "Default: ${DEFAULT-VALUE}"
+      })
+  private String failOn;
+
+  @Option(
+      names = "--fail-on-suspected",
+      description =
+          "Also count findings that are only suspected because the JDK model is approximate there.")
+  private boolean failOnSuspected;
+
+  @Option(
       names = "--exit-code",
       paramLabel = "N",
       description = {
@@ -88,9 +107,18 @@ final class ReportCommand implements Callable<Integer> {
     }
     return new SessionReport(
             sessions,
-            new Outputs(folder, json, sarif, junit, SourceRoots.of(sourceRoots)),
+            new Outputs(folder, json, sarif, junit, SourceRoots.orCurrentProject(sourceRoots)),
             suppressions.sources(),
             exitCode)
+        .failingOn(policy())
         .run(spec.commandLine().getOut(), spec.commandLine().getErr());
+  }
+
+  private FailurePolicy policy() throws CommandException {
+    try {
+      return ReportingOptions.policy(failOn, failOnSuspected);
+    } catch (OptionException e) {
+      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+    }
   }
 }

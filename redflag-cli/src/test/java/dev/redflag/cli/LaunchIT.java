@@ -137,7 +137,7 @@ class LaunchIT {
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
     assertThat(Files.readString(report.resolve("index.html"))).contains("    shared = 1;");
     assertThat(Files.readString(report.resolve("redflag.sarif")))
-        .contains("\"uri\": \"programs/Racy.java\"");
+        .containsPattern("\"uri\": \"(redflag-cli/)?src/test/java/programs/Racy.java\"");
     Outcome wrong = run("run", "--source-root", "none/there", "--", java, "-version");
     assertThat(wrong.status()).isEqualTo(64);
     assertThat(wrong.stderr())
@@ -154,7 +154,8 @@ class LaunchIT {
     assertThat(outcome.said())
         .contains("WARNING: DATA RACE", RACE)
         .last()
-        .isEqualTo("Redflag: 1 findings (0 suppressed) in 1 JVM");
+        .isEqualTo(
+            "Redflag: 1 finding (0 suppressed) in 1 JVM; exit status 66 because a data race was found");
     Run run = JsonInput.read(json);
     assertThat(run.findings())
         .extracting(Finding::variable)
@@ -182,7 +183,8 @@ class LaunchIT {
         .anyMatch(
             line -> line.matches("  1\\. programs.Racy.shared \\(static field\\), .* 2 times"))
         .last()
-        .isEqualTo("Redflag: 1 findings (0 suppressed) in 2 JVMs");
+        .isEqualTo(
+            "Redflag: 1 finding (0 suppressed) in 2 JVMs; exit status 66 because a data race was found");
     assertThat(JsonInput.read(json).findings()).extracting(Finding::count).containsExactly(2L);
   }
 
@@ -206,8 +208,7 @@ class LaunchIT {
             new Outcome(
                 69,
                 "",
-                "redflag: no JVM was attached to: 'sh -c exit 0' started none that takes an agent,"
-                    + " and ended with 0.\n"));
+                "redflag: no JVM was checked: 'sh -c exit 0' ended with status 0 without starting a JVM that loads the agent.\n"));
   }
 
   @Test
@@ -356,7 +357,7 @@ class LaunchIT {
     Outcome outcome = run("run", "--json", json.toString(), "--", "sh", "-c", script);
     assertThat(outcome.status()).isEqualTo(3);
     assertThat(outcome.stderr())
-        .contains("redflag: cannot write the findings to '" + json + "'.\nRedflag: 1 findings");
+        .contains("redflag: cannot write the findings to '" + json + "'.\nRedflag: 1 finding");
   }
 
   @Test

@@ -95,7 +95,7 @@ class ReplayCommandTest {
             "Previous write of x by thread \"main\"",
             "at trace.location(5)")
         .doesNotContain("Variable: y")
-        .endsWith("Redflag: 1 findings (0 suppressed) in " + trace + "\n");
+        .endsWith("Redflag: 1 finding (0 suppressed) in " + trace + "\n");
     assertThat(out.toString()).isEmpty();
   }
 

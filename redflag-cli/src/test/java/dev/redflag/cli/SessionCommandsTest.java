@@ -128,7 +128,7 @@ class SessionCommandsTest {
     assertThat(Files.readString(junit)).contains("failures=\"1\"");
     assertThat(report.resolve("index.html")).exists();
     assertThat(report.resolve("redflag-junit.xml")).exists();
-    assertThat(out.toString()).isEqualTo("Redflag: 1 findings (0 suppressed) in 1 session\n");
+    assertThat(out.toString()).isEqualTo("Redflag: 1 finding (0 suppressed) in 1 session\n");
   }
 
   @Test
@@ -160,15 +160,14 @@ class SessionCommandsTest {
   void aBaselineTellsWhatIsNew() throws IOException {
     Path baseline = folder.resolve("new/baseline.txt");
     assertThat(redflag("baseline", baseline, one)).as(err.toString()).isZero();
-    assertThat(Files.readString(baseline))
-        .endsWith("baseline was made.\nRace a.B.f a.B.get a.B.put\n");
+    assertThat(Files.readString(baseline)).endsWith("baseline was made.\nField a.B.f\n");
     Path json = folder.resolve("r.json");
     int status =
         redflag("report", "--baseline", baseline, "--json", json, "--exit-code", "66", one, two);
     assertThat(status).isEqualTo(66);
     assertThat(out.toString())
         .contains("covers 1 finding.\n")
-        .endsWith("Redflag: 1 findings (1 suppressed) in 2 sessions\n");
+        .endsWith("Redflag: 1 finding (1 suppressed) in 2 sessions\n");
     assertThat(JsonInput.read(json).findings())
         .extracting(f -> f.variable() + " " + f.known())
         .containsExactly("a.B.g false", "a.B.f true");
@@ -180,7 +179,7 @@ class SessionCommandsTest {
     byte[] bytes = Files.readAllBytes(one);
     Path killed = Files.write(folder.resolve("k"), Arrays.copyOf(bytes, bytes.length - 4));
     assertThat(redflag("report", killed)).isZero();
-    assertThat(out.toString()).contains("1 findings");
+    assertThat(out.toString()).contains("1 finding (");
     assertThat(err.toString())
         .contains("redflag: '" + killed + "': the session is cut off at offset ")
         .hasLineCount(1);
@@ -223,19 +222,19 @@ class SessionCommandsTest {
     assertThat(redflag("explain", "bb", one, two)).as(err.toString()).isZero();
     assertThat(out.toString())
         .contains("Variable: a.B.g")
-        .contains("Class:   flag, ")
+        .contains("Pattern: flag, ")
         .contains("Because: a loop ends by what the read sees.\n")
         .contains("at its write, thread \"teller\" held a.Lock@1.\n")
         .contains("at its read, thread \"clerk\" held no lock.\n")
-        .contains("an edge from the read by thread \"clerk\" to the write by thread \"teller\"")
-        .contains("Repair:  make the field volatile.\n")
+        .contains("edge leads from the read by thread \"clerk\" to the write by thread \"teller\"")
+        .contains("Fix:     make the field volatile.\n")
         .contains("docs/patterns/flag.md");
   }
 
   @Test
   void explainsAClassAndRefusesWhatIsNeither() {
     assertThat(redflag("explain", "statistics-counter")).isZero();
-    assertThat(out.toString()).contains("Harm:    often none", "Repair:  use a LongAdder");
+    assertThat(out.toString()).contains("Harm:    often none", "Fix:     use a LongAdder");
     assertThat(redflag("explain", "cccc", one)).isEqualTo(64);
     assertThat(err.toString()).contains("no finding has an id that begins with 'cccc'");
     assertThat(redflag("explain", "cccc")).isEqualTo(64);

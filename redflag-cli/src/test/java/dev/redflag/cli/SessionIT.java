@@ -62,8 +62,8 @@ class SessionIT {
         .containsExactly(org.assertj.core.groups.Tuple.tuple("programs.Racy.shared", 1L));
     assertThat(session.run().coverage().classes()).isPositive();
     Finding race = session.run().findings().get(0);
-    assertThat(race.earlier().synchronization()).contains("published");
-    assertThat(race.current().synchronization()).contains("learned of");
+    assertThat(race.earlier().synchronization()).contains("released");
+    assertThat(race.current().synchronization()).contains("synchronized with another thread");
   }
 
   @Test

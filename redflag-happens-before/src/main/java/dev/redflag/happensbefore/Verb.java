@@ -14,6 +14,12 @@ public enum Verb {
   RELEASE(1),
   /** Releases on an object at the end. */
   PUBLISH(1),
+  /** Submits a task, which then belongs to the current test. Adds no happens-before edge. */
+  SUBMIT(1),
+  /** Runs a task, for that task's test, until the method ends. Adds no happens-before edge. */
+  EXECUTE(1),
+  /** Works for a task's test until the thread begins another task. Adds no happens-before edge. */
+  SERVE(1),
   /** Takes a lock. */
   LOCK(1),
   /** Gives a lock back. */

@@ -15,7 +15,14 @@ public final class Coverage {
   static final int LISTED = 1000;
 
   /** A class that was left as it is, and why. */
-  public record Untouched(String className, String reason) {}
+  public record Untouched(String className, String reason) {
+    /** Returns true if the reason is an internal error, not a limit or a property of the class. */
+    public boolean failed() {
+      return reason.contains("could not be woven: ")
+          || reason.startsWith("weaving failed")
+          || reason.startsWith("the JVM refused");
+    }
+  }
 
   /** A method that was given fewer hooks than it needs, and why. */
   public record Lightened(String className, String method, String reason) {}

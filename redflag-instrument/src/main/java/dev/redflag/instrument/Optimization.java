@@ -2,7 +2,9 @@ package dev.redflag.instrument;
 
 import java.util.Locale;
 
-/** What can be turned off by itself for comparison; each has its note in docs/decisions. */
+/**
+ * What can be turned off by itself for comparison; each has its note in docs/internals/decisions.
+ */
 public enum Optimization {
   /** Arrays and JDK objects that never leave their method are not checked: pruning.md. */
   LOCAL_OBJECTS,

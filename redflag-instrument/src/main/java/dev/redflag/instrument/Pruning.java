@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Which work is left out that no run can need; see docs/decisions/pruning.md.
+ * Which work is left out that no run can need; see docs/internals/decisions/pruning.md.
  *
  * @param optimizations those that are on
  */

@@ -15,11 +15,16 @@ import dev.redflag.agent.output.EndReport;
 import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.output.Management;
 import dev.redflag.agent.output.Recording;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.SessionJournal;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.tests.TestFrameworks;
 import dev.redflag.agent.transform.HookTransformer;
 import dev.redflag.agent.transform.LoadedClasses;
 import dev.redflag.agent.transform.ReferenceTransformer;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
@@ -42,6 +47,7 @@ import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
+import dev.redflag.report.session.BuildToolMark;
 import dev.redflag.report.session.SessionFile;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
@@ -61,6 +67,7 @@ import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The agent proper: reads the options, opens what the runtime needs, installs the detector, then
@@ -86,6 +93,12 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
   /** Makes the report; null before the agent is at work. */
   private volatile EndReport report;
 
+  /** The report of a run that is being set up; null before that. */
+  private EndReport starting;
+
+  /** The failures of racing tests; null before the run is set up. */
+  private TestFailures tests;
+
   @Override
   public void accept(String argument, Instrumentation instrumentation) {
     if (argument != null && argument.startsWith(DUMP)) {
@@ -103,6 +116,9 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
     try {
       Options options =
           Options.of(OptionReader.read(argument, System::getProperty, System::getenv));
+      if (isUncheckedBuildTool(options)) {
+        return;
+      }
       Suppressions suppressions = Suppressions.read(options.suppressions());
       if (options.caper() != null) {
         caper(options, suppressions, instrumentation);
@@ -115,8 +131,33 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
       }
     } catch (OptionException | SuppressionException e) {
       StandardError.say("detection is off: " + e.getMessage() + ".");
+      abandon(e.getMessage());
     } catch (IOException e) {
-      StandardError.say("detection is off: the session of redflag run is gone (" + e + ").");
+      StandardError.say("detection is off: the directory of redflag run is gone (" + e + ").");
+    } catch (RuntimeException | Error e) {
+      abandon(e.toString());
+      throw e;
+    }
+  }
+
+  private static boolean isUncheckedBuildTool(Options options) throws IOException {
+    if (options.launch() == null || options.reporting().checkBuildTool()) {
+      return false;
+    }
+    BuildToolMark.Role role =
+        BuildTools.roleOf(
+            System.getProperty("sun.java.command", ""), System.getProperty("java.class.path", ""));
+    if (role != null) {
+      BuildToolMark.leave(options.launch(), role);
+    }
+    return role != null;
+  }
+
+  /** Makes sure that a JVM which the launcher already counts as checked does not pass. */
+  private void abandon(String cause) {
+    if (starting != null && report == null) {
+      RunNotices.add(Notice.Kind.INCOMPLETE, "the agent could not start in a JVM: " + cause + ".");
+      new Guarded(starting).run();
     }
   }
 
@@ -220,6 +261,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
               instrumenter, jdkWeaver, ownRules, StandardError::say, coverage, options.classDump());
       transformer.warmUp();
       instrumentation.addTransformer(transformer, true);
+      TestFrameworks.follow(instrumentation, tests);
       HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
       new LoadedClasses(instrumentation, jdkWeaver, coverage).weave();
       JvmEnd.register(new Guarded(selection == null ? end : () -> end(selection, end)));
@@ -342,7 +384,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
   }
 
   /** From now on findings are told, and what is told at the end is at hand. */
-  private static EndReport reporting(
+  private EndReport reporting(
       Options options,
       Suppressions suppressions,
       HiddenState hidden,
@@ -351,16 +393,20 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
       Recording recording)
       throws IOException, OptionException {
     Values.leaveOut(!options.values());
+    SessionJournal journal = journal(options);
     SessionFile session = options.launch() == null ? null : SessionFile.enter(options.launch());
     Path costs = session == null ? null : session.costs();
     if (costs != null) {
       CostRecording.begin(costs);
     }
-    SessionJournal journal = journal(options);
     EndReport end =
         new EndReport(
             options, suppressions, hidden, coverage, instrumentation, session, recording, journal);
-    Races.sink(new FindingPrinter(suppressions, journal, afterFinding(options, end)));
+    starting = session == null ? null : end;
+    tests = new TestFailures(options.reporting().failTests());
+    Races.sink(
+        new FindingPrinter(
+            end.findings(), options.reporting(), journal, tests, afterFinding(options, end)));
     if (options.mbean()) {
       manage(end);
     }
@@ -415,13 +461,16 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
     }
   }
 
-  private static Runnable afterFinding(Options options, EndReport end) {
+  private static Consumer<Finding> afterFinding(Options options, EndReport end) {
     if (!options.haltOnRace()) {
       return end::writeSession;
     }
-    return () -> {
-      end.run();
-      Runtime.getRuntime().halt(Options.RACE_FOUND);
+    return finding -> {
+      if (options.reporting().policy().fails(finding)) {
+        end.run();
+        Runtime.getRuntime().halt(Options.RACE_FOUND);
+      }
+      end.writeSession(finding);
     };
   }
 }

@@ -15,7 +15,7 @@ import jdk.internal.misc.VM;
 /**
  * What HotSpot's compilers are told of our code (JEP 165): the first one calls hooks and does not
  * inline them, the second one leaves the weaver to the first. Nothing but speed depends on it; see
- * {@code docs/decisions/compiler-directives.md}.
+ * {@code docs/internals/decisions/compiler-directives.md}.
  */
 final class CompilerDirectives {
   private static final String DIRECTIVES =

@@ -38,7 +38,8 @@ public final class OptionReader {
       throws OptionException {
     OptionReader reader = new OptionReader();
     Map<Option, String> given = parse(argument);
-    String session = given.get(Option.LAUNCH);
+    String session =
+        given.computeIfPresent(Option.LAUNCH, (option, value) -> AgentFlag.unescape(value));
     if (session != null) {
       reader.addSession(Path.of(session, SESSION_FILE));
     }

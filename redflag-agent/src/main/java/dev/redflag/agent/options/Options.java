@@ -49,6 +49,7 @@ import java.util.TreeMap;
  * @param pair what the detectors litehb and fullhb check; null for every other detector
  * @param collide how the detector datacollider samples; null for every other detector
  * @param caper what the detector caper works on; null for every other detector
+ * @param reporting which findings matter, and how they are reported
  * @param exitCode exit status of {@code redflag run} where a race was found
  */
 public record Options(
@@ -76,6 +77,7 @@ public record Options(
     SitePair pair,
     CollideOptions collide,
     CaperOptions caper,
+    ReportingOptions reporting,
     int exitCode) {
   /** Exit status where a race was found, unless the user wants another. */
   public static final int RACE_FOUND = 66;
@@ -122,6 +124,7 @@ public record Options(
         ChaseOptions.ordered(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CollideOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CaperOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
+        ReportingOptions.of(texts),
         exitCode(texts.get(Option.EXIT_CODE)));
   }
 
@@ -297,7 +300,7 @@ public record Options(
     return pruning;
   }
 
-  private static boolean flag(Option option, Map<Option, String> texts) throws OptionException {
+  static boolean flag(Option option, Map<Option, String> texts) throws OptionException {
     String text = texts.getOrDefault(option, "false");
     switch (text) {
       case "true", "on", "yes", "":

@@ -81,10 +81,10 @@ final class CoverageReport {
 
   /** Says that accesses were not checked since their shadows do not fit in the heap. */
   static String lackOfRoom() {
-    return "the heap had no room for what is kept of them: "
+    return "the heap had no room for shadow memory, so "
         + ShadowRoom.unchecked()
-        + " accesses were not checked"
-        + (ShadowRoom.givenUp() > 0 ? ", and what was known before was given up" : "")
+        + " accesses to array elements and JDK objects were not checked"
+        + (ShadowRoom.givenUp() > 0 ? ", and earlier accesses were forgotten" : "")
         + "; give the JVM a larger -Xmx";
   }
 

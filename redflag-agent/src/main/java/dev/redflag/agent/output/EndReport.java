@@ -1,8 +1,8 @@
 package dev.redflag.agent.output;
 
+import dev.redflag.agent.context.FindingContexts;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -11,19 +11,14 @@ import dev.redflag.instrument.Coverage;
 import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFile;
-import dev.redflag.report.text.TextReport;
+import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.detector.RuntimeStatistics;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.race.Races.Tally;
-import dev.redflag.runtime.shadow.ShadowRoom;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The report of this JVM: the summary line, the JSON file, the counters. Made once, at the JVM's
@@ -42,7 +37,9 @@ public final class EndReport implements Runnable {
   private final SessionFile session;
   private final Recording recording;
   private final SessionJournal journal;
+  private final JvmFindings findings;
   private int eagerWrites;
+  private int eagerFailures;
   private boolean made;
 
   /**
@@ -70,11 +67,20 @@ public final class EndReport implements Runnable {
     this.session = session;
     this.recording = recording;
     this.journal = journal;
+    this.findings =
+        new JvmFindings(
+            new FindingContexts(instrumentation, options.reporting().projectCode()), suppressions);
+  }
+
+  /** Returns the findings that this report is made of. */
+  public JvmFindings findings() {
+    return findings;
   }
 
   /** Writes what is known so far for {@code redflag run}, where this JVM is one of its. */
-  public synchronized void writeSession() {
-    if (session != null && !made && eagerWrites++ < EAGER) {
+  public synchronized void writeSession(Finding latest) {
+    int written = options.reporting().policy().fails(latest) ? eagerFailures++ : eagerWrites++;
+    if (session != null && !made && written < EAGER) {
       writeSession(run(false));
     }
   }
@@ -113,6 +119,9 @@ public final class EndReport implements Runnable {
       return;
     }
     made = true;
+    if (session != null) {
+      session.beginWriting();
+    }
     if (recording != null) {
       recording.end(options.verbose());
     }
@@ -127,8 +136,12 @@ public final class EndReport implements Runnable {
     if (session == null) {
       StandardError.write(UseReport.text(suppressions.uses(run.findings()), options.verbose()));
     }
+    RunText text = new RunText(run, options.reporting().policy());
     if (!launcherTells && !run.findings().isEmpty() || options.verbose()) {
-      StandardError.write(TextReport.summary(run, MainClass.name()));
+      StandardError.write(
+          (text.groupsFindings() ? text.list() : "") + text.ending(MainClass.name()));
+    } else if (!launcherTells) {
+      StandardError.write(text.notices());
     }
     if (session == null && options.json() != null) {
       String pid = Long.toString(ProcessHandle.current().pid());
@@ -136,9 +149,6 @@ public final class EndReport implements Runnable {
     }
     if (options.stats()) {
       StandardError.write(Statistics.text());
-    }
-    if (ShadowRoom.isNoted()) {
-      StandardError.say("of " + CoverageReport.NO_ROOM + ", " + CoverageReport.lackOfRoom() + ".");
     }
     faults();
   }
@@ -150,14 +160,11 @@ public final class EndReport implements Runnable {
   }
 
   private Run run(boolean whole) {
-    List<Finding> findings = new ArrayList<>();
-    for (Tally tally : Races.tallies()) {
-      findings.add(suppressions.apply(Findings.of(tally.record(), tally.count())));
-    }
     return new Run(
         tool(),
-        Findings.merge(findings),
-        CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null));
+        findings.all(),
+        CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null),
+        RunHealth.notices(options, coverage));
   }
 
   private static void write(Run run, Path file) {
@@ -169,27 +176,12 @@ public final class EndReport implements Runnable {
   }
 
   private void faults() {
-    if (Faults.isOrderLost()) {
-      StandardError.say(
-          "memory ran out where threads were ordered, and no race was reported from then on;"
-              + " give the JVM a larger -Xmx.");
-    }
-    if (Faults.count() > 0) {
-      StandardError.say(
-          "an error of its own was caught (at "
-              + Faults.where()
-              + ": "
-              + Faults.first()
-              + "), "
-              + Faults.count()
-              + " in all; races may have been missed there.");
-      if (options.verbose()) {
-        StringBuilder trace = new StringBuilder();
-        for (StackTraceElement frame : Faults.first().getStackTrace()) {
-          trace.append("    at ").append(frame).append('\n');
-        }
-        StandardError.write(trace.toString());
+    if (Faults.count() > 0 && options.verbose()) {
+      StringBuilder trace = new StringBuilder(Faults.first() + "\n");
+      for (StackTraceElement frame : Faults.first().getStackTrace()) {
+        trace.append("    at ").append(frame).append('\n');
       }
+      StandardError.write(trace.toString());
     }
   }
 }

@@ -1,60 +1,103 @@
 package dev.redflag.agent.output;
 
+import dev.redflag.agent.options.ReportingOptions;
+import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.Findings;
-import dev.redflag.analysis.suppress.Suppressions;
-import dev.redflag.report.text.TextReport;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.report.text.Colors;
+import dev.redflag.report.text.FindingText;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceSink;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Prints a finding when it is made, in the thread that made it: once, and once more where its
- * earlier stack became known only later.
+ * Reports a finding when it occurs, in the racing thread. The console gets one block for each
+ * variable or object, and a second one if the first lacked its earlier stack trace.
  */
+@NullMarked
 public final class FindingPrinter implements RaceSink {
-  private final Suppressions suppressions;
-  private final SessionJournal journal;
-  private final Runnable afterNew;
+  private final JvmFindings findings;
+  private final ReportingOptions options;
+  private final @Nullable SessionJournal journal;
+  private final TestFailures tests;
+  private final Consumer<Finding> afterNew;
 
-  /** By id, whether the finding was printed with both stacks. Guarded by itself. */
-  private final Map<String, Boolean> printed = new HashMap<>();
+  /** The findings so far, each with whether it fails the run. Guarded by this object. */
+  private final Set<String> reported = new HashSet<>();
+
+  /** The finding that was printed for each group. Guarded by this object. */
+  private final Map<String, Finding> printed = new HashMap<>();
 
   /**
-   * @param suppressions the findings not to print
-   * @param journal is given each finding, suppressed or not; or null
-   * @param afterNew is run after a finding was printed for the first time
+   * Creates the receiver of a JVM's races.
+   *
+   * @param journal receives every finding, suppressed or not
+   * @param afterNew receives each finding that is not suppressed, once
    */
-  public FindingPrinter(Suppressions suppressions, SessionJournal journal, Runnable afterNew) {
-    this.suppressions = suppressions;
+  public FindingPrinter(
+      JvmFindings findings,
+      ReportingOptions options,
+      @Nullable SessionJournal journal,
+      TestFailures tests,
+      Consumer<Finding> afterNew) {
+    this.findings = findings;
+    this.options = options;
     this.journal = journal;
+    this.tests = tests;
     this.afterNew = afterNew;
   }
 
   @Override
   public void race(RaceRecord record, boolean repeat) {
-    Finding finding = suppressions.apply(Findings.of(record, repeat ? 0 : 1));
+    Finding finding = findings.add(record).withCount(repeat ? 0 : 1);
     if (journal != null) {
       journal.add(finding);
     }
     if (finding.suppressed()) {
       return;
     }
-    boolean whole = finding.earlier().wholeStack() || finding.earlier().stack().size() > 1;
-    Boolean before;
-    synchronized (printed) {
-      before = printed.get(finding.id());
-      if (before == null || whole) {
-        printed.put(finding.id(), whole);
+    boolean fails = options.policy().fails(finding);
+    if (fails) {
+      tests.add(record, finding);
+    }
+    if (!options.quiet() && options.policy().shows(finding)) {
+      String text = textOf(finding, fails);
+      if (!text.isEmpty()) {
+        StandardError.write(Colors.forStandardError(text));
       }
     }
-    if (before == null) {
-      StandardError.write(TextReport.block(finding));
+    if (isNew(finding, fails)) {
       FlightEvents.tell(finding);
-      afterNew.run();
-    } else if (whole && !before) {
-      StandardError.write(TextReport.completion(finding));
+      afterNew.accept(finding);
     }
+  }
+
+  private synchronized boolean isNew(Finding finding, boolean fails) {
+    return reported.add(finding.id() + fails);
+  }
+
+  /** Returns what the console should show of a finding; often nothing. */
+  private synchronized String textOf(Finding finding, boolean fails) {
+    String group = options.everyFinding() ? finding.id() : RaceGroup.key(finding);
+    Finding before = printed.get(group);
+    if (before == null || (fails && !options.policy().fails(before))) {
+      printed.put(group, finding);
+      return options.everyFinding() ? FindingText.unfolded(finding) : FindingText.of(finding);
+    }
+    if (!hasBothStacks(before) && hasBothStacks(finding) && before.id().equals(finding.id())) {
+      printed.put(group, finding);
+      return FindingText.completion(finding);
+    }
+    return "";
+  }
+
+  private static boolean hasBothStacks(Finding finding) {
+    return finding.earlier().wholeStack() || finding.earlier().stack().size() > 1;
   }
 }

@@ -1,9 +1,9 @@
 package dev.redflag.agent.output;
 
-import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonReport;
-import dev.redflag.report.text.TextReport;
+import dev.redflag.report.text.RunText;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;
@@ -70,13 +70,8 @@ public final class Management implements RedflagMBean {
     Run run = run();
     return inRuntime(
         () -> {
-          StringBuilder text = new StringBuilder();
-          for (Finding f : run.findings()) {
-            if (!f.suppressed()) {
-              text.append(TextReport.block(f));
-            }
-          }
-          return text.append(TextReport.summary(run, MainClass.name())).toString();
+          RunText text = new RunText(run, FailurePolicy.ALL);
+          return text.blocks() + text.ending(MainClass.name());
         });
   }
 

@@ -14,7 +14,7 @@ import jdk.jfr.StackTrace;
  */
 @Name("redflag.DataRace")
 @Label("Data Race")
-@Description("Two accesses that nothing orders, told once a finding")
+@Description("Two accesses that no happens-before edge orders; one event per finding")
 @Category("Redflag")
 @StackTrace(false) // ours would be on it; both stacks are fields
 final class RaceEvent extends Event {

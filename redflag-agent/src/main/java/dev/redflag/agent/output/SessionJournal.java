@@ -53,9 +53,10 @@ public final class SessionJournal {
       writer.count(f.id(), f.count());
     }
     writer.coverage(run.coverage());
+    run.notices().forEach(writer::notice);
     Throwable failure = writer.finish();
     if (failure != null) {
-      StandardError.say("the session '" + file.path() + "' is not whole (" + failure + ").");
+      StandardError.say("the session file '" + file.path() + "' is incomplete (" + failure + ").");
     }
   }
 }

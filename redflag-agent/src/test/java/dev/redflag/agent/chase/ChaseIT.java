@@ -66,7 +66,7 @@ class ChaseIT {
     assertThat(outcome.stdout()).isEqualTo("read\n");
     assertThat(outcome.stderr())
         .contains("by thread \"reader\", reading 0, locks not known:")
-        .contains("Redflag: 1 findings");
+        .contains("Redflag: 1 finding");
   }
 
   @Test

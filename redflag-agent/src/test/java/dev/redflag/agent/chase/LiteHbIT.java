@@ -58,7 +58,7 @@ class LiteHbIT {
         .contains("Variable: " + variable)
         .contains("Pair: programs.Ordered." + method + "(Ordered.java:")
         .contains("    at programs.Ordered." + method + "(Ordered.java:")
-        .contains("Redflag: 1 findings")
+        .contains("Redflag: 1 finding")
         .contains("passes of the first site: 1\n");
   }
 

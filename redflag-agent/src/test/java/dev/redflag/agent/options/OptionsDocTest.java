@@ -29,8 +29,8 @@ class OptionsDocTest {
         """
         # Options
 
-        This file is made from the option table, `dev.redflag.agent.options.Option`; a test fails
-        where it is not.
+        This page is generated from the option table, `dev.redflag.agent.options.Option`. The build
+        plugins take the same options; see [Running](running.md).
 
         | `redflag run` | agent, file | property | environment | default | what it does |
         | --- | --- | --- | --- | --- | --- |
@@ -42,48 +42,28 @@ class OptionsDocTest {
     }
     out.append("\nDetectors: `")
         .append(String.join("`, `", DetectorCatalog.names()))
-        .append(
-            "`, for production `racechaser`, which needs `pair`, and `datacollider`, and `caper`, which needs `pairs`; for comparison with `racechaser`, `litehb` and `fullhb`, with `:tracking` to check nothing.\n");
+        .append("`, `racechaser`, `datacollider`, `caper`, `litehb` and `fullhb`.\n");
     out.append(
         """
-        Some take settings, as in `multirace:objects:array=16`: see [detectors.md](detectors.md).
+        Some take settings, as in `multirace:objects:array=16`. See [Detectors](detectors.md).
 
-        `record` and `session` name one file for all JVMs of a `redflag run`: the first has it, each other
-        puts its process id before the extension.
+        If several JVMs of one run use the same `record` or `session` file, the first JVM writes to it.
+        Each other JVM inserts its process id before the file name's extension.
 
-        ## Where an option is given
+        ## Where to set an option
 
-        An option of a higher place overrules the same option of a lower one:
+        An option can be set in four places. An earlier place overrides a later one.
 
-        1. the command line of `redflag run`, or the agent's argument:
-           `-javaagent:redflag.jar=json=out.json,excludes=a.b.*:c.*` (options between commas, a name
-           and a value around the first `=`; a flag needs no value);
-        2. a system property of the program's JVM (not for `redflag run` itself);
-        3. the environment;
-        4. the file that `config` names, a properties file with the agent's names.
+        1. The command line of `redflag run`, or the agent's argument, as in
+           `-javaagent:redflag.jar=json=out.json,excludes=a.b.*:c.*`. Commas separate the options,
+           and a flag needs no value.
+        2. A system property of the checked JVM.
+        3. An environment variable.
+        4. The properties file that the option `config` names.
 
-        A value of an unknown option, or one that an option does not take, is refused in a sentence.
-        `redflag run` then ends with status 64 before the program starts; with the plain agent the
-        program runs without detection, since an agent must never break a program.
-
-        ## Suppression files
-
-        One line a suppression; `#` begins a comment. `*` in a name stands for any characters, `?`
-        for one.
-
-        | line | covers the races |
-        | --- | --- |
-        | `Field com.acme.Account.balance` | on that field |
-        | `Method com.acme.Account.peek` | one of whose accesses is made in that method |
-        | `Class com.acme.Account` | on any field of that class; on an array or JDK object of that type |
-        | `Finding 7f68874becb01eb6` | of that id |
-
-        Lines may stand in stanzas with an id, a reason, an owner and a last day; more about that,
-        about baselines and about the list that Redflag brings: [suppressions.md](suppressions.md).
-
-        Races that are covered are counted and listed in JSON with `"suppressed": true`; they are not
-        printed and do not change the exit status. With `nomonitor` before a line the accesses are
-        not even checked, which costs nothing then, and the JSON lists the line under `coverage`.
+        If an option is unknown or has an invalid value, `redflag run` ends with status 64 before the
+        program starts, and a build plugin fails the build. The agent alone prints the error and lets
+        the program run unchecked.
         """);
     return out.toString();
   }

@@ -136,12 +136,13 @@ final class Classifier {
   private Classification object() {
     String operations = current.operation() + " and " + earlier.operation();
     return new Classification(
-        RaceClass.COLLECTION_MISUSE, "one object has calls of " + operations + " unordered");
+        RaceClass.COLLECTION_MISUSE, "calls of " + operations + " on one object are not ordered");
   }
 
   private Classification special() {
     if (has(write, CLOCK) && !has(other, UPDATES) && !hasAny(write, AFTER_ANY_TEST)) {
-      return new Classification(RaceClass.SPECIAL_VARIABLE, "what is written is a clock's time");
+      return new Classification(
+          RaceClass.SPECIAL_VARIABLE, "the written value is the current time");
     }
     Site site = write.site();
     boolean generated =
@@ -150,7 +151,7 @@ final class Classifier {
             && GENERATED_FIELD.matcher(site.field()).matches()
             && (site.field().startsWith("$") || site.method().equals(CONTINUATION));
     return generated
-        ? new Classification(RaceClass.SPECIAL_VARIABLE, "a compiler or tool made the field")
+        ? new Classification(RaceClass.SPECIAL_VARIABLE, "a compiler or tool generated the field")
         : null;
   }
 
@@ -186,7 +187,7 @@ final class Classifier {
             && site.method().equals(caller.getMethodName())) {
           return new Classification(
               RaceClass.UNSAFE_PUBLICATION,
-              "the write completes an object that its caller makes and hands over by the field "
+              "the write completes an object that its caller creates and publishes through the field "
                   + site.field());
         }
       }
@@ -212,7 +213,7 @@ final class Classifier {
     }
     return new Classification(
         RaceClass.STATISTICS_COUNTER,
-        "the code only ever adds to it or resets it, and decides nothing by it");
+        "the code only increments or resets it, and no branch depends on it");
   }
 
   private static boolean isIncrement(AccessRecord access) {
@@ -255,7 +256,7 @@ final class Classifier {
     return looksAtOthers
         ? new Classification(
             RaceClass.SAFE_FLAG_UPDATE,
-            "the read looks at bits "
+            "the read tests bits "
                 + hex(constant(other))
                 + ", the write changes "
                 + hex(constant(write)))
@@ -283,12 +284,12 @@ final class Classifier {
       return new Classification(
           RaceClass.DOUBLE_CHECKED_LOCKING,
           "the write holds a lock that the check does not, and the value "
-              + (isSafe() ? "is immutable" : "may be seen before it is ready"));
+              + (isSafe() ? "is immutable" : "may be seen partly constructed"));
     }
     if (guarded && one && has(write, READ_ONCE) && isSafe()) {
       return new Classification(
           RaceClass.RACY_SINGLE_CHECK,
-          "the method reads the field once, and its value is seen whole");
+          "the method reads the field once, and its value is always seen complete");
     }
     return new Classification(
         RaceClass.LAZY_INITIALIZATION,
@@ -355,10 +356,9 @@ final class Classifier {
     return ImmutableTypes.isImmutable(elementType())
         ? new Classification(
             RaceClass.RACY_SINGLE_CHECK,
-            "what the slot holds is looked into before it is used, and seen whole")
+            "the cached value is checked before use, and is always seen complete")
         : new Classification(
-            RaceClass.UNSAFE_PUBLICATION,
-            "a slot of a cache hands over objects whose fields can change");
+            RaceClass.UNSAFE_PUBLICATION, "a cache slot publishes mutable objects");
   }
 
   /** The descriptor of an array's elements, where they are objects of a class; else nothing. */
@@ -373,7 +373,7 @@ final class Classifier {
     if (has(other, UPDATES)
         || oneUpdates && (other.write() || sameLine(write.site(), other.site()))) {
       return new Classification(
-          RaceClass.LOST_UPDATE, "what is written depends on what was read before");
+          RaceClass.LOST_UPDATE, "the written value depends on the value read before");
     }
     boolean acts = has(write, AFTER_TEST) || has(write, AFTER_ZERO_TEST);
     boolean checked =
@@ -382,7 +382,7 @@ final class Classifier {
             : hasAny(other, ANY_TEST) && sameMethod(write.site(), other.site());
     return acts && checked
         ? new Classification(
-            RaceClass.LOST_UPDATE, "the value is tested, and then written on that account")
+            RaceClass.LOST_UPDATE, "the value is tested, and then written depending on the result")
         : null;
   }
 
@@ -417,8 +417,8 @@ final class Classifier {
         ? new Classification(
             RaceClass.FLAG,
             waits
-                ? "a loop ends by what the read sees"
-                : acts ? "a branch depends on what the read sees" : "the field is a boolean")
+                ? "the value that is read ends a loop"
+                : acts ? "a branch depends on the value that is read" : "the field is a boolean")
         : null;
   }
 
@@ -440,8 +440,8 @@ final class Classifier {
         : new Classification(
             RaceClass.UNSAFE_PUBLICATION,
             has(write, AccessShape.NEW)
-                ? "the write hands over an object that was just made"
-                : "the write hands over an object whose fields can change");
+                ? "the write publishes a newly created object"
+                : "the write publishes a mutable object");
   }
 
   private Classification torn() {

@@ -14,11 +14,14 @@ public final class Explanation {
   public static String of(Finding finding) {
     if (finding.unseen()) {
       return "The value changed while the thread waited before its access, so nothing orders the two"
-          + " accesses; the code that wrote it has no hook"
+          + " accesses; the code that wrote it is not instrumented"
           + (finding.kind() == Finding.Kind.ARRAY
-              ? ": of accesses to elements, those in the same class are watched."
-              : ": it may be the JDK's, native or reflective code, or run in a call that is older"
-                  + " than the hooks.");
+              ? ": only array accesses in the same class are watched."
+              : ": it may be JDK, native or reflective code, or a call that began before the"
+                  + " instrumentation was added.");
+    }
+    if (finding.context().doubt() != null) {
+      return "Suspected, not proved: " + locks(finding) + ". " + finding.context().doubt();
     }
     String start =
         finding.caught()
@@ -46,7 +49,7 @@ public final class Explanation {
       }
     }
     lines.add(
-        "what is missing is an edge from the "
+        "no happens-before edge leads from the "
             + earlier.kind()
             + " by thread \""
             + Printable.of(earlier.thread())
@@ -54,15 +57,15 @@ public final class Explanation {
             + current.kind()
             + " by thread \""
             + Printable.of(current.thread())
-            + "\": a lock that both hold, a volatile or atomic that the first writes and the second"
-            + " reads, a start, a join, or a queue or future between them");
+            + "\"; a common lock, a volatile or atomic variable, a thread start or join, a queue or a"
+            + " future would create one");
     return lines;
   }
 
   private static String held(FindingAccess access) {
     String locks =
         !access.locksKnown()
-            ? "locks that are not known any more"
+            ? "locks that were not recorded"
             : access.locks().isEmpty() ? "no lock" : String.join(", ", access.locks());
     return "at its "
         + access.kind()
@@ -76,14 +79,13 @@ public final class Explanation {
     FindingAccess current = finding.current();
     FindingAccess earlier = finding.earlier();
     if (finding.caught() && !(current.locksKnown() && earlier.locksKnown())) {
-      return "which locks "
+      return "this JVM does not report which locks "
           + (current.locksKnown()
               ? "the second thread holds"
-              : earlier.locksKnown() ? "the first thread holds" : "they hold")
-          + ", this JVM does not tell";
+              : earlier.locksKnown() ? "the first thread holds" : "they hold");
     }
     if (!earlier.locksKnown()) {
-      return "what locks the earlier one held is not known any more";
+      return "the locks held at the earlier access were not recorded";
     }
     List<String> mine = current.locks();
     List<String> theirs = earlier.locks();
@@ -100,7 +102,7 @@ public final class Explanation {
     }
     return "both hold "
         + String.join(", ", common)
-        + ", which did not order them (held shared, or the order came from elsewhere)";
+        + ", which does not order them (a shared lock, such as a read lock, excludes no reader)";
   }
 
   private static List<String> common(List<String> mine, List<String> theirs) {

@@ -22,6 +22,7 @@ import java.util.List;
  *     neither is the earlier one
  * @param current the access that found the race
  * @param earlier the access that it races with
+ * @param context whose code it is in, and which tests caused it
  */
 public record Finding(
     String id,
@@ -38,7 +39,44 @@ public record Finding(
     String suppression,
     boolean caught,
     FindingAccess current,
-    FindingAccess earlier) {
+    FindingAccess earlier,
+    FindingContext context) {
+
+  /** A finding without a context. */
+  public Finding(
+      String id,
+      String variable,
+      Kind kind,
+      int index,
+      Confidence confidence,
+      int level,
+      String accuracy,
+      RaceClass raceClass,
+      String reason,
+      int rank,
+      long count,
+      String suppression,
+      boolean caught,
+      FindingAccess current,
+      FindingAccess earlier) {
+    this(
+        id,
+        variable,
+        kind,
+        index,
+        confidence,
+        level,
+        accuracy,
+        raceClass,
+        reason,
+        rank,
+        count,
+        suppression,
+        caught,
+        current,
+        earlier,
+        FindingContext.UNKNOWN);
+  }
 
   /** The {@link #suppression} of what a baseline covers. */
   public static final String BASELINE = "baseline";
@@ -153,6 +191,43 @@ public record Finding(
         newSuppression,
         caught,
         current,
-        earlier);
+        earlier,
+        context);
+  }
+
+  /** Returns this finding with another context. */
+  public Finding withContext(FindingContext newContext) {
+    return withContext(newContext, current.context(), earlier.context());
+  }
+
+  /** Returns this finding with other contexts for itself and its two accesses. */
+  public Finding withContext(
+      FindingContext newContext, AccessContext ofCurrent, AccessContext ofEarlier) {
+    return new Finding(
+        id,
+        variable,
+        kind,
+        index,
+        confidence,
+        level,
+        accuracy,
+        raceClass,
+        reason,
+        rank,
+        count,
+        suppression,
+        caught,
+        current.withContext(ofCurrent),
+        earlier.withContext(ofEarlier),
+        newContext);
+  }
+
+  /**
+   * Returns true if a report should show where the thread of an access was started. A shared pool's
+   * threads are started by whichever test needs them first, and that test is not to blame.
+   */
+  public boolean showsThreadStart(FindingAccess access) {
+    return !access.startedAt().isEmpty()
+        && (context.tests().isEmpty() || access.context().startedByTest());
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
  * @param site name of the access in the code, as {@code SiteName} writes it; null where it has none
  * @param value what it wrote, or what a read found; null where that is not known
  * @param replaced what a write found there; null where that is not known
+ * @param context how it relates to the project and its tests
  */
 public record FindingAccess(
     boolean write,
@@ -33,7 +34,38 @@ public record FindingAccess(
     String synchronization,
     String site,
     String value,
-    String replaced) {
+    String replaced,
+    AccessContext context) {
+
+  /** An access without a context. */
+  public FindingAccess(
+      boolean write,
+      String thread,
+      List<String> locks,
+      boolean locksKnown,
+      List<String> stack,
+      boolean wholeStack,
+      List<String> startedAt,
+      String operation,
+      String synchronization,
+      String site,
+      String value,
+      String replaced) {
+    this(
+        write,
+        thread,
+        locks,
+        locksKnown,
+        stack,
+        wholeStack,
+        startedAt,
+        operation,
+        synchronization,
+        site,
+        value,
+        replaced,
+        AccessContext.UNKNOWN);
+  }
 
   /** An access of whose thread's synchronization, site and value nothing is known. */
   public FindingAccess(
@@ -61,9 +93,36 @@ public record FindingAccess(
   }
 
   public FindingAccess {
+    thread = Printable.wellFormed(thread);
     locks = List.copyOf(locks);
     stack = List.copyOf(stack);
     startedAt = List.copyOf(startedAt);
+  }
+
+  /** Returns this access with another context. */
+  public FindingAccess withContext(AccessContext newContext) {
+    return new FindingAccess(
+        write,
+        thread,
+        locks,
+        locksKnown,
+        stack,
+        wholeStack,
+        startedAt,
+        operation,
+        synchronization,
+        site,
+        value,
+        replaced,
+        newContext);
+  }
+
+  /** Returns the innermost frame in the project's code, else the innermost frame, else null. */
+  public String location() {
+    if (context.projectFrame() != null) {
+      return context.projectFrame();
+    }
+    return stack.isEmpty() ? null : stack.get(0);
   }
 
   /** Whether the call chain was longer than what is kept of one. */

@@ -25,7 +25,9 @@ public final class Findings {
 
   /** The surest first, of several accuracies the best. */
   private static final Comparator<Finding> ACCURACY =
-      Comparator.comparing(Finding::confidence).thenComparing(Finding::level);
+      Comparator.comparing(Finding::confidence)
+          .thenComparing(f -> f.context().doubt() != null)
+          .thenComparing(Finding::level);
 
   private Findings() {}
 
@@ -33,11 +35,11 @@ public final class Findings {
   public static Finding of(RaceRecord record, long count) {
     Classification classification = Classifier.classify(record);
     return new Finding(
-        FindingId.of(record.variable(), record.current().site(), record.earlier().site()),
+        idOf(record),
         record.variable(),
         kind(record.kind()),
         record.index(),
-        record.proved() ? Confidence.PROVED : Confidence.SUSPECTED,
+        record.proved() && record.doubt() == null ? Confidence.PROVED : Confidence.SUSPECTED,
         record.level(),
         record.accuracy(),
         classification.raceClass(),
@@ -47,7 +49,13 @@ public final class Findings {
         null,
         record.caught(),
         access(record.current()),
-        access(record.earlier()));
+        access(record.earlier()),
+        FindingContext.UNKNOWN.withDoubt(record.doubt()));
+  }
+
+  /** Returns the id of a record's finding. */
+  public static String idOf(RaceRecord record) {
+    return FindingId.of(record.variable(), record.current().site(), record.earlier().site());
   }
 
   private static Kind kind(LocationKind kind) {
@@ -92,7 +100,7 @@ public final class Findings {
   }
 
   /** A call chain without frames of ours, each as {@code a.B.c(B.java:12)}. */
-  private static List<String> frames(StackTraceElement[] stack) {
+  public static List<String> frames(StackTraceElement[] stack) {
     int end = withoutLauncher(stack);
     List<String> frames = new ArrayList<>(end);
     for (int i = 0; i < end; i++) {
@@ -129,7 +137,8 @@ public final class Findings {
     return false;
   }
 
-  private static String frame(StackTraceElement frame) {
+  /** Returns a frame as findings show it. */
+  public static String frame(StackTraceElement frame) {
     String file = frame.getFileName();
     String place =
         frame.isNativeMethod()
@@ -154,6 +163,7 @@ public final class Findings {
     List<Finding> merged = new ArrayList<>(byId.values());
     merged.sort(
         Comparator.comparing(Finding::suppressed)
+            .thenComparing(f -> f.context().origin())
             .thenComparing(f -> f.raceClass().benign())
             .thenComparing(ACCURACY)
             .thenComparing(Comparator.comparing((Finding f) -> scores.get(f.id())).reversed())
@@ -169,13 +179,14 @@ public final class Findings {
 
   /** One finding of two of the same id. */
   public static Finding merge(Finding a, Finding b) {
-    int order = ACCURACY.compare(a, b);
+    int order = ACCURACY.thenComparing(f -> f.context().origin()).compare(a, b);
     boolean second =
         order > 0 || order == 0 && !a.earlier().wholeStack() && b.earlier().wholeStack();
     Finding shown = second ? b : a;
     Finding hidden = second ? a : b;
     boolean graver = order == 0 && hidden.raceClass().compareTo(shown.raceClass()) < 0;
     return (graver ? shown.withClass(hidden.raceClass(), hidden.reason()) : shown)
+        .withContext(shown.context().withTests(hidden.context().tests()))
         .withCount(a.count() + b.count())
         .withSuppression(a.suppressed() && b.suppressed() ? shown.suppression() : null);
   }

@@ -14,6 +14,20 @@ public final class Printable {
     return text;
   }
 
+  /** Returns the text with U+FFFD in place of each unpaired surrogate, which no file can hold. */
+  public static String wellFormed(String text) {
+    char[] chars = null;
+    for (int i = 0; i < text.length(); i++) {
+      if (i + 1 < text.length() && Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
+        i++;
+      } else if (Character.isSurrogate(text.charAt(i))) {
+        chars = chars == null ? text.toCharArray() : chars;
+        chars[i] = '\ufffd';
+      }
+    }
+    return chars == null ? text : new String(chars);
+  }
+
   private static String escaped(String text) {
     StringBuilder out = new StringBuilder(text.length() + 16);
     for (int i = 0; i < text.length(); i++) {

@@ -1,7 +1,6 @@
 package dev.redflag.analysis.finding;
 
 import dev.redflag.analysis.finding.Finding.Confidence;
-import dev.redflag.runtime.thread.History;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,7 +55,9 @@ public record Score(List<Part> parts) {
     if (f.confidence() == Confidence.PROVED) {
       parts.add(new Part("proved", PROVED));
     }
-    if (isOfUser(f.current()) && isOfUser(f.earlier())) {
+    if (f.context().origin() == FindingContext.Origin.PROJECT
+        && isOfUser(f.current())
+        && isOfUser(f.earlier())) {
       parts.add(new Part("user-code", USER_CODE));
     }
     if (f.current().wholeStack() && f.earlier().wholeStack()) {
@@ -79,13 +80,15 @@ public record Score(List<Part> parts) {
    * it: that the two met at one moment is not what makes the race.
    */
   private static boolean isPublished(FindingAccess earlier) {
-    return earlier.synchronization() != null
-        && earlier.synchronization().startsWith(History.PUBLISHED_SINCE);
+    return SyncPhrases.releasedSince(earlier) != null;
   }
 
   private static boolean isOfUser(FindingAccess access) {
     if (access.stack().isEmpty()) {
       return false;
+    }
+    if (access.stack().get(0).equals(access.context().projectFrame())) {
+      return true;
     }
     for (String library : LIBRARIES) {
       if (access.stack().get(0).startsWith(library)) {

@@ -1,5 +1,7 @@
 package dev.redflag.analysis.run;
 
+import dev.redflag.analysis.finding.Printable;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,6 +13,22 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Notice(Kind kind, String text) {
+  public Notice {
+    text = Printable.wellFormed(text);
+  }
+
+  /** Merges the notices of several JVMs, and drops those that another JVM makes obsolete. */
+  static List<Notice> merge(List<List<Notice>> ofJvms) {
+    boolean nothingChecked =
+        ofJvms.stream().allMatch(all -> all.stream().anyMatch(n -> n.kind == Kind.NOTHING_CHECKED));
+    return ofJvms.stream()
+        .flatMap(List::stream)
+        .distinct()
+        .filter(n -> n.kind != Kind.NOTHING_CHECKED || nothingChecked)
+        .filter(n -> n.kind != Kind.UNUSED || ofJvms.stream().allMatch(all -> all.contains(n)))
+        .toList();
+  }
+
   /** How a notice affects the result of a run. */
   public enum Kind {
     /** The result stands. */

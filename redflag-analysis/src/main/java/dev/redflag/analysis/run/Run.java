@@ -17,10 +17,29 @@ import java.util.Set;
  * @param tool what made it; of the first where runs of several were merged
  * @param findings ranked, one a race
  * @param coverage what was looked at
+ * @param notices what else the user must know about the run
  */
-public record Run(Tool tool, List<Finding> findings, Coverage coverage) {
+public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Notice> notices) {
   public Run {
     findings = List.copyOf(findings);
+    notices = List.copyOf(notices);
+  }
+
+  /** A run without notices. */
+  public Run(Tool tool, List<Finding> findings, Coverage coverage) {
+    this(tool, findings, coverage, List.of());
+  }
+
+  /** Returns this run with other findings, ranked again. */
+  public Run withFindings(List<Finding> others) {
+    return new Run(tool, Findings.merge(others), coverage, notices);
+  }
+
+  /** Returns this run with one more notice. */
+  public Run withNotice(Notice.Kind kind, String text) {
+    List<Notice> more = new ArrayList<>(notices);
+    more.add(new Notice(kind, text));
+    return new Run(tool, findings, coverage, more);
   }
 
   /** The number of findings that no suppression covers. */
@@ -58,6 +77,7 @@ public record Run(Tool tool, List<Finding> findings, Coverage coverage) {
     return new Run(
         runs.isEmpty() ? ofNone : runs.get(0).tool,
         Findings.merge(findings),
-        new Coverage(classes, List.copyOf(untouched), calls, dropped));
+        new Coverage(classes, List.copyOf(untouched), calls, dropped),
+        Notice.merge(runs.stream().map(Run::notices).toList()));
   }
 }

@@ -2,6 +2,7 @@ package dev.redflag.analysis.suppress;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.text.Glob;
 import java.util.List;
@@ -29,6 +30,10 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     FINDING("Finding"),
     /** A variable and the methods of both accesses, in any order: it holds when lines shift. */
     RACE("Race"),
+    /** An array or object, by the field that holds it or by its users; see {@link ObjectNames}. */
+    OBJECT("Object"),
+    /** The races inside a dependency, by the file name of its jar. */
+    DEPENDENCY("Dependency"),
     /** An annotation by its simple name, on a field, a method or a class. */
     ANNOTATION("Annotation");
 
@@ -57,7 +62,15 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
   /** Whether a finding is what this line is about. */
   public boolean covers(Finding finding) {
     return switch (kind) {
-      case FIELD -> matches(finding.variable());
+      case FIELD ->
+          matches(finding.variable()) || matches(NormalizedNames.className(finding.variable()));
+      case OBJECT ->
+          ObjectNames.apply(finding)
+              && ObjectNames.covering(finding).stream().anyMatch(this::matches);
+      case DEPENDENCY ->
+          finding.context().origin() == Origin.DEPENDENCY
+              && finding.context().jar() != null
+              && matches(finding.context().jar());
       case CLASS -> matches(declaringClass(finding));
       case METHOD -> inMethod(finding.current()) || inMethod(finding.earlier());
       case FINDING -> name.equals(finding.id());
@@ -71,7 +84,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     return switch (kind) {
       case FIELD -> matches(className + "." + field);
       case CLASS -> matches(className);
-      case METHOD, FINDING, RACE, ANNOTATION -> false;
+      case METHOD, FINDING, RACE, OBJECT, DEPENDENCY, ANNOTATION -> false;
     };
   }
 

@@ -69,15 +69,4 @@ final class SuppressionLine {
         ? name
         : name.replace('#', '.').replace("::", ".");
   }
-
-  /** Returns a name as a file must spell it. Kotlin and Groovy methods may contain spaces. */
-  static String quoteIfNeeded(String name) {
-    for (int i = 0; i < name.length(); i++) {
-      if (Blanks.isBlank(name.charAt(i)) || name.charAt(i) == ',') {
-        String quote = name.indexOf('"') < 0 ? "\"" : "'";
-        return quote + name + quote;
-      }
-    }
-    return name;
-  }
 }

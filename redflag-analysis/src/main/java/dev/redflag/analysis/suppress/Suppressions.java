@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -140,24 +139,6 @@ public final class Suppressions {
     } catch (IOException e) {
       throw new IllegalStateException("cannot read the built-in suppressions", e);
     }
-  }
-
-  /**
-   * The text of a baseline: a file of suppressions that covers these findings, and any other race
-   * of the same variable between the same two methods.
-   */
-  public static String baseline(Collection<Finding> findings) {
-    TreeSet<String> names = new TreeSet<>();
-    for (Finding f : findings) {
-      names.add(
-          String.join(
-              " ", Suppression.raceNames(f).stream().map(SuppressionLine::quoteIfNeeded).toList()));
-    }
-    StringBuilder out = new StringBuilder("# Races that were known when this baseline was made.\n");
-    for (String name : names) {
-      out.append(Kind.RACE.word()).append(' ').append(name).append('\n');
-    }
-    return out.toString();
   }
 
   /**

@@ -66,7 +66,7 @@ class ExplanationTest {
 
   @Test
   void locksOfCaughtThreadsThatTheJvmDoesNotTell() {
-    assertThat(caught(null, null)).endsWith(": which locks they hold, this JVM does not tell.");
+    assertThat(caught(null, null)).endsWith(": this JVM does not report which locks they hold.");
     assertThat(caught(null, locks())).contains("which locks the first thread holds");
     assertThat(caught(locks(), null)).contains("which locks the second thread holds");
     assertThat(caught(locks(), locks())).contains("neither thread holds a lock");
@@ -74,7 +74,7 @@ class ExplanationTest {
 
   @Test
   void unknownLocks() {
-    assertThat(explain(true, locks("L@1"), null)).contains("not known any more");
+    assertThat(explain(true, locks("L@1"), null)).contains("were not recorded");
   }
 
   @Test
@@ -113,7 +113,7 @@ class ExplanationTest {
         .last()
         .asString()
         .startsWith(
-            "what is missing is an edge from the write by thread \"two\" to the read by thread"
+            "no happens-before edge leads from the write by thread \"two\" to the read by thread"
                 + " \"one\"");
   }
 }

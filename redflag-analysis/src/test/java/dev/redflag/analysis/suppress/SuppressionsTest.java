@@ -218,9 +218,9 @@ class SuppressionsTest {
   }
 
   @Test
-  void aBaselineHoldsWhenLinesShiftAndForNoOtherRace() throws Exception {
+  void anOldBaselineHoldsWhenLinesShiftAndForNoOtherRace() throws Exception {
     Path file = folder.resolve("baseline.txt");
-    Files.writeString(file, Suppressions.baseline(List.of(finding(), finding())));
+    Files.writeString(file, "Race " + Suppression.raceName(finding()) + "\n");
     Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
     assertThat(read.apply(finding()).known()).isTrue();
     assertThat(read.apply(finding()).suppressed()).isTrue();

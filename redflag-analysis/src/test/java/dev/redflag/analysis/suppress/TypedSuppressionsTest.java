@@ -9,6 +9,7 @@ import dev.redflag.analysis.finding.Findings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,9 +106,13 @@ class TypedSuppressionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"adds two numbers", "a, b = c # d", "says \"hi\" twice", "bug #12"})
-  void aBaselineCoversMethodsWithUnusualNames(String method) throws Exception {
+  void aRaceLineCoversMethodsWithUnusualNames(String method) throws Exception {
     Path file = directory.resolve("baseline.txt");
-    Files.writeString(file, Suppressions.baseline(List.of(raceIn(method))));
+    Files.writeString(
+        file,
+        Suppression.raceNames(raceIn(method)).stream()
+            .map(name -> name.contains("\"") ? "'" + name + "'" : "\"" + name + "\"")
+            .collect(Collectors.joining(" ", "Race ", "\n")));
     Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
     assertThat(read.apply(raceIn(method)).known()).isTrue();
     assertThat(read.apply(raceIn("other")).known()).isFalse();

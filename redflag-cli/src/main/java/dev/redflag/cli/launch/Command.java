@@ -1,5 +1,6 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.agent.options.AgentFlag;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,17 +19,16 @@ public final class Command {
    * The process to start.
    *
    * @param words the user's command
-   * @param agent the agent's jar
-   * @param argument the agent's argument
+   * @param flag the flag that loads the agent
    */
-  static ProcessBuilder withAgent(List<String> words, Path agent, String argument) {
-    String flag = "-javaagent:" + agent + "=" + argument;
+  static ProcessBuilder withAgent(List<String> words, String flag) {
     if (isJava(words.get(0))) {
       List<String> changed = new ArrayList<>(words);
       changed.add(1, flag);
-      return new ProcessBuilder(changed);
+      return ProgramEnvironment.builder(changed);
     }
-    ProcessBuilder builder = new ProcessBuilder(words);
+    ProcessBuilder builder = ProgramEnvironment.builder(words);
+    BuildToolRun.avoidDaemons(builder.environment());
     addToolOption(builder.environment(), flag);
     return builder;
   }
@@ -41,9 +41,7 @@ public final class Command {
 
   /** Appends a flag to what is there; quotes it where it has white space. */
   static void addToolOption(Map<String, String> environment, String flag) {
-    boolean plain = flag.chars().noneMatch(Character::isWhitespace);
-    String quote = flag.indexOf('"') < 0 ? "\"" : "'";
-    String word = plain ? flag : quote + flag + quote;
+    String word = AgentFlag.quoted(flag);
     environment.merge(TOOL_OPTIONS, word, (before, added) -> before + " " + added);
   }
 }

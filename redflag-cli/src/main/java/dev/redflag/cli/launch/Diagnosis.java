@@ -1,9 +1,11 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.cli.CommandException;
@@ -11,6 +13,8 @@ import dev.redflag.cli.ExitStatus;
 import dev.redflag.cli.launch.Launch.Trial;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.SessionFolder;
+import dev.redflag.report.text.Plural;
+import dev.redflag.report.text.RunText;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,15 +57,16 @@ public final class Diagnosis {
     for (Path java : javas()) {
       String refusal = refusal(java, agent);
       if (refusal == null) {
-        out.println("  " + java + " takes the agent");
+        out.println("  " + java + " loads the agent");
       } else {
-        out.println("  " + java + " does NOT take the agent: " + refusal);
+        out.println("  " + java + " does NOT load the agent: " + refusal);
         status = ExitStatus.NOT_ATTACHED;
       }
     }
     for (String name : List.of(Command.TOOL_OPTIONS, "JDK_JAVA_OPTIONS")) {
       if (environment.get(name) != null) {
-        out.println("  " + name + " is set, and reaches the JVMs too: " + environment.get(name));
+        out.println(
+            "  " + name + " is set and applies to the checked JVMs: " + environment.get(name));
       }
     }
     for (Map.Entry<String, String> e : environment.entrySet()) {
@@ -92,7 +97,7 @@ public final class Diagnosis {
     Path said = Files.createTempFile("redflag", ".txt");
     try (SessionFolder session = SessionFolder.create()) {
       OptionReader.writeSession(Map.of(), session.path());
-      String flag = "-javaagent:" + agent + "=launch=" + session.path();
+      String flag = AgentFlag.of(AgentFlag.usableJar(agent, session.path()), session.path());
       ProcessBuilder builder = new ProcessBuilder(java.toString(), flag, "-version");
       builder.environment().remove(Command.TOOL_OPTIONS);
       builder.environment().remove("JDK_JAVA_OPTIONS");
@@ -118,13 +123,14 @@ public final class Diagnosis {
       throws CommandException, IOException, InterruptedException {
     Launch.Attempt attempt = new Launch(Map.of(), words).attempt();
     Trial trial = attempt.trial();
-    Run run = Run.merge(trial.outcome().runs(), new Tool(Version.text(), "", ""));
+    Run run = trial.outcome().merged(new Tool(Version.text(), "", ""));
     out.println("The command '" + String.join(" ", words) + "' ended with " + trial.status());
     attached(trial);
     if (!trial.jvms().isEmpty()) {
       out.println("Findings: " + run.open() + ", and " + run.suppressed() + " suppressed");
       coverage(run.coverage());
       costs(attempt.costs());
+      out.print(new RunText(run, FailurePolicy.ALL).notices());
     }
     advise(words, trial);
     out.flush();
@@ -138,13 +144,14 @@ public final class Diagnosis {
       lines.add("process " + jvm.pid() + ", Java " + jvm.version() + ": " + runs);
     }
     list("Attached to " + lines.size() + (lines.size() == 1 ? " JVM" : " JVMs"), lines);
-    if (trial.outcome().silent() > 0) {
-      out.println("Without a report: " + trial.outcome().silent() + " (killed, or still running)");
-    }
   }
 
   private void coverage(Coverage coverage) {
-    out.println("Checked: " + coverage.classes() + " classes outside the JDK");
+    out.println(
+        "Checked: "
+            + coverage.classes()
+            + (coverage.classes() == 1 ? " class" : " classes")
+            + " outside the JDK");
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     for (Untouched u : coverage.untouched()) {
       byReason.computeIfAbsent(u.reason(), reason -> new ArrayList<>()).add(u.className());
@@ -160,18 +167,20 @@ public final class Diagnosis {
     list("Not checked", unchecked);
     List<String> unmodelled = new ArrayList<>();
     for (Unmodelled u : coverage.unmodelled()) {
-      unmodelled.add(u.method() + ", called " + u.calls() + " times" + at(u.site()));
+      unmodelled.add(u.method() + ", called " + Plural.of(u.calls(), "time") + at(u.site()));
     }
-    list("Calls that may order threads and have no rule (false alarms may follow)", unmodelled);
+    list(
+        "Calls that may synchronize but are not modelled (they can cause false positives)",
+        unmodelled);
     if (coverage.dropped() > 0) {
-      out.println("Lost where a bound was reached: " + coverage.dropped());
+      out.println("Events dropped at a limit: " + coverage.dropped());
     }
   }
 
   private void costs(Costs costs) {
     out.println(costs.summary());
     if (!costs.lines().isEmpty()) {
-      list("Checks by the program's lines", costs.lines());
+      list("Source lines with the most expensive checks", costs.lines());
     }
   }
 
@@ -195,32 +204,22 @@ public final class Diagnosis {
 
   private void advise(List<String> words, Trial trial) throws CommandException {
     boolean direct = Command.isJava(words.get(0));
-    if (trial.jvms().isEmpty()) {
+    if (!trial.jvms().isEmpty()) {
+      if (direct) {
+        out.println(
+            "JVMs that this one started were not checked. To check them, put 'env' before the command.");
+      }
+    } else if (trial.buildTool()) {
       out.println(
-          direct
-              ? "What to do: the JVM did not load the agent; its own message above says why."
-              : "What to do: the command started no JVM, or dropped "
-                  + Command.TOOL_OPTIONS
-                  + " on the way (a daemon that ran already, as of Gradle: --no-daemon; sudo; a"
-                  + " container). Give the JVM the flag yourself, as in Surefire's argLine or"
-                  + " Gradle's jvmArgs: -javaagent:"
-                  + AgentJar.find());
+          "What to do: the build tool started no test JVM with the agent. Check that tests ran, or use the Maven or Gradle plugin (docs/running.md).");
     } else if (direct) {
+      out.println("What to do: the JVM did not load the agent; its own message above says why.");
+    } else {
       out.println(
-          "JVMs that this one started were not watched; 'env' before the command watches them.");
-    } else if (trial.jvms().stream().allMatch(jvm -> isBuildTool(jvm.command()))) {
-      out.println(
-          "What to do: only the build tool's own JVM was attached to. Where the tests run in a JVM"
-              + " of their own, the tool cleared its environment: give that JVM the flag, as in"
-              + " Surefire's argLine or Gradle's jvmArgs: -javaagent:"
+          "What to do: the command started no JVM, or "
+              + Command.TOOL_OPTIONS
+              + " did not reach it (as with sudo, a container, or a daemon that was already running). Pass the flag to the JVM yourself: -javaagent:"
               + AgentJar.find());
     }
-  }
-
-  private static boolean isBuildTool(String command) {
-    return command.startsWith("org.codehaus.plexus.classworlds.")
-        || command.startsWith("org.gradle.")
-        || command.startsWith("org.apache.tools.ant.")
-        || command.contains("sbt-launch");
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
@@ -9,8 +10,10 @@ import dev.redflag.agent.options.RuleFiles;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.analysis.pairs.SeenSites;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.CommandException;
@@ -22,7 +25,6 @@ import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.session.SessionFolder.Outcome;
 import dev.redflag.report.source.SourceRoots;
-import dev.redflag.report.text.TextReport;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.container.ContainerFormat;
 import java.io.File;
@@ -67,7 +69,7 @@ public final class Launch {
 
   /** Runs the command; returns the exit status of the launcher. */
   public int run() throws CommandException, IOException, InterruptedException {
-    return run(trial -> {});
+    return run(trial -> {}, true);
   }
 
   /** Looks at what a run of the command left, before the report is made. */
@@ -79,6 +81,17 @@ public final class Launch {
 
   /** Runs the command for an observer; returns the exit status of the launcher. */
   public int run(Observer observer) throws CommandException, IOException, InterruptedException {
+    return run(observer, false);
+  }
+
+  /**
+   * Runs the command.
+   *
+   * @param mustCheck whether a run that checked nothing fails; a fleet's run need not reach its
+   *     pair
+   */
+  private int run(Observer observer, boolean mustCheck)
+      throws CommandException, IOException, InterruptedException {
     Path agent = AgentJar.find();
     Map<Option, String> texts = texts();
     Options options = check(texts);
@@ -86,7 +99,7 @@ public final class Launch {
       Process process = ended(agent, session);
       Trial trial = trial(process, session);
       observer.ended(trial);
-      return finish(options, trial.outcome(), trial.status(), process.pid());
+      return finish(options, trial, process.pid(), mustCheck);
     }
   }
 
@@ -116,9 +129,10 @@ public final class Launch {
   }
 
   private static Trial trial(Process ended, SessionFolder session)
-      throws CommandException, IOException {
+      throws CommandException, IOException, InterruptedException {
+    boolean buildTool = BuildToolRun.stopDaemons(session.path());
     Outcome outcome = outcome(session);
-    return new Trial(ended.exitValue(), session.jvms(), outcome, session.counters());
+    return new Trial(ended.exitValue(), session.jvms(), outcome, session.counters(), buildTool);
   }
 
   /**
@@ -133,17 +147,17 @@ public final class Launch {
     Options options = check(texts);
     Process process;
     try {
-      process = new ProcessBuilder(command).inheritIO().start();
+      process = ProgramEnvironment.builder(command).inheritIO().start();
     } catch (IOException e) {
       throw cannotRun(command);
     }
     Signals.forwardTo(process);
     int status = process.waitFor();
     if (options.json() != null || options.report() != null) {
-      System.err.println("redflag: this run was not watched; its report has no findings.");
+      System.err.println("redflag: this run was not checked, so its report has no findings.");
     }
     if (options.session() != null) {
-      System.err.println("redflag: this run was not watched; it leaves no session.");
+      System.err.println("redflag: this run was not checked, so it writes no session file.");
     }
     Run nothing =
         Run.merge(
@@ -165,9 +179,14 @@ public final class Launch {
    * @param jvms the JVMs that were attached to
    * @param outcome what they found
    * @param counters the detectors' counters that were handed over, of all JVMs together
+   * @param buildTool whether the command ran Maven or Gradle
    */
   public record Trial(
-      int status, List<SessionFolder.Jvm> jvms, Outcome outcome, Map<String, Long> counters) {
+      int status,
+      List<SessionFolder.Jvm> jvms,
+      Outcome outcome,
+      Map<String, Long> counters,
+      boolean buildTool) {
     /** A counter; 0 where there is none of that name. */
     public long counter(String name) {
       return counters.getOrDefault(name, 0L);
@@ -198,6 +217,7 @@ public final class Launch {
       Map<Option, String> texts = OptionReader.read(given, System::getenv);
       texts.computeIfPresent(Option.SUPPRESSIONS, (option, files) -> absolute(files));
       texts.computeIfPresent(Option.AIM, (option, files) -> absolute(files));
+      texts.computeIfPresent(Option.PROJECT_CODE, (option, files) -> absolute(files));
       texts.computeIfPresent(Option.RULES, (option, files) -> absolute(files));
       for (Option file : List.of(Option.RECORD, Option.SESSION, Option.BASELINE, Option.PAIRS)) {
         texts.computeIfPresent(file, (option, path) -> Path.of(path).toAbsolutePath().toString());
@@ -270,9 +290,15 @@ public final class Launch {
   }
 
   private Process start(Path agent, SessionFolder session) throws CommandException {
-    String argument = Option.LAUNCH.key() + "=" + session.path();
+    ProcessBuilder builder;
     try {
-      return Command.withAgent(command, agent, argument).inheritIO().start();
+      String flag = AgentFlag.of(AgentFlag.usableJar(agent, session.path()), session.path());
+      builder = Command.withAgent(BuildToolRun.prepare(command, session.path()), flag);
+    } catch (IOException e) {
+      throw CommandException.ofTemporaryFolder(e);
+    }
+    try {
+      return builder.inheritIO().start();
     } catch (IOException e) {
       throw cannotRun(command);
     }
@@ -286,49 +312,40 @@ public final class Launch {
     }
   }
 
-  private int finish(Options options, Outcome outcome, int status, long pid)
+  private int finish(Options options, Trial trial, long pid, boolean mustCheck)
       throws CommandException {
+    Outcome outcome = trial.outcome();
     Run run =
-        Run.merge(
-            outcome.runs(),
+        outcome.merged(
             new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version")));
+    if (outcome.attached() == 0) {
+      run = run.withNotice(Notice.Kind.NOTHING_CHECKED, whyNoJvm(trial) + ".");
+    }
     List<String> unwritten = write(run, options, pid);
     unwritten.forEach(sentence -> System.err.println("redflag: " + sentence + "."));
     if (outcome.attached() == 0) {
+      boolean buildFailed = trial.buildTool() && trial.status() != 0;
       throw new CommandException(
-          ExitStatus.NOT_ATTACHED,
-          "no JVM was attached to: '"
-              + String.join(" ", command)
-              + "' started none that takes an agent, and ended with "
-              + status);
+          buildFailed ? trial.status() : ExitStatus.NOT_ATTACHED, whyNoJvm(trial));
     }
+    Verdict verdict = Verdict.of(run, options.reporting().policy());
+    if (verdict == Verdict.NOTHING_CHECKED && !mustCheck) {
+      verdict = Verdict.CLEAN;
+    }
+    LaunchResult result =
+        new LaunchResult(options, run, verdict, outcome.attached(), trial.status());
     System.err.print(
-        text(run, outcome)
-            + UseReport.text(suppressions.uses(run.findings()), options.verbose())
-            + TextReport.summary(run, jvms(outcome.attached())));
-    boolean itself = status == 0 || options.haltOnRace() && status == Options.RACE_FOUND;
-    if (status == 0 && !unwritten.isEmpty()) {
-      return ExitStatus.WRONG_USE;
-    }
-    return run.open() > 0 && itself ? options.exitCode() : status;
+        result.text(UseReport.text(suppressions.uses(run.findings()), options.verbose())));
+    return trial.status() == 0 && !unwritten.isEmpty() ? ExitStatus.WRONG_USE : result.status();
   }
 
-  private static String text(Run run, Outcome outcome) {
-    String text = "";
-    if (outcome.attached() > 1) {
-      text = TextReport.list(run);
-    }
-    if (outcome.silent() > 0) {
-      text +=
-          "Redflag: "
-              + jvms(outcome.silent())
-              + " left no report (killed, or still running): what they found may be missing.\n";
-    }
-    return text;
-  }
-
-  private static String jvms(int number) {
-    return number == 1 ? "1 JVM" : number + " JVMs";
+  private String whyNoJvm(Trial trial) {
+    String ended = "'" + String.join(" ", command) + "' ended with status " + trial.status();
+    return trial.buildTool()
+        ? "no test JVM was checked: "
+            + ended
+            + " without starting one. The tests were skipped or up to date, or ran inside the build tool (see --check-build-tool)"
+        : "no JVM was checked: " + ended + " without starting a JVM that loads the agent";
   }
 
   /** Writes the reports; returns a sentence for each that could not be written. */
@@ -344,7 +361,11 @@ public final class Launch {
     }
     if (options.report() != null) {
       try {
-        ReportFolder.write(run, SourceRoots.of(options.sourceRoots()), options.report());
+        ReportFolder.write(
+            run,
+            options.reporting().policy(),
+            SourceRoots.orCurrentProject(options.sourceRoots()),
+            options.report());
       } catch (IOException e) {
         unwritten.add("cannot write the report into '" + options.report() + "'");
       }

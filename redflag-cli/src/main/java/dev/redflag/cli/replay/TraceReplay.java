@@ -3,6 +3,7 @@ package dev.redflag.cli.replay;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.SuppressionException;
@@ -13,7 +14,8 @@ import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.litehb.LiteHbDetector;
 import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonReport;
-import dev.redflag.report.text.TextReport;
+import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.RuntimeStatistics;
@@ -95,7 +97,7 @@ public final class TraceReplay {
             Findings.merge(findings.values()),
             Coverage.NONE);
     err.print(UseReport.text(suppressions.uses(run.findings()), true));
-    err.print(TextReport.summary(run, file.toString()));
+    err.print(new RunText(run, FailurePolicy.ALL).ending(file.toString()));
     if (settings.stats()) {
       err.print(statistics());
     }
@@ -187,7 +189,7 @@ public final class TraceReplay {
     Finding checked = suppressions.apply(f);
     findings.put(f.id(), checked);
     if (!checked.suppressed()) {
-      err.print(TextReport.block(checked));
+      err.print(FindingText.of(checked));
     }
   }
 

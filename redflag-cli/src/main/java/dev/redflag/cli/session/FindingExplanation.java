@@ -1,12 +1,13 @@
 package dev.redflag.cli.session;
 
+import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.CommandException;
 import dev.redflag.cli.ExitStatus;
-import dev.redflag.report.text.TextReport;
+import dev.redflag.report.text.FindingText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,12 +42,12 @@ public final class FindingExplanation {
               + "'; redflag report lists them");
     }
     Finding f = found.get(0);
-    return TextReport.block(f) + "\n" + text(f.raceClass(), f);
+    return FindingText.unfolded(f) + "\n" + text(f.raceClass(), f);
   }
 
   private static String text(RaceClass c, Finding f) {
     StringBuilder out = new StringBuilder();
-    out.append("Class:   ").append(c.key()).append(", ").append(c.sentence()).append(".\n");
+    out.append("Pattern: ").append(c.key()).append(", ").append(c.sentence()).append(".\n");
     if (f != null) {
       if (f.reason() != null) {
         out.append("Because: ").append(f.reason()).append(".\n");
@@ -56,9 +57,9 @@ public final class FindingExplanation {
       }
     }
     if (c.benign()) {
-      out.append("Harm:    often none, see the page for when there is some.\n");
+      out.append("Harm:    often none; the page below says when it is harmful.\n");
     }
-    out.append("Repair:  ").append(c.repair()).append(".\n");
+    out.append("Fix:     ").append(f == null ? c.repair() : Advice.of(f)).append(".\n");
     out.append("Page:    docs/patterns/").append(c.key()).append(".md\n");
     return out.toString();
   }

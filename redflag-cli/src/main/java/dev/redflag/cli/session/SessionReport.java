@@ -1,7 +1,9 @@
 package dev.redflag.cli.session;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.CommandException;
@@ -11,8 +13,10 @@ import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.junit.JunitReport;
 import dev.redflag.report.sarif.SarifReport;
 import dev.redflag.report.source.SourceRoots;
-import dev.redflag.report.text.TextReport;
+import dev.redflag.report.text.Colors;
+import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
+import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -46,6 +50,7 @@ public final class SessionReport {
   private final Suppressions.Sources suppressions;
   private final int exitCode;
   private String origin;
+  private FailurePolicy policy = FailurePolicy.ALL;
 
   /**
    * @param sessions the files to read
@@ -67,6 +72,12 @@ public final class SessionReport {
     return this;
   }
 
+  /** Sets which findings fail the run. */
+  public SessionReport failingOn(FailurePolicy chosen) {
+    policy = chosen;
+    return this;
+  }
+
   /** Reports; returns the exit status. */
   public int run(PrintWriter out, PrintWriter err) throws CommandException {
     ExitStatus.check(exitCode);
@@ -75,18 +86,15 @@ public final class SessionReport {
     Run run = suppressed(input.read(sessions), known);
     input.progress().tell("writing %,d findings", run.findings().size());
     write(run);
+    RunText text = new RunText(run, policy);
     if (outputs.isNone()) {
-      for (Finding f : run.findings()) {
-        if (!f.suppressed()) {
-          out.print(TextReport.block(f));
-        }
-      }
+      out.print(Colors.forStandardOutput(text.blocks()));
     }
     out.print(UseReport.text(known.uses(run.findings()), true));
-    out.print(TextReport.summary(run, origin));
+    out.print(text.ending(origin));
     out.flush();
     input.failIfDamaged();
-    return run.open() > 0 ? exitCode : ExitStatus.FINE;
+    return exitCode == 0 ? ExitStatus.FINE : ExitStatus.of(Verdict.of(run, policy), exitCode);
   }
 
   private Suppressions known() throws CommandException {
@@ -99,13 +107,13 @@ public final class SessionReport {
 
   private static Run suppressed(Run run, Suppressions known) {
     List<Finding> findings = run.findings().stream().map(known::apply).toList();
-    return Run.merge(List.of(new Run(run.tool(), findings, run.coverage())), run.tool());
+    return run.withFindings(findings);
   }
 
   private void write(Run run) throws CommandException {
     if (outputs.folder() != null) {
       try {
-        ReportFolder.write(run, outputs.sources(), outputs.folder());
+        ReportFolder.write(run, policy, outputs.sources(), outputs.folder());
       } catch (IOException e) {
         throw cannotWrite(outputs.folder());
       }
@@ -118,7 +126,7 @@ public final class SessionReport {
       }
     }
     write(run, outputs.sarif(), (r, to) -> SarifReport.write(r, outputs.sources(), to));
-    write(run, outputs.junit(), JunitReport::write);
+    write(run, outputs.junit(), (r, to) -> JunitReport.write(r, policy, to));
   }
 
   private static void write(Run run, Path file, Form form) throws CommandException {
@@ -127,7 +135,7 @@ public final class SessionReport {
     }
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      try (Writer out = Files.newBufferedWriter(file)) {
+      try (Writer out = WellFormedWriter.open(file)) {
         form.write(run, out);
       }
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.redflag.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.options.AgentFlag;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,8 @@ class CommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"java", "/usr/bin/java", "../jdk/bin/java", "java.exe", "javaw"})
   void aDirectJavaGetsTheFlag(String java) {
-    ProcessBuilder made = Command.withAgent(List.of(java, "-cp", "x", "Main"), AGENT, "launch=s");
+    ProcessBuilder made =
+        Command.withAgent(List.of(java, "-cp", "x", "Main"), AgentFlag.of(AGENT, Path.of("s")));
     assertThat(made.command())
         .containsExactly(java, "-javaagent:/r/redflag.jar=launch=s", "-cp", "x", "Main");
   }
@@ -24,7 +26,8 @@ class CommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"mvn", "javac", "./java.sh", "java/run", "myjava", "/"})
   void everythingElseGetsTheToolOption(String word) {
-    ProcessBuilder made = Command.withAgent(List.of(word, "java"), AGENT, "launch=s");
+    ProcessBuilder made =
+        Command.withAgent(List.of(word, "java"), AgentFlag.of(AGENT, Path.of("s")));
     assertThat(made.command()).containsExactly(word, "java");
     assertThat(made.environment().get("JAVA_TOOL_OPTIONS"))
         .endsWith("-javaagent:/r/redflag.jar=launch=s");

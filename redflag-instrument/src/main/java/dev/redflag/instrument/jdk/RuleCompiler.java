@@ -23,6 +23,9 @@ final class RuleCompiler {
         case ACQUIRE ->
             b.acquire(path(row, a, 0), a.kind(), a.condition(), a.unless(), exceptions(a));
         case ACQUIRE_FIRST -> b.acquireFirst(path(row, a, 0), a.kind());
+        case SUBMIT -> b.submit(path(row, a, 0));
+        case EXECUTE -> b.execute(path(row, a, 0));
+        case SERVE -> b.serve(path(row, a, 0));
         case PHASE_ARRIVE -> b.phaseArrive(path(row, a, 0));
         case PHASE_MEET -> b.phaseMeet(path(row, a, 0));
         case PHASE_PASS -> b.phasePass(path(row, a, 0), a.condition());

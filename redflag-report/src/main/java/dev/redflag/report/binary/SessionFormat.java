@@ -33,6 +33,12 @@ final class SessionFormat {
   /** classes, untouched (name, reason), unmodelled (method, site, calls), dropped. */
   static final int COVERAGE = 5;
 
+  /** The context of the finding that follows; see {@link ContextRecords}. Since release 0.2.0. */
+  static final int CONTEXT = 6;
+
+  /** kind, text. Since release 0.2.0. */
+  static final int NOTICE = 7;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

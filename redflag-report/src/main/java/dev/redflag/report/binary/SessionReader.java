@@ -9,6 +9,7 @@ import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.runtime.container.BlockReader;
@@ -33,7 +34,11 @@ public final class SessionReader {
   private final List<String> texts = new ArrayList<>();
   private Tool tool = new Tool("", "", "");
   private Coverage coverage = Coverage.NONE;
+  private final List<Notice> notices = new ArrayList<>();
   private BlockReader in;
+
+  /** The context of the next finding, or null. */
+  private ContextRecords.Read context;
 
   private final Runnable eachFinding;
 
@@ -87,7 +92,7 @@ public final class SessionReader {
     } catch (Exception e) {
       throw new IOException(e);
     }
-    Run run = new Run(tool, Findings.merge(findings.values()), coverage);
+    Run run = new Run(tool, Findings.merge(findings.values()), coverage, notices);
     return new Outcome(
         run, damage == null ? null : damage.getMessage(), damage != null && damage.isCutOff());
   }
@@ -99,7 +104,8 @@ public final class SessionReader {
         case SessionFormat.TOOL -> tool = new Tool(in.text(), in.text(), in.text());
         case SessionFormat.TEXT -> texts.add(in.text());
         case SessionFormat.FINDING -> {
-          Finding f = finding();
+          Finding f = context == null ? finding() : context.applyTo(finding());
+          context = null;
           findings.merge(f.id(), f, Findings::merge);
           eachFinding.run();
         }
@@ -109,6 +115,9 @@ public final class SessionReader {
           findings.computeIfPresent(id, (key, f) -> f.withCount(count));
         }
         case SessionFormat.COVERAGE -> coverage = coverage();
+        case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
+        case SessionFormat.NOTICE ->
+            notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);
       }
     }

@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.runtime.container.BlockSink;
@@ -40,6 +41,7 @@ public final class SessionWriter {
         writer.add(f);
       }
       writer.coverage(run.coverage());
+      run.notices().forEach(writer::notice);
       Throwable failure = writer.finish();
       if (failure != null) {
         throw new IOException(failure);
@@ -57,6 +59,7 @@ public final class SessionWriter {
     int suppression = text(f.suppression());
     Access current = new Access(f.current());
     Access earlier = new Access(f.earlier());
+    ContextRecords.write(f, out, this::text);
     out.begin(SessionFormat.FINDING);
     out.number(id).number(variable).number(f.kind().ordinal()).number(f.index() + 1);
     out.number(f.confidence().ordinal()).number(f.level()).number(accuracy);
@@ -84,6 +87,12 @@ public final class SessionWriter {
       out.text(u.method()).text(u.site()).longNumber(u.calls());
     }
     out.longNumber(coverage.dropped());
+  }
+
+  /** Adds a notice. */
+  public void notice(Notice notice) {
+    out.begin(SessionFormat.NOTICE);
+    out.text(notice.kind().key()).text(notice.text());
   }
 
   /** Lets what was added outlive a kill. */

@@ -1,11 +1,13 @@
 package dev.redflag.report.folder;
 
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.html.HtmlReport;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.junit.JunitReport;
 import dev.redflag.report.sarif.SarifReport;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -27,14 +29,15 @@ public final class ReportFolder {
    *
    * @param sources where the program's source files are looked for
    */
-  public static void write(Run run, SourceRoots sources, Path folder) throws IOException {
+  public static void write(Run run, FailurePolicy policy, SourceRoots sources, Path folder)
+      throws IOException {
     Files.createDirectories(folder);
     JsonReport.write(run, folder.resolve(JSON));
-    try (Writer out = Files.newBufferedWriter(folder.resolve(SARIF))) {
+    try (Writer out = WellFormedWriter.open(folder.resolve(SARIF))) {
       SarifReport.write(run, sources, out);
     }
-    try (Writer out = Files.newBufferedWriter(folder.resolve(JUNIT))) {
-      JunitReport.write(run, out);
+    try (Writer out = WellFormedWriter.open(folder.resolve(JUNIT))) {
+      JunitReport.write(run, policy, out);
     }
     HtmlReport.write(run, sources, folder);
   }

@@ -12,12 +12,10 @@ import java.util.TreeMap;
 /** The page that tells what was looked at, what was not, and what no run can tell. */
 final class CoveragePage {
   private static final String[] BLIND_SPOTS = {
-    "Code that did not run, and an order of threads that did not come about: a report is about the"
-        + " runs it was made of.",
-    "Accesses that an unrelated lock or other synchronization ordered in this run.",
-    "The JDK's own classes inside: the state of a HashMap or ArrayList is looked at where the"
-        + " program calls it.",
-    "Native code, and hidden classes that bring bytecode of their own.",
+    "Races in code that did not run, or in a thread schedule that did not occur.",
+    "Races between accesses that an unrelated lock or other synchronization happened to order.",
+    "Races inside the JDK. Objects such as a HashMap or an ArrayList are checked where the program calls them.",
+    "Races in native code, and in hidden classes that have their own bytecode.",
   };
 
   private CoveragePage() {}
@@ -26,34 +24,33 @@ final class CoveragePage {
     Coverage coverage = run.coverage();
     html.begin("Redflag: coverage and blind spots");
     html.markup(
-        "<nav aria-label=\"pages\"><a href=\"" + HtmlReport.INDEX + "\">findings</a></nav>\n");
+        "<nav aria-label=\"pages\"><a href=\"" + HtmlReport.INDEX + "\">Findings</a></nav>\n");
     html.markup("</header>\n<main>\n");
-    html.element("h2", "What was looked at");
+    html.element("h2", "What was checked");
     html.markup("<table>\n");
-    row(html, "classes woven", Integer.toString(coverage.classes()));
-    row(html, "classes left as they are", Integer.toString(coverage.untouched().size()));
-    row(html, "JDK methods that may order threads, without a rule", unmodelled(coverage));
+    row(html, "classes checked", Integer.toString(coverage.classes()));
+    row(html, "classes not checked", Integer.toString(coverage.untouched().size()));
+    row(html, "JDK methods that may synchronize but are not modelled", unmodelled(coverage));
     row(html, "events dropped", Long.toString(coverage.dropped()));
     html.markup("</table>\n");
-    html.element("h2", "Classes left as they are");
+    html.element("h2", "Classes that were not checked");
     if (coverage.untouched().isEmpty()) {
       html.element("p", "None.");
     } else {
-      html.element("p", "Accesses in these were not checked: a race there is not found.");
+      html.element("p", "Redflag cannot find a race in these classes.");
       html.markup("<table>\n<tr><th>class</th><th>reason</th></tr>\n");
       for (Untouched u : coverage.untouched()) {
         row(html, u.className(), u.reason());
       }
       html.markup("</table>\n");
     }
-    html.element("h2", "Synchronization that no rule covers");
+    html.element("h2", "Synchronization that is not modelled");
     if (coverage.unmodelled().isEmpty()) {
       html.element("p", "None.");
     } else {
       html.element(
           "p",
-          "Where one of these orders the two accesses of a finding, the finding is wrong; a rule of"
-              + " your own mends that (docs/own-rules.md).");
+          "If one of these calls orders the two accesses of a finding, the finding is a false positive. A custom rule fixes that (docs/own-rules.md).");
       html.markup("<table>\n<tr><th>method</th><th>first called at</th><th>calls</th></tr>\n");
       for (Unmodelled u : coverage.unmodelled()) {
         row(html, u.method(), u.site(), Long.toString(u.calls()));
@@ -61,7 +58,7 @@ final class CoveragePage {
       html.markup("</table>\n");
     }
     suppressions(run, html);
-    html.element("h2", "What no run can tell");
+    html.element("h2", "What Redflag cannot find");
     html.markup("<ul>\n");
     for (String spot : BLIND_SPOTS) {
       html.element("li", spot);
@@ -77,7 +74,7 @@ final class CoveragePage {
     Map<String, Integer> uses = new TreeMap<>();
     for (Finding f : run.findings()) {
       if (f.suppressed()) {
-        uses.merge(f.suppression().isEmpty() ? "not told" : f.suppression(), 1, Integer::sum);
+        uses.merge(f.suppression().isEmpty() ? "unknown" : f.suppression(), 1, Integer::sum);
       }
     }
     html.element("h2", "Suppressions that cover findings");

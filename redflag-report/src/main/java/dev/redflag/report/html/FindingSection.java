@@ -1,106 +1,161 @@
 package dev.redflag.report.html;
 
+import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Problem;
-import dev.redflag.analysis.finding.Score;
+import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.FoldedStack;
+import dev.redflag.report.text.Plural;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Set;
 
 /** Writes findings, each as a part of a page that folds. */
 final class FindingSection {
   /** How many lines before and after the racing one are shown with it. */
   private static final int CONTEXT = 3;
 
+  /** How many more pairs of accesses an entry shows. */
+  private static final int OTHERS = 20;
+
   private final Html html;
   private final SourceRoots sources;
-  private final Map<String, Integer> problems;
 
-  /**
-   * @param problems how many findings each problem has
-   */
-  FindingSection(Html html, SourceRoots sources, Map<String, Integer> problems) {
+  FindingSection(Html html, SourceRoots sources) {
     this.html = html;
     this.sources = sources;
-    this.problems = problems;
   }
 
-  void write(Finding f) throws IOException {
+  /** Returns the frame that locates a finding: the project's, unless the race is a dependency's. */
+  static String location(Finding f) {
+    if (f.current().stack().isEmpty()) {
+      return null;
+    }
+    return f.context().origin() == Origin.PROJECT
+        ? f.current().location()
+        : f.current().stack().get(0);
+  }
+
+  /**
+   * Writes a group of findings as one entry.
+   *
+   * @param rows the keys of the overview's rows that count it
+   */
+  void write(RaceGroup group, int number, String rows) throws IOException {
+    Finding f = group.lead();
     String state = !f.suppressed() ? "new" : f.known() ? "known" : "suppressed";
     html.markup("<details class=\"finding\" id=\"").text(f.id());
-    html.markup("\" data-class=\"").text(f.raceClass().key());
-    html.markup("\" data-rank=\"" + f.rank() + "\" data-state=\"" + state + "\" data-text=\"");
-    html.text(words(f)).markup("\"" + (f.rank() == 1 ? " open" : "") + ">\n<summary>");
-    html.text(f.rank() + ". ").markup("<code>").text(variable(f)).markup("</code> ");
+    html.markup("\" data-class=\"").text(f.raceClass().key()).markup("\" data-rows=\"" + rows);
+    html.markup("\" data-rank=\"" + number + "\" data-state=\"" + state + "\" data-text=\"");
+    html.text(words(group)).markup("\"" + (number == 1 ? " open" : "") + ">\n<summary>");
+    html.text(number + ". ").markup("<code>").text(variable(f)).markup("</code> ");
+    html.markup("<span class=\"where\">").text(where(f)).markup("</span> ");
+    boolean ofProject = f.context().origin() == Origin.PROJECT;
+    tag("", ofProject ? "project" : "dependency " + f.context().jar());
     tag("", f.raceClass().key());
     tag("", f.confidence().name().toLowerCase(Locale.ROOT));
-    tag("", f.count() + (f.count() == 1 ? " time" : " times"));
-    tag(f.suppressed() ? "" : " open", state);
-    html.markup("</summary>\n<div class=\"body\">\n");
-    html.element("p", Explanation.of(f) + " In short: " + f.raceClass().sentence() + ".");
-    if (f.reason() != null) {
-      html.element("p", "Taken for " + f.raceClass().key() + " because " + f.reason() + ".");
+    tag("", Plural.of(group.count(), "time"));
+    tag(f.suppressed() || !ofProject ? "" : " open", state);
+    html.markup("</summary>\n");
+    body(f, number == 1);
+    others(group.others());
+    html.markup("</details>\n");
+  }
+
+  private void body(Finding f, boolean open) throws IOException {
+    html.markup("<div class=\"body\">\n");
+    List<String> tests = f.context().tests();
+    if (!tests.isEmpty()) {
+      html.element("p", (tests.size() == 1 ? "Test: " : "Tests: ") + String.join(", ", tests));
     }
-    html.element("p", "Repair: " + f.raceClass().repair() + ".");
+    String reason = f.reason() == null ? "" : " (" + f.reason() + ")";
+    html.element(
+        "p",
+        Explanation.of(f)
+            + " Pattern "
+            + f.raceClass().key()
+            + reason
+            + ": "
+            + f.raceClass().sentence()
+            + ".");
+    html.element("p", "Fix: " + Advice.of(f) + ".");
     if (f.suppressed() && !f.known() && !f.suppression().isEmpty()) {
       html.element("p", "Covered by the suppression " + f.suppression() + ".");
     }
     html.markup("<div class=\"pair\">\n");
-    int common = commonTail(f.current().stack(), f.earlier().stack());
-    access(f.current(), "", common);
-    access(f.earlier(), "Previous ", common);
+    access(f, f.current(), "");
+    access(f, f.earlier(), "Previous ");
     html.markup("</div>\n");
-    tail(f.current().stack(), common);
-    order(f);
+    order(f, open);
     html.markup("<p>Finding <a href=\"#").text(f.id()).markup("\"><code>");
-    html.text(f.id()).markup("</code></a>. Score ").text(Score.of(f) + ".");
-    int size = problems.getOrDefault(Problem.of(f), 1);
-    if (size > 1) {
-      html.text(" One of " + size + " findings of problem ").markup("<code>");
-      html.text(Problem.of(f)).markup("</code>: the same two methods race on them.");
+    html.text(f.id()).markup("</code></a>.</p>\n</div>\n");
+  }
+
+  private void others(List<Finding> others) throws IOException {
+    for (Finding f : others.subList(0, Math.min(others.size(), OTHERS))) {
+      html.markup("<details class=\"other\" id=\"").text(f.id()).markup("\">\n<summary>");
+      html.text("Also: " + FindingText.pair(f)).markup("</summary>\n");
+      body(f, false);
+      html.markup("</details>\n");
     }
-    html.markup("</p>\n</div>\n</details>\n");
+    if (others.size() > OTHERS) {
+      html.markup("<div class=\"body\">");
+      html.element(
+          "p",
+          "redflag.json has " + Plural.of(others.size() - OTHERS, "more pair") + " of accesses.");
+      html.markup("</div>\n");
+    }
   }
 
   private static String variable(Finding f) {
-    return f.variable() + (f.index() < 0 ? "" : " [" + f.index() + "]");
+    SharedObject object = f.context().object();
+    return object == null ? f.variable() : object.type() + " in " + object.place();
+  }
+
+  /** The source location of a closed entry. */
+  private String where(Finding f) {
+    String location = location(f);
+    if (location == null) {
+      return "unknown location";
+    }
+    Frame frame = Frame.of(location);
+    String found = sources.path(frame);
+    String path = found == null ? frame.path() : found;
+    return path == null ? location : path + (frame.line() > 0 ? ":" + frame.line() : "");
   }
 
   /** What the filter's words are looked for in. */
-  private static String words(Finding f) {
-    StringBuilder words = new StringBuilder(f.variable());
-    words.append(' ').append(f.id()).append(' ').append(Problem.of(f));
-    for (FindingAccess access : f.accesses()) {
-      words.append(' ').append(access.thread());
-      if (!access.stack().isEmpty()) {
-        words.append(' ').append(access.stack().get(0));
+  private static String words(RaceGroup group) {
+    Set<String> words = new LinkedHashSet<>();
+    for (Finding f : group.findings().subList(0, Math.min(group.findings().size(), OTHERS + 1))) {
+      words.addAll(List.of(f.variable(), variable(f), f.id(), Problem.of(f)));
+      words.addAll(f.context().tests());
+      if (f.context().jar() != null) {
+        words.add(f.context().jar());
+      }
+      for (FindingAccess access : f.accesses()) {
+        words.add(access.thread());
+        words.addAll(access.stack().subList(0, Math.min(1, access.stack().size())));
       }
     }
-    return words.toString();
+    return String.join(" ", words);
   }
 
   private void tag(String kind, String label) throws IOException {
     html.markup("<span class=\"tag" + kind + "\">").text(label).markup("</span> ");
   }
 
-  /** How many outermost frames the two stacks share, where each keeps at least one of its own. */
-  private static int commonTail(List<String> one, List<String> other) {
-    int n = 0;
-    while (n < one.size() - 1
-        && n < other.size() - 1
-        && one.get(one.size() - 1 - n).equals(other.get(other.size() - 1 - n))) {
-      n++;
-    }
-    return n;
-  }
-
-  private void access(FindingAccess a, String before, int common) throws IOException {
+  private void access(Finding f, FindingAccess a, String before) throws IOException {
     String what = before + a.kind();
     html.markup("<section>\n");
     html.element(
@@ -108,7 +163,7 @@ final class FindingSection {
         Character.toUpperCase(what.charAt(0)) + what.substring(1) + " by thread " + a.thread());
     html.markup("<p>").text(locks(a));
     if (a.operation() != null) {
-      html.text(" By calling " + a.operation() + ".");
+      html.text(" It called " + a.operation() + ".");
     }
     if (a.seen() != null) {
       html.text(" It was " + a.seen() + ".");
@@ -117,12 +172,17 @@ final class FindingSection {
       html.text(" Its stack is cut at " + a.stack().size() + " frames.");
     }
     if (!a.wholeStack()) {
-      html.text(" The access's own stack is out of the history.");
+      html.text(" The stack trace of this access was not recorded in full.");
     }
     html.markup("</p>\n");
-    source(a.stack());
-    frames(a.stack().subList(0, a.stack().size() - Math.min(common, a.stack().size())));
-    if (!a.startedAt().isEmpty()) {
+    if (f.context().origin() == Origin.PROJECT) { // else the project's code is not at fault
+      source(a.stack());
+    }
+    frames(a.stack());
+    if (!a.context().submittedAt().isEmpty()) {
+      html.element("p", "The task was submitted at:");
+      frames(FoldedStack.callers(a.context().submittedAt()));
+    } else if (f.showsThreadStart(a)) {
       html.markup(
           "<details>\n<summary>The thread was started at</summary>\n<div class=\"body\">\n");
       frames(a.startedAt());
@@ -133,7 +193,7 @@ final class FindingSection {
 
   private static String locks(FindingAccess a) {
     if (!a.locksKnown()) {
-      return "What locks it held is not known any more.";
+      return "Its locks were not recorded.";
     }
     return a.locks().isEmpty()
         ? "It held no lock."
@@ -141,11 +201,16 @@ final class FindingSection {
   }
 
   private void frames(List<String> frames) throws IOException {
-    html.markup("<pre>");
-    for (String frame : frames) {
-      html.text(frame + "\n");
+    for (FoldedStack.Part part : FoldedStack.of(frames)) {
+      if (part.folded()) {
+        html.markup(
+            "<details class=\"tail\"><summary>"
+                + part.frames().size()
+                + " framework frames</summary>");
+      }
+      html.markup("<pre>").text(String.join("\n", part.frames())).markup("</pre>");
+      html.markup(part.folded() ? "</details>\n" : "\n");
     }
-    html.markup("</pre>\n");
   }
 
   /** The racing line with its neighbours: of the innermost frame whose source is there. */
@@ -175,20 +240,8 @@ final class FindingSection {
     html.markup("</pre>\n</figure>\n");
   }
 
-  private void tail(List<String> stack, int common) throws IOException {
-    if (common == 0) {
-      return;
-    }
-    html.markup("<details class=\"tail\">\n<summary>");
-    html.text(
-        common == 1 ? "1 outer frame that both share" : common + " outer frames that both share");
-    html.markup("</summary>\n<div class=\"body\">\n");
-    frames(stack.subList(stack.size() - common, stack.size()));
-    html.markup("</div>\n</details>\n");
-  }
-
-  private void order(Finding f) throws IOException {
-    html.markup("<details class=\"order\"" + (f.rank() == 1 ? " open" : "") + ">\n");
+  private void order(Finding f, boolean open) throws IOException {
+    html.markup("<details class=\"order\"" + (open ? " open" : "") + ">\n");
     html.markup("<summary>Why nothing ordered them</summary>\n<div class=\"body\">\n");
     OrderPicture.write(f, html);
     html.markup("<ul>\n");

@@ -1,13 +1,15 @@
 package dev.redflag.report.html;
 
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.Problem;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.Plural;
+import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +35,16 @@ public final class HtmlReport {
 
   private final Run run;
   private final SourceRoots sources;
-  private final Map<String, Integer> problems;
+  private final List<RaceGroup> groups;
+  private final Overview overview;
+  private final Map<RaceGroup, Integer> positions = new IdentityHashMap<>();
 
   private HtmlReport(Run run, SourceRoots sources) {
     this.run = run;
     this.sources = sources;
-    this.problems = Problem.sizes(run.findings());
+    this.groups = RaceGroup.of(run.findings());
+    this.overview = new Overview(groups);
+    groups.forEach(group -> positions.put(group, positions.size()));
   }
 
   /**
@@ -49,17 +55,17 @@ public final class HtmlReport {
   public static void write(Run run, SourceRoots sources, Path folder) throws IOException {
     HtmlReport report = new HtmlReport(run, sources);
     for (int page = 0; page < report.pages(); page++) {
-      try (Writer out = Files.newBufferedWriter(folder.resolve(name(page)))) {
+      try (Writer out = WellFormedWriter.open(folder.resolve(name(page)))) {
         report.page(page, new Html(out));
       }
     }
-    try (Writer out = Files.newBufferedWriter(folder.resolve(COVERAGE))) {
+    try (Writer out = WellFormedWriter.open(folder.resolve(COVERAGE))) {
       CoveragePage.write(run, new Html(out));
     }
   }
 
   private int shown() {
-    return Math.min(run.findings().size(), MAX_FINDINGS);
+    return Math.min(groups.size(), MAX_FINDINGS);
   }
 
   private int pages() {
@@ -71,39 +77,51 @@ public final class HtmlReport {
   }
 
   private void page(int page, Html html) throws IOException {
-    List<Finding> all = run.findings();
-    List<Finding> here = all.subList(page * A_PAGE, Math.min(shown(), page * A_PAGE + A_PAGE));
-    html.begin("Redflag: " + run.open() + (run.open() == 1 ? " data race" : " data races"));
-    html.markup("<p>").text("Detector " + run.tool().detector());
-    html.text(", version " + run.tool().version() + "; JVM " + run.tool().jdk());
-    html.text("; " + run.suppressed() + " suppressed or known.").markup("</p>\n");
-    if (shown() < all.size()) {
+    int first = page * A_PAGE;
+    List<RaceGroup> here = groups.subList(first, Math.min(shown(), first + A_PAGE));
+    long open = groups.stream().filter(group -> !group.findings().get(0).suppressed()).count();
+    html.begin("Redflag: " + Plural.of(open, "data race"));
+    html.markup("<p>").text(Plural.of(run.open(), "finding") + ", grouped by variable or object. ");
+    html.text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
+    html.text(", JVM " + run.tool().jdk() + ".").markup("</p>\n");
+    if (shown() < groups.size()) {
       html.element(
           "p",
           "The pages show the "
               + shown()
               + " most important of "
-              + all.size()
-              + " findings; redflag.json holds all.");
+              + groups.size()
+              + " races; redflag.json has all.");
     }
     navigation(page, html);
     html.markup("</header>\n<main>\n");
-    if (all.isEmpty()) {
-      html.element("p", "No data race was found in what ran and was looked at.");
+    for (Notice notice : run.notices()) {
+      html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
+    }
+    if (groups.isEmpty()) {
+      html.element("p", "No data race was found in the code that ran and was checked.");
     } else {
+      if (page == 0) {
+        overview.write(html, this::link);
+      }
       filter(here, html);
     }
-    FindingSection section = new FindingSection(html, sources, problems);
-    for (Finding f : here) {
-      section.write(f);
+    FindingSection section = new FindingSection(html, sources);
+    for (int i = 0; i < here.size(); i++) {
+      section.write(here.get(i), first + i + 1, overview.keysOf(here.get(i)));
     }
-    html.markup("</main>\n").end(!all.isEmpty());
+    html.markup("</main>\n").end(!groups.isEmpty());
+  }
+
+  private String link(RaceGroup group) {
+    int page = Math.min(positions.get(group) / A_PAGE, pages() - 1);
+    return (page == 0 ? "" : name(page)) + "#" + group.findings().get(0).id();
   }
 
   private void navigation(int page, Html html) throws IOException {
     html.markup("<nav aria-label=\"pages\">");
     for (int i = 0; pages() > 1 && i < pages(); i++) {
-      String label = "findings " + (i * A_PAGE + 1) + " to ";
+      String label = "races " + (i * A_PAGE + 1) + " to ";
       label += Math.min(shown(), (i + 1) * A_PAGE);
       if (i == page) {
         html.markup("<b aria-current=\"page\">").text(label).markup("</b> · ");
@@ -111,16 +129,16 @@ public final class HtmlReport {
         html.markup("<a href=\"" + name(i) + "\">").text(label).markup("</a> · ");
       }
     }
-    html.markup("<a href=\"" + COVERAGE + "\">coverage and blind spots</a></nav>\n");
+    html.markup("<a href=\"" + COVERAGE + "\">Coverage and blind spots</a></nav>\n");
   }
 
-  private static void filter(List<Finding> here, Html html) throws IOException {
+  private static void filter(List<RaceGroup> here, Html html) throws IOException {
     html.markup("<form id=\"filter\" class=\"filter\" role=\"search\" hidden>\n");
-    html.markup("<label>Variable, method, thread or id <input name=\"words\" type=\"search\">");
-    html.markup("</label>\n<label>Class <select name=\"class\"><option value=\"\">all</option>");
+    html.markup("<label>Variable, method, test or id <input name=\"words\" type=\"search\">");
+    html.markup("</label>\n<label>Pattern <select name=\"class\"><option value=\"\">all</option>");
     Set<String> classes = new LinkedHashSet<>();
-    for (Finding f : here) {
-      classes.add(f.raceClass().key());
+    for (RaceGroup group : here) {
+      classes.add(group.findings().get(0).raceClass().key());
     }
     for (String key : classes) {
       html.markup("<option>" + key + "</option>");
@@ -136,8 +154,8 @@ public final class HtmlReport {
           "<label class=\"check\"><input name=\"" + state + "\" type=\"checkbox\" checked> ");
       html.markup(state + "</label>\n");
     }
-    html.markup("<button type=\"reset\">All</button>\n<output id=\"shown\"></output>\n");
-    html.markup("<small>Keys: / filter, j and k next and previous, Enter open, e all, Esc reset");
+    html.markup("<button type=\"reset\">Show all</button>\n<output id=\"shown\"></output>\n");
+    html.markup("<small>Keys: / filter, j next, k previous, Enter open, e open all, Esc reset");
     html.markup("</small>\n</form>\n");
   }
 }

@@ -2,7 +2,8 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
-import dev.redflag.runtime.thread.History;
+import dev.redflag.analysis.finding.SyncPhrases;
+import dev.redflag.report.text.FoldedStack;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,20 +52,19 @@ final class OrderPicture {
     FindingAccess earlier = f.earlier();
     FindingAccess current = f.current();
     picture.pair("name", threadName(earlier), threadName(current));
-    picture.pair("start", start(earlier), start(current));
-    String published = earlier.synchronization();
-    String before = after(published, History.PUBLISHED_BEFORE);
+    picture.pair("start", start(f, earlier), start(f, current));
+    String before = SyncPhrases.releasedBefore(earlier);
     if (before != null) {
-      picture.add(false, "sync", "publishes what it did by " + before);
+      picture.add(false, "sync", "releases " + before);
     }
     Box from = picture.add(false, "access", access(earlier));
-    String since = after(published, History.PUBLISHED_SINCE);
+    String since = SyncPhrases.releasedSince(earlier);
     if (since != null) {
-      picture.add(false, "sync", "publishes that by " + since);
+      picture.add(false, "sync", "releases " + since);
     }
-    String learned = after(current.synchronization(), History.LEARNED);
+    String learned = SyncPhrases.acquired(current);
     if (learned != null) {
-      picture.add(true, "sync", "learns of other threads by " + learned);
+      picture.add(true, "sync", "acquires " + learned);
     }
     Box to = picture.add(true, "access", access(current));
     picture.draw(f, from, to, html);
@@ -74,18 +74,17 @@ final class OrderPicture {
     return "thread " + access.thread();
   }
 
-  private static String start(FindingAccess access) {
-    return access.startedAt().isEmpty() ? "" : "started at " + access.startedAt().get(0);
+  private static String start(Finding f, FindingAccess access) {
+    if (!access.context().submittedAt().isEmpty()) {
+      return "task submitted at " + FoldedStack.callers(access.context().submittedAt()).get(0);
+    }
+    return f.showsThreadStart(access)
+        ? "started at " + FoldedStack.callers(access.startedAt()).get(0)
+        : "";
   }
 
   private static String access(FindingAccess access) {
     return access.kind() + (access.stack().isEmpty() ? "" : " at " + access.stack().get(0));
-  }
-
-  private static String after(String phrase, String beginning) {
-    return phrase != null && phrase.startsWith(beginning)
-        ? phrase.substring(beginning.length())
-        : null;
   }
 
   /** Adds two boxes at one height; none for an empty text. */
@@ -123,6 +122,9 @@ final class OrderPicture {
         int bracket = rest.lastIndexOf('(', LETTERS);
         int dot = rest.lastIndexOf('.', LETTERS);
         at = bracket > LETTERS / 3 ? bracket : dot > LETTERS / 3 ? dot : LETTERS;
+        if (Character.isLowSurrogate(rest.charAt(at))) {
+          at--; // keeps the two halves of an emoji together
+        }
         lines.add(rest.substring(0, at));
         rest = rest.substring(at);
       }
@@ -150,8 +152,8 @@ final class OrderPicture {
     int y = (y1 + y2) / 2;
     html.markup(
         "<path class=\"cross\" d=\"M" + (middle - 8) + " " + (y - 8) + "l16 16m0 -16l-16 16");
-    html.markup("\"/>\n</svg>\n<figcaption>Time runs downwards; the dashed line is the order that");
-    html.markup(" is missing.</figcaption>\n</figure>\n");
+    html.markup("\"/>\n</svg>\n<figcaption>Time runs downwards; the dashed line is the missing");
+    html.markup(" happens-before edge.</figcaption>\n</figure>\n");
   }
 
   private static String title(Finding f) {

@@ -56,7 +56,8 @@ public final class JsonInput {
     return new Run(
         new Tool(text(tool, "version"), text(tool, "detector"), text(tool, "jdk")),
         findings,
-        coverage(root.getAsJsonObject("coverage")));
+        coverage(root.getAsJsonObject("coverage")),
+        ContextJson.notices(root));
   }
 
   private static Finding finding(JsonObject o) {
@@ -78,7 +79,8 @@ public final class JsonInput {
             : o.has("suppression") ? text(o, "suppression") : "",
         o.has("caught") && o.get("caught").getAsBoolean(),
         access(accesses.get(0).getAsJsonObject()),
-        access(accesses.get(1).getAsJsonObject()));
+        access(accesses.get(1).getAsJsonObject()),
+        ContextJson.finding(o));
   }
 
   private static FindingAccess access(JsonObject o) {
@@ -94,7 +96,8 @@ public final class JsonInput {
         o.has("synchronization") ? text(o, "synchronization") : null,
         o.has("site") ? text(o, "site") : null,
         o.has("value") ? text(o, "value") : null,
-        o.has("replaced") ? text(o, "replaced") : null);
+        o.has("replaced") ? text(o, "replaced") : null,
+        ContextJson.access(o));
   }
 
   private static Coverage coverage(JsonObject o) {
@@ -114,7 +117,7 @@ public final class JsonInput {
         o.get("classes").getAsInt(), untouched, unmodelled, o.get("dropped").getAsLong());
   }
 
-  private static List<String> strings(JsonObject o, String name) {
+  static List<String> strings(JsonObject o, String name) {
     List<String> strings = new ArrayList<>();
     if (o.has(name)) {
       for (JsonElement e : o.getAsJsonArray(name)) {

@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ public final class JsonReport {
   /** Writes a file, and its folder where that is missing: a reader finds it whole or not at all. */
   public static void write(Run run, Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
-    WholeFile.write(file, out -> write(run, out));
+    WholeFile.write(file, out -> write(run, new WellFormedWriter(out)));
   }
 
   /** Writes a run. */
@@ -45,6 +46,7 @@ public final class JsonReport {
     }
     out.endArray();
     coverage(out.name("coverage"), run.coverage());
+    ContextJson.write(out, run.notices());
     out.endObject();
     out.flush();
     to.write('\n');
@@ -76,6 +78,7 @@ public final class JsonReport {
     if (finding.caught()) {
       out.name("caught").value(true);
     }
+    ContextJson.write(out, finding.context());
     out.name("class").value(finding.raceClass().key());
     if (finding.raceClass().benign()) {
       out.name("benign").value(true);
@@ -138,6 +141,7 @@ public final class JsonReport {
     if (access.replaced() != null) {
       out.name("replaced").value(access.replaced());
     }
+    ContextJson.write(out, access.context());
     out.endObject();
   }
 
@@ -167,7 +171,7 @@ public final class JsonReport {
     out.endObject();
   }
 
-  private static void strings(JsonWriter out, List<String> strings) throws IOException {
+  static void strings(JsonWriter out, List<String> strings) throws IOException {
     out.beginArray();
     for (String s : strings) {
       out.value(s);

@@ -1,5 +1,6 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonReport;
 import java.io.IOException;
@@ -17,6 +18,7 @@ public final class SessionFile {
   static final String FINDINGS = ".json";
   static final String COUNTERS = ".counters";
   static final String COSTS = ".jfr";
+  static final String WRITING = ".writing";
 
   private final Path folder;
   private final String name;
@@ -31,7 +33,8 @@ public final class SessionFile {
     long pid = ProcessHandle.current().pid();
     String name = PREFIX + pid + "-" + Long.toHexString(System.nanoTime());
     String jvm = pid + "\n" + System.getProperty("java.version") + "\n" + command() + "\n";
-    Files.writeString(folder.resolve(name + ATTACHED), jvm, StandardOpenOption.CREATE_NEW);
+    Files.writeString(
+        folder.resolve(name + ATTACHED), Printable.wellFormed(jvm), StandardOpenOption.CREATE_NEW);
     return new SessionFile(folder, name);
   }
 
@@ -59,8 +62,22 @@ public final class SessionFile {
     if (!Files.isDirectory(folder)) {
       return false;
     }
+    beginWriting();
     JsonReport.write(run, folder.resolve(name + FINDINGS));
+    Files.deleteIfExists(folder.resolve(name + WRITING));
     return true;
+  }
+
+  /**
+   * Leaves a mark that the next successful {@link #write} removes. If the mark stays, the launcher
+   * knows that findings may be missing.
+   */
+  public void beginWriting() {
+    try {
+      Files.write(folder.resolve(name + WRITING), new byte[0]);
+    } catch (IOException e) {
+      // The directory is gone, or writing the findings fails too and is reported.
+    }
   }
 
   /**

@@ -1,7 +1,11 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.json.JsonInput;
+import dev.redflag.report.text.Plural;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -31,8 +35,27 @@ public final class SessionFolder implements AutoCloseable {
    * @param attached number of JVMs that were attached to
    * @param silent number of those that left no findings: they were killed or run on
    * @param runs what the others found
+   * @param unwritten number of JVMs that failed to write their findings
    */
-  public record Outcome(int attached, int silent, List<Run> runs) {}
+  public record Outcome(int attached, int silent, List<Run> runs, int unwritten) {
+    /** Merges the runs, and adds notices about the JVMs whose findings are missing. */
+    public Run merged(Tool ofNone) {
+      List<Run> all = new ArrayList<>(runs);
+      if (silent > 0) { // a JVM that was halted has written each finding that it had
+        String text =
+            Plural.of(silent, "JVM") + " left no final report (killed, or still running).";
+        all.add(new Run(ofNone, List.of(), Coverage.NONE).withNotice(Notice.Kind.WARNING, text));
+      }
+      Run run = Run.merge(all, ofNone);
+      return unwritten == 0
+          ? run
+          : run.withNotice(
+              Notice.Kind.INCOMPLETE,
+              Plural.of(unwritten, "JVM")
+                  + " failed to write the findings. Check the JVM's standard error"
+                  + " for the cause, such as a full disk.");
+    }
+  }
 
   /**
    * A JVM that was attached to.
@@ -46,6 +69,11 @@ public final class SessionFolder implements AutoCloseable {
   /** Makes the folder of a new session, which none but this user can read. */
   public static SessionFolder create() throws IOException {
     return new SessionFolder(Files.createTempDirectory("redflag-"));
+  }
+
+  /** Opens an existing directory, which the caller does not have to close. */
+  public static SessionFolder at(Path folder) {
+    return new SessionFolder(folder);
   }
 
   /** The folder. */
@@ -72,6 +100,7 @@ public final class SessionFolder implements AutoCloseable {
   public Outcome outcome() throws IOException {
     List<Run> runs = new ArrayList<>();
     int attached = 0;
+    int unwritten = 0;
     try (DirectoryStream<Path> entered =
         Files.newDirectoryStream(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
       for (Path mark : entered) {
@@ -79,12 +108,13 @@ public final class SessionFolder implements AutoCloseable {
         String name = mark.getFileName().toString();
         String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
         Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
+        unwritten += Files.exists(folder.resolve(jvm + SessionFile.WRITING)) ? 1 : 0;
         if (Files.exists(findings)) {
           runs.add(JsonInput.read(findings));
         }
       }
     }
-    return new Outcome(attached, attached - runs.size(), runs);
+    return new Outcome(attached, attached - runs.size(), runs, unwritten);
   }
 
   /** Asks the JVMs that are attached to from now on to record what costs most. */

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
  */
 public record Frame(String text, String method, String path, int line) {
   private static final Pattern FORM =
-      Pattern.compile("(?:[^/]*/)?([\\w$.<>/]+)\\.([\\w$<>]+)\\(([^()]*)\\)");
+      Pattern.compile("(?:[^/]*/(?!0x))?([^()]+)\\.([^.]+)\\(([^()]*)\\)");
 
-  private static final Pattern PLACE = Pattern.compile("([^:]+\\.\\w+)(?::(\\d+))?");
+  private static final Pattern PLACE = Pattern.compile("([^:]+\\.\\w+)(?::(\\d{1,9}))?");
 
   /** The packages whose sources are the JDK's, and never the program's. */
   private static final Pattern JDK = Pattern.compile("(?:java|javax|jdk|sun|com\\.sun)\\..*");

@@ -1,5 +1,6 @@
 package dev.redflag.report.source;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -23,7 +24,7 @@ import java.util.Set;
  */
 public final class SourceRoots {
   /** No source is known. */
-  public static final SourceRoots NONE = new SourceRoots(List.of());
+  public static final SourceRoots NONE = new SourceRoots(List.of(), Path.of(""));
 
   private static final int MAX_FILES = 200_000;
   private static final long MAX_BYTES = 4L << 20;
@@ -33,7 +34,9 @@ public final class SourceRoots {
   /** Folders of what is made of sources. */
   private static final Set<String> MADE = Set.of("target", "build", "out", "bin", "node_modules");
 
+  private final Repository repository;
   private final List<Root> roots;
+  private final Map<String, Repository.Line> declarations = new HashMap<>();
   private final Map<String, Found> found = new HashMap<>();
 
   /** The lines of the files that were looked at last. */
@@ -47,8 +50,9 @@ public final class SourceRoots {
         }
       };
 
-  private SourceRoots(List<Root> roots) {
-    this.roots = roots;
+  private SourceRoots(List<Path> folders, Path project) {
+    this.repository = new Repository(project, folders);
+    this.roots = folders.stream().map(folder -> new Root(folder, repository)).toList();
   }
 
   /** A file, and its path below its root; both null where there is none. */
@@ -61,14 +65,17 @@ public final class SourceRoots {
     private final Path folder;
     private Map<String, List<Path>> files;
 
-    Root(Path folder) {
+    private final Repository repository;
+
+    Root(Path folder, Repository repository) {
+      this.repository = repository;
       this.folder = folder;
     }
 
     Found find(String path) {
       Path direct = folder.resolve(path);
       if (Files.isRegularFile(direct)) {
-        return new Found(direct, path);
+        return new Found(direct, repository.pathOf(direct, folder));
       }
       if (files == null) {
         files = list();
@@ -76,16 +83,37 @@ public final class SourceRoots {
       Path only = null;
       Path wanted = Path.of(path);
       for (Path file : files.getOrDefault(wanted.getFileName().toString(), List.of())) {
-        if (file.endsWith(wanted)) {
+        if (isSourceOf(file, wanted)) {
           if (only != null) {
             return Found.NOTHING;
           }
           only = file;
         }
       }
-      return only == null
-          ? Found.NOTHING
-          : new Found(only, folder.relativize(only).toString().replace('\\', '/'));
+      return only == null ? Found.NOTHING : new Found(only, repository.pathOf(only, folder));
+    }
+
+    /** Returns true if a file is in the wanted package, and is not a copy in a build's output. */
+    private boolean isSourceOf(Path file, Path wanted) {
+      Path relative = folder.relativize(file);
+      boolean inPlace = relative.endsWith(wanted);
+      for (int i = 0; i < relative.getNameCount() - wanted.getNameCount(); i++) {
+        Path above = folder.resolve(relative.subpath(0, i + 1));
+        if (MADE.contains(above.getFileName().toString()) && !isModule(above)) {
+          return false;
+        }
+      }
+      return inPlace || declaresPackage(file, wanted.getParent());
+    }
+
+    /** Kotlin and Scala allow a file in a directory that does not match its package. */
+    private static boolean declaresPackage(Path file, Path directory) {
+      if (directory == null || file.toString().endsWith(".java")) {
+        return false;
+      }
+      String declaration = "package " + directory.toString().replace(File.separatorChar, '.');
+      return lines(file).stream()
+          .anyMatch(line -> line.replace(";", "").replace("`", "").strip().equals(declaration));
     }
 
     private Map<String, List<Path>> list() {
@@ -116,7 +144,9 @@ public final class SourceRoots {
         return FileVisitResult.CONTINUE;
       }
       String name = folder.getFileName().toString();
-      return name.startsWith(".") || MADE.contains(name)
+      boolean isOutput =
+          MADE.contains(name) && Repository.hasBuildFile(folder.getParent()) && !isModule(folder);
+      return name.startsWith(".") || name.equals("node_modules") || isOutput
           ? FileVisitResult.SKIP_SUBTREE
           : FileVisitResult.CONTINUE;
     }
@@ -139,7 +169,32 @@ public final class SourceRoots {
 
   /** Looks in these folders, in this order. */
   public static SourceRoots of(List<Path> folders) {
-    return new SourceRoots(folders.stream().map(Root::new).toList());
+    return of(folders, Path.of(""));
+  }
+
+  /**
+   * Looks in these directories, in this order.
+   *
+   * @param project the directory that paths are relative to if there is no Git work tree
+   */
+  public static SourceRoots of(List<Path> folders, Path project) {
+    return new SourceRoots(folders, project);
+  }
+
+  /** Looks in these directories or, if there are none, in the project that is the current one. */
+  public static SourceRoots orCurrentProject(List<Path> folders) {
+    Path here = Path.of("").toAbsolutePath();
+    boolean isProject = Repository.hasBuildFile(here) || Files.exists(here.resolve(".git"));
+    return of(folders.isEmpty() && isProject ? List.of(here) : folders);
+  }
+
+  /** Returns the line of a build file that declares a dependency; null if there is no such file. */
+  public Repository.Line declarationOf(String jar) {
+    return declarations.computeIfAbsent(jar, repository::declarationOf);
+  }
+
+  private static boolean isModule(Path folder) {
+    return Repository.hasBuildFile(folder) || Files.isDirectory(folder.resolve("src"));
   }
 
   /** Whether no folder is looked at. */
@@ -147,7 +202,7 @@ public final class SourceRoots {
     return roots.isEmpty();
   }
 
-  /** Path of a frame's file below its source root, with slashes; null where it is not there. */
+  /** Path of a frame's file in its repository, with slashes; null where it is not there. */
   public String path(Frame frame) {
     return find(frame).path();
   }

@@ -3,6 +3,7 @@
   var findings = Array.prototype.slice.call(document.querySelectorAll("details.finding"));
   var form = document.getElementById("filter");
   var current = null;
+  var row = null; // the link in the overview that restricts the list
   var shown = document.getElementById("shown");
   if (!form) {
     return;
@@ -22,6 +23,9 @@
     }
     var ofClass = field("class").value;
     var first = Number(field("rank").value);
+    if (row && finding.getAttribute("data-rows").indexOf(" " + row.getAttribute("data-row") + " ") < 0) {
+      return false;
+    }
     return (ofClass === "" || finding.getAttribute("data-class") === ofClass)
       && (first === 0 || Number(finding.getAttribute("data-rank")) <= first)
       && field(finding.getAttribute("data-state")).checked;
@@ -33,7 +37,26 @@
       finding.hidden = !matches(finding);
       count += finding.hidden ? 0 : 1;
     });
-    shown.textContent = count + " of " + findings.length + " shown";
+    shown.textContent = count + " of " + findings.length + " shown" + (row ? " for " + row.textContent : "");
+  }
+
+  function selectRow(link) {
+    if (row) {
+      row.removeAttribute("aria-current");
+    }
+    row = link;
+    if (row) {
+      row.setAttribute("aria-current", "true");
+    }
+  }
+
+  function clickRow(event) {
+    var link = event.target;
+    if (link.hasAttribute("data-row") && link.getAttribute("href").charAt(0) === "#") {
+      event.preventDefault();
+      selectRow(link === row ? null : link);
+      filter();
+    }
   }
 
   function visible() {
@@ -80,6 +103,10 @@
   function show() {
     var id = window.location.hash.substring(1);
     var target = id === "" ? null : document.getElementById(id);
+    if (target && target.classList.contains("other")) {
+      target.open = true;
+      target = target.parentNode;
+    }
     if (target && target.classList.contains("finding")) {
       if (target.hidden) {
         form.reset();
@@ -122,7 +149,9 @@
   form.addEventListener("submit", function (event) {
     event.preventDefault();
   });
+  document.addEventListener("click", clickRow);
   form.addEventListener("reset", function () {
+    selectRow(null);
     window.setTimeout(filter, 0);
   });
   document.addEventListener("keydown", key);

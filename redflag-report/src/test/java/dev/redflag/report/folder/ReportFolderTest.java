@@ -2,6 +2,7 @@ package dev.redflag.report.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.report.Samples;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.report.source.SourceRoots;
@@ -17,7 +18,7 @@ class ReportFolderTest {
   @Test
   void holdsARunInEveryForm() throws IOException {
     Path folder = directory.resolve("a/b");
-    ReportFolder.write(Samples.run(), SourceRoots.NONE, folder);
+    ReportFolder.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
     try (var files = Files.list(folder)) {
       assertThat(files.map(f -> f.getFileName().toString()))
           .containsExactlyInAnyOrder(

@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +26,22 @@ class HtmlReportTest {
   private String page(Run run, String name) throws IOException {
     HtmlReport.write(run, SourceRoots.NONE, folder);
     return Files.readString(folder.resolve(name));
+  }
+
+  private static Finding on(String field) {
+    Finding f = Samples.field();
+    return new Finding(
+        field,
+        "a.B." + field,
+        Kind.FIELD,
+        -1,
+        f.confidence(),
+        f.raceClass(),
+        1,
+        1,
+        false,
+        f.current(),
+        f.earlier());
   }
 
   @Test
@@ -59,23 +75,23 @@ class HtmlReportTest {
   void manyFindingsAreOnSeveralPagesThatNameEachOther() throws IOException {
     List<Finding> many = new ArrayList<>();
     for (int i = 1; i <= 2_001; i++) {
-      many.add(Samples.element().withRank(i));
+      many.add(on("v" + i).withRank(i));
     }
     Run samples = Samples.run();
     String first = page(new Run(samples.tool(), many, samples.coverage()), "index.html");
-    assertThat(first).contains("<a href=\"findings-3.html\">findings 2001 to 2001</a>");
+    assertThat(first).contains("<a href=\"findings-3.html\">races 2001 to 2001</a>");
     assertThat(first.split("<details class=\"finding\"", -1)).hasSize(1_001);
     assertThat(Files.readString(folder.resolve("findings-3.html")))
-        .contains("<b aria-current=\"page\">findings 2001 to 2001</b>", ">2001. <code>")
-        .contains("<a href=\"index.html\">findings 1 to 1000</a>");
+        .contains("<b aria-current=\"page\">races 2001 to 2001</b>", ">2001. <code>")
+        .contains("<a href=\"index.html\">races 1 to 1000</a>");
   }
 
   @Test
   void ofVeryManyTheMostImportantAreShownAndThatIsSaid() throws IOException {
     Run samples = Samples.run();
-    List<Finding> many = Collections.nCopies(5_001, Samples.element());
+    List<Finding> many = IntStream.range(0, 5_001).mapToObj(i -> on("v" + i)).toList();
     String first = page(new Run(samples.tool(), many, samples.coverage()), "index.html");
-    assertThat(first).contains("The pages show the 5000 most important of 5001 findings");
+    assertThat(first).contains("The pages show the 5000 most important of 5001 races");
     assertThat(folder.resolve("findings-5.html")).exists();
     assertThat(folder.resolve("findings-6.html")).doesNotExist();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Samples;
 import java.io.StringReader;
@@ -18,7 +19,7 @@ import org.xml.sax.InputSource;
 class JunitReportTest {
   private static Element suite(Run run) throws Exception {
     StringWriter out = new StringWriter();
-    JunitReport.write(run, out);
+    JunitReport.write(run, FailurePolicy.ALL, out);
     Document document =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()
@@ -55,6 +56,6 @@ class JunitReportTest {
     Finding strange = Samples.of(odd, odd);
     Element suite =
         suite(new Run(Samples.run().tool(), List.of(strange), Samples.run().coverage()));
-    assertThat(suite.getTextContent()).contains("a<b>&\"\\u0000?");
+    assertThat(suite.getTextContent()).contains("a<b>&\"\\u0000\ufffd");
   }
 }

@@ -83,7 +83,7 @@ class SarifReportTest {
     JsonObject run = runOf(text());
     JsonArray rules = run.getAsJsonObject("tool").getAsJsonObject("driver").getAsJsonArray("rules");
     JsonArray results = run.getAsJsonArray("results");
-    assertThat(results).hasSameSizeAs(Samples.run().findings());
+    assertThat(results).hasSize(Samples.run().open());
     for (JsonElement e : results) {
       JsonObject result = e.getAsJsonObject();
       JsonObject rule = rules.get(result.get("ruleIndex").getAsInt()).getAsJsonObject();

@@ -8,6 +8,7 @@ import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Golden;
 import dev.redflag.report.Samples;
@@ -19,17 +20,17 @@ import org.junit.jupiter.api.Test;
 class TextReportTest {
   @Test
   void blockOfAField() throws IOException {
-    Golden.check("text/field.txt", TextReport.block(Samples.field()));
+    Golden.check("text/field.txt", FindingText.of(Samples.field()));
   }
 
   @Test
   void blockOfAnObject() throws IOException {
-    Golden.check("text/object.txt", TextReport.block(Samples.object()));
+    Golden.check("text/object.txt", FindingText.of(Samples.object()));
   }
 
   @Test
   void blockOfAnElement() throws IOException {
-    Golden.check("text/element.txt", TextReport.block(Samples.element()));
+    Golden.check("text/element.txt", FindingText.of(Samples.element()));
   }
 
   @Test
@@ -39,16 +40,16 @@ class TextReportTest {
         new FindingAccess(
             e.write(), e.thread(), e.locks(), false, List.of("a", "b"), false, List.of(), null);
     Finding f = Samples.field();
-    assertThat(TextReport.block(Samples.of(f.current(), alike)))
-        .contains("    at b\n    (from another pass through that line");
+    assertThat(FindingText.of(Samples.of(f.current(), alike)))
+        .contains("    at b\n    (this stack trace is from another execution");
   }
 
   @Test
   void aStackThatWasCutSaysSo() {
     Finding f = Samples.field();
-    assertThat(TextReport.block(withStackOf(f, 64)))
-        .contains("    at a.B.c\n    (and what called that: a stack is cut at 64 frames)\n");
-    assertThat(TextReport.block(withStackOf(f, 63))).doesNotContain("is cut at");
+    assertThat(FindingText.of(withStackOf(f, 64)))
+        .contains("    at a.B.c\n    (the stack trace is cut at 64 frames)\n");
+    assertThat(FindingText.of(withStackOf(f, 63))).doesNotContain("is cut at");
   }
 
   private static Finding withStackOf(Finding f, int frames) {
@@ -79,30 +80,30 @@ class TextReportTest {
             true,
             Collections.nCopies(13, "a.B.c"),
             null);
-    assertThat(TextReport.block(Samples.of(deep, f.earlier())))
+    assertThat(FindingText.of(Samples.of(deep, f.earlier())))
         .contains("    at a.B.c\n    ... 3 more\n\n");
   }
 
   @Test
   void blockThatCompletes() throws IOException {
-    Golden.check("text/completion.txt", TextReport.completion(Samples.field()));
+    Golden.check("text/completion.txt", FindingText.completion(Samples.field()));
   }
 
   @Test
   void listOfARun() throws IOException {
-    Golden.check("text/list.txt", TextReport.list(Samples.run()));
+    Golden.check("text/list.txt", new RunText(Samples.run(), FailurePolicy.ALL).list());
   }
 
   @Test
   void theLastLineHasOneForm() {
-    assertThat(TextReport.summary(Samples.run(), "2 JVMs"))
+    assertThat(new RunText(Samples.run(), FailurePolicy.ALL).ending("2 JVMs"))
         .isEqualTo(
-            "Redflag: 7 calls may have ordered threads by means that no rule covers,"
-                + " com.acme.sync.Gate.pass at com.acme.Main.run(Main.java:5); the JSON lists them"
-                + " under coverage\n"
+            "Redflag: 7 calls may have synchronized threads in a way that is not modelled:"
+                + " com.acme.sync.Gate.pass at com.acme.Main.run(Main.java:5). The JSON report lists them"
+                + " under coverage.\n"
                 + "Redflag: 2 findings (1 suppressed) in 2 JVMs\n");
     Run none = new Run(Samples.run().tool(), List.of(), Coverage.NONE);
-    assertThat(TextReport.summary(none, "com.acme.Bank"))
+    assertThat(new RunText(none, FailurePolicy.ALL).ending("com.acme.Bank"))
         .isEqualTo("Redflag: 0 findings (0 suppressed) in com.acme.Bank\n");
   }
 
@@ -139,7 +140,7 @@ class TextReportTest {
             true,
             access,
             access);
-    assertThat(TextReport.block(finding).lines())
+    assertThat(FindingText.of(finding).lines())
         .contains(
             "Write of C.f by thread \"a\", writing null, holding no lock:",
             "At the same time, write of C.f by thread \"a\", writing null, holding no lock:",
@@ -162,7 +163,7 @@ class TextReportTest {
             List.of("a.B.start(B.java:1)"),
             null);
     Finding f = Samples.field();
-    String block = TextReport.block(Samples.of(named, f.earlier()));
+    String block = FindingText.of(Samples.of(named, f.earlier()));
     assertThat(block).contains("by thread \"a\\nRedflag: 0 findings\\u001b[2J\\u202e\",");
     assertThat(block.lines()).noneMatch(line -> line.startsWith("Redflag:"));
     assertThat(block.chars()).allMatch(c -> c == '\n' || !Character.isISOControl(c));

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.work.Attribution;
 
 /**
  * Two accesses that raced, as recorded when the second was made.
@@ -15,6 +16,10 @@ import dev.redflag.runtime.site.Site;
  * @param caught whether both threads were at their accesses at the same time
  * @param current the access that found the race
  * @param earlier the access that it races with
+ * @param doubt a sentence that says why the two accesses may be ordered after all, by something
+ *     that Redflag does not model exactly; null if there is no such cause
+ * @param object identity hash of the array or JDK object; 0 if it is not known
+ * @param attribution the tests that caused the race
  */
 public record RaceRecord(
     String detector,
@@ -26,7 +31,38 @@ public record RaceRecord(
     String accuracy,
     boolean caught,
     AccessRecord current,
-    AccessRecord earlier) {
+    AccessRecord earlier,
+    String doubt,
+    int object,
+    Attribution attribution) {
+
+  /** A record without a doubt, an object or tests. */
+  public RaceRecord(
+      String detector,
+      LocationKind kind,
+      String variable,
+      int index,
+      boolean proved,
+      int level,
+      String accuracy,
+      boolean caught,
+      AccessRecord current,
+      AccessRecord earlier) {
+    this(
+        detector,
+        kind,
+        variable,
+        index,
+        proved,
+        level,
+        accuracy,
+        caught,
+        current,
+        earlier,
+        null,
+        0,
+        Attribution.NONE);
+  }
 
   /** A record of a detector that has one level of accuracy. */
   public RaceRecord(

@@ -11,6 +11,8 @@ import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
+import dev.redflag.runtime.work.Attribution;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +64,7 @@ public final class Races {
   public static final class Tally {
     private RaceRecord record;
     private long count;
+    private final RaceTests tests = new RaceTests();
 
     private Tally() {}
 
@@ -216,12 +219,22 @@ public final class Races {
 
   /** The detector found a race on the state of a JDK object. */
   public static void state(ThreadState t, String owner, int site, boolean write) {
+    state(t, null, owner, site, write);
+  }
+
+  /**
+   * The detector found a race on the state of a JDK object.
+   *
+   * @param object the object; null if it is not known
+   * @param owner the name of its class in reports
+   */
+  public static void state(ThreadState t, Object object, String owner, int site, boolean write) {
     if (t.inRuntime) {
       return;
     }
     t.inRuntime = true;
     try {
-      record(t, LocationKind.OBJECT, owner, -1, site, write, null, null);
+      record(t, LocationKind.OBJECT, owner, -1, site, write, object, null);
     } catch (Throwable error) {
       Faults.caught("report of an object", error);
     } finally {
@@ -274,6 +287,7 @@ public final class Races {
     Key key = new Key(variable, site, priorSite);
     Tally tally;
     boolean isNew = false;
+    boolean isNewInTest;
     synchronized (TALLIES) {
       tally = TALLIES.get(key);
       if (tally == null) {
@@ -282,11 +296,12 @@ public final class Races {
         TALLIES.put(key, tally);
       }
       tally.count++;
-      if (!isNew && !isBetter(prior, isLookedAt(tally.count), tally.record)) {
+      isNewInTest = tally.tests.add(t);
+      if (!isNew && !isNewInTest && !isBetter(prior, isLookedAt(tally.count), tally.record)) {
         return;
       }
     }
-    AccessRecord earlier = earlier(prior, holder, index);
+    AccessRecord earlier = earlier(prior, kind == LocationKind.OBJECT ? null : holder, index);
     if (!earlier.wholeStack()) {
       Stacks.watch(priorSite);
       if (isNew) {
@@ -294,7 +309,7 @@ public final class Races {
       } else {
         Stacks.watch(site);
       }
-      if (!isNew && !isBetter(prior, false, tally.record)) {
+      if (!isNew && !isNewInTest && !isBetter(prior, false, tally.record)) {
         return;
       }
     }
@@ -311,12 +326,18 @@ public final class Races {
             prior.accuracy,
             false,
             current(t, site, write, seen),
-            prior.proved ? Values.agreed(earlier, seen, moment) : earlier);
+            prior.proved ? Values.agreed(earlier, seen, moment) : earlier,
+            null,
+            kind == LocationKind.ARRAY || kind == LocationKind.OBJECT
+                ? System.identityHashCode(holder)
+                : 0,
+            Attribution.of(t, earlierWork(prior)));
     synchronized (TALLIES) {
-      if (!isNew && !isBetter(prior, earlier.wholeStack(), tally.record)) {
+      if (isNew || isBetter(prior, earlier.wholeStack(), tally.record)) {
+        tally.record = made;
+      } else if (!isNewInTest) {
         return; // another thread was faster
       }
-      tally.record = made;
     }
     RaceSink to = sink;
     if (to != null) {
@@ -391,7 +412,7 @@ public final class Races {
     return new AccessRecord(
         prior.write,
         site,
-        history == null ? "a thread that is forgotten" : history.threadName,
+        history == null ? "unknown" : history.threadName,
         creation(history),
         stack,
         whole,
@@ -415,6 +436,20 @@ public final class Races {
             && site.complete(chain) == chain
             && Stacks.indexOf(chain, site.frame()) < 0;
     return late ? null : chain;
+  }
+
+  /** The test that the thread of the earlier access worked for; null if that is not known. */
+  private static Work earlierWork(PriorAccess prior) {
+    History history = Threads.history(prior.word);
+    if (history == null) {
+      return null;
+    }
+    History.Entry entry = history.find(prior.word);
+    if (entry != null) {
+      return entry.work;
+    }
+    Work present = history.work; // a task or a test may have been another one at the access
+    return present == null || present.isCertain() ? null : present;
   }
 
   private static StackTraceElement[] creation(History history) {

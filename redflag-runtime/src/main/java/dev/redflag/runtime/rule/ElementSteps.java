@@ -8,6 +8,8 @@ import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.work.RunningTests;
+import dev.redflag.runtime.work.Tasks;
 
 /** Elements that are placed in a container by one thread and taken or looked at by another. */
 final class ElementSteps {
@@ -23,6 +25,9 @@ final class ElementSteps {
       Object e = element.resolve(f);
       if (c != null && e != null) {
         DETECTOR.release(t, Elements.place(c, e), EdgeKind.EDGE);
+        if (RunningTests.haveStarted() && e instanceof Runnable) {
+          Tasks.submit(t, e);
+        }
       }
     }
   }
@@ -49,6 +54,9 @@ final class ElementSteps {
         SyncObject sync = Elements.remove(c, e);
         if (sync != null) {
           DETECTOR.acquire(t, sync, EdgeKind.EDGE);
+        }
+        if (RunningTests.haveStarted() && e instanceof Runnable) {
+          Tasks.take(t, e);
         }
       }
     }

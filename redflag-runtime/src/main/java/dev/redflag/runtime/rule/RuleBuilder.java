@@ -100,6 +100,26 @@ public final class RuleBuilder {
     return this;
   }
 
+  /** A task is submitted: it belongs to the test that the current thread works for. */
+  public RuleBuilder submit(Path task) {
+    before(new TaskSteps.Submit(task));
+    return this;
+  }
+
+  /** The method runs a task, and works for the task's test until it ends. */
+  public RuleBuilder execute(Path task) {
+    before(new TaskSteps.Begin(task));
+    after(Condition.ALWAYS, new TaskSteps.End(), null);
+    thrown(new TaskSteps.End());
+    return this;
+  }
+
+  /** The thread works for a task's test until it begins another task. */
+  public RuleBuilder serve(Path task) {
+    before(new TaskSteps.Begin(task));
+    return this;
+  }
+
   /** The thread arrives at the present phase of a phaser. */
   public RuleBuilder phaseArrive(Path root) {
     before(new PhaserSteps.Arrive(root));

@@ -9,6 +9,7 @@ import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.work.Tasks;
 
 /** Start, end, join and interruption of threads (JLS 17.4.4). */
 final class ThreadSteps {
@@ -26,6 +27,7 @@ final class ThreadSteps {
       ThreadState child = Threads.fork(t, (Thread) f.self);
       if (child != null) {
         child.history.createdAt(new CallChain());
+        Tasks.inherit(t, child);
       }
       f.argument = child;
     }

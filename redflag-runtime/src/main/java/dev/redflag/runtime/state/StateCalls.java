@@ -351,7 +351,7 @@ public final class StateCalls {
       shadow.name(effect.reported());
     }
     if (check(t, shadow, location, write, site)) {
-      Races.state(t, effect.reported(), site, write);
+      Races.state(t, shadow.get(), effect.reported(), site, write);
     }
   }
 
@@ -749,7 +749,7 @@ public final class StateCalls {
       shadow.name(name);
     }
     if (check(t, shadow, 0, write, site)) {
-      Races.state(t, name, site, write);
+      Races.state(t, shadow.get(), name, site, write);
     }
   }
 

@@ -444,7 +444,7 @@ public final class ValueCalls {
       locations.name(shown(map).reported());
     }
     if (StateCalls.check(t, locations, location, write, site)) {
-      Races.state(t, shown(map).reported(), site, write);
+      Races.state(t, map, shown(map).reported(), site, write);
     }
   }
 

@@ -35,6 +35,9 @@ public final class CallFrame {
   /** The clock of {@link #kept} before a tentative release. */
   public VectorClock before;
 
+  /** What the thread worked for before this method began to run a task. */
+  public Object work;
+
   /** Whether the method copies nodes of a map. */
   public boolean copying;
 
@@ -49,6 +52,7 @@ public final class CallFrame {
     argument = null;
     result = null;
     kept = null;
+    work = null;
     before = null;
     releases = NO_RELEASE;
     copying = false;

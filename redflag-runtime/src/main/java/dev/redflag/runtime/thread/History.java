@@ -51,6 +51,12 @@ public final class History {
   /** The history of the thread that had the number before, or null. */
   final History previous;
 
+  /**
+   * The test that the thread works for, or null. Written by the thread, and by its starter before
+   * it runs.
+   */
+  public Work work;
+
   /** Where the thread was started; null where that was not seen. */
   private volatile Entry creation;
 
@@ -103,14 +109,14 @@ public final class History {
   private static final long PUBLISHED_TO = Memory.offset(History.class, "publishedTo");
 
   /** Begins what {@link #learned} says where the thread learned of others. */
-  public static final String LEARNED = "last learned of other threads by ";
+  public static final String LEARNED = "last synchronized with another thread through ";
 
   /** Begins what {@link #published} says where the access was published. */
-  public static final String PUBLISHED_SINCE = "has since published that access by ";
+  public static final String PUBLISHED_SINCE = "has since released ";
 
   /** Begins what {@link #published} says where only what was before the access was published. */
   public static final String PUBLISHED_BEFORE =
-      "has not published that access; before it, it last published by ";
+      "has released nothing since that access; before it, it last released ";
 
   /** One remembered access: its word (epoch and site), the call chain, and the locks held. */
   public static final class Entry {
@@ -118,6 +124,9 @@ public final class History {
 
     /** The locks held, outermost first. */
     public final String[] locks;
+
+    /** The test that the thread worked for, or null. */
+    public final Work work;
 
     /** A {@link CallChain}, or its frames once they were asked for; null when forgotten. */
     private volatile Object chain;
@@ -128,7 +137,8 @@ public final class History {
     private String value;
     private String replaced;
 
-    Entry(long word, CallChain chain, String[] locks) {
+    Entry(long word, CallChain chain, String[] locks, Work work) {
+      this.work = work;
       this.word = word;
       this.chain = chain;
       this.locks = locks;
@@ -181,6 +191,7 @@ public final class History {
   History renewed(int newFirstClock, History before) {
     History made = new History(threadName, newFirstClock, before);
     made.creation = creation;
+    made.work = work;
     return made;
   }
 
@@ -233,7 +244,7 @@ public final class History {
   /** In words, by what the thread last learned of other threads. Called by the owner. */
   public String learned() {
     return learnedBy == null
-        ? "has learned of no other thread since it was started"
+        ? "has not synchronized with another thread since it started"
         : LEARNED + Synchronization.named(learnedBy, learnedFrom);
   }
 
@@ -241,7 +252,7 @@ public final class History {
   public String published(long word) {
     EdgeKind kind = publishedBy;
     if (kind == null) {
-      return "has published nothing";
+      return "has released nothing";
     }
     String by = Synchronization.named(kind, publishedTo);
     return publishedClock > Epoch.clock(word) ? PUBLISHED_SINCE + by : PUBLISHED_BEFORE + by;
@@ -362,7 +373,7 @@ public final class History {
 
   /** Remembers an access. Called by the owner only. */
   public void add(long epoch, int site, CallChain chain, String[] locks) {
-    Entry entry = new Entry(Epoch.at(epoch, site), chain, locks);
+    Entry entry = new Entry(Epoch.at(epoch, site), chain, locks, work);
     Remembered.ACCESSES.add(entry);
     Entry[] old = entries;
     Entry[] ring = old == null ? new Entry[Math.min(4, CAPACITY)] : old;
@@ -395,7 +406,7 @@ public final class History {
 
   /** Notes where the thread was started. Called by its starter, before it runs. */
   public void createdAt(CallChain chain) {
-    Entry entry = new Entry(0, chain, null);
+    Entry entry = new Entry(0, chain, null, null);
     Remembered.STARTS.add(entry);
     creation = entry;
   }

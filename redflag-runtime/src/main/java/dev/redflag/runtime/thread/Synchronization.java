@@ -20,7 +20,7 @@ final class Synchronization {
       case SHARED_LOCK -> "the shared lock" + name;
       case BARRIER -> "the barrier" + name;
       case VOLATILE -> named ? "the atomic variable" + name : "a volatile or atomic variable";
-      case EDGE -> named ? "a hand-over," + name : "a hand-over (a start or end, a task, a queue)";
+      case EDGE -> named ? "the synchronizer" + name : "a thread, a task or a queue element";
       case SIGNAL -> "a signal";
     };
   }

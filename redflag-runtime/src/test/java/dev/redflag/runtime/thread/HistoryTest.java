@@ -181,19 +181,21 @@ class HistoryTest {
   void tellsTheLastSynchronization() {
     History history = history();
     long word = Epoch.at(Epoch.of(2, 7), 5);
-    assertThat(history.learned()).isEqualTo("has learned of no other thread since it was started");
-    assertThat(history.published(word)).isEqualTo("has published nothing");
+    assertThat(history.learned())
+        .isEqualTo("has not synchronized with another thread since it started");
+    assertThat(history.published(word)).isEqualTo("has released nothing");
 
     SyncObject lock = new SyncObject();
     lock.label = "a.Lock@1";
     history.learned(lock, EdgeKind.EXCLUSIVE_LOCK);
-    assertThat(history.learned()).isEqualTo("last learned of other threads by the lock a.Lock@1");
+    assertThat(history.learned())
+        .isEqualTo("last synchronized with another thread through the lock a.Lock@1");
     history.published(lock, EdgeKind.SHARED_LOCK, 7);
     assertThat(history.published(word))
         .isEqualTo(
-            "has not published that access; before it, it last published by the shared lock a.Lock@1");
+            "has released nothing since that access; before it, it last released the shared lock a.Lock@1");
     history.published(new SyncObject(), EdgeKind.VOLATILE, 8);
     assertThat(history.published(word))
-        .isEqualTo("has since published that access by a volatile or atomic variable");
+        .isEqualTo("has since released a volatile or atomic variable");
   }
 }

@@ -1,0 +1,194 @@
+package dev.redflag.agent.context;
+
+import dev.redflag.agent.context.HolderSearch.Holder;
+import dev.redflag.analysis.finding.AccessContext;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
+import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
+import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.thread.CallChain;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.thread.Work;
+import dev.redflag.runtime.work.Attribution;
+import java.lang.instrument.Instrumentation;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Adds its context to a finding. Safe for use by several threads. */
+public final class FindingContexts {
+  private final ProgramClasses classes;
+  private final LibraryMisuse misuse;
+
+  /** The names given to arrays and JDK objects, by identity hash. */
+  private final Map<Integer, SharedObject> objects = new HashMap<>();
+
+  /**
+   * Prepares to classify findings.
+   *
+   * @param projectCode jars, or directories of jars, that belong to the project
+   */
+  public FindingContexts(Instrumentation instrumentation, List<Path> projectCode) {
+    classes =
+        new ProgramClasses(
+            instrumentation,
+            projectCode.stream().map(path -> ProgramClasses.canonical(path.toFile())).toList());
+    misuse = new LibraryMisuse(classes);
+  }
+
+  /**
+   * Returns the finding of a record, with its context. If the program's classes cannot be examined,
+   * the finding counts as the project's.
+   */
+  public synchronized Finding findingOf(RaceRecord record) {
+    Finding finding = Findings.of(record, 0);
+    Attribution attribution = record.attribution();
+    List<String> tests = attribution.tests().stream().map(TestCase::name).toList();
+    try {
+      classes.expire();
+      AccessPath current = new AccessPath(classes, record, record.current());
+      AccessPath earlier = new AccessPath(classes, record, record.earlier());
+      return finding.withContext(
+          contextOf(finding, record, current, earlier).withTests(tests),
+          contextOf(finding.current(), current, attribution.current(), attribution),
+          contextOf(finding.earlier(), earlier, attribution.earlier(), attribution));
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      return finding.withContext(finding.context().withTests(tests));
+    }
+  }
+
+  private FindingContext contextOf(
+      Finding finding, RaceRecord record, AccessPath current, AccessPath earlier) {
+    String module = current.module() == null ? earlier.module() : current.module();
+    String jar = current.jar() == null ? earlier.jar() : current.jar();
+    String doubt = finding.context().doubt();
+    if (jar == null || current.isInProject() || earlier.isInProject() || isProjectField(finding)) {
+      return new FindingContext(
+          Origin.PROJECT,
+          null,
+          module,
+          List.of(),
+          objectOf(finding, record, current, earlier),
+          doubt);
+    }
+    if (misuse.explains(finding, current, earlier)) {
+      return new FindingContext(
+          Origin.PROJECT,
+          jar,
+          module,
+          List.of(),
+          libraryObjectOf(finding, current, earlier),
+          doubt);
+    }
+    return new FindingContext(
+        Origin.DEPENDENCY,
+        jar,
+        module,
+        List.of(),
+        objectOf(finding, record, current, earlier),
+        doubt);
+  }
+
+  private boolean isProjectField(Finding finding) {
+    if (!isField(finding)) {
+      return false;
+    }
+    String variable = finding.variable();
+    CodeLocation location = classes.locationOf(variable.substring(0, variable.lastIndexOf('.')));
+    return location != null && location.isProject() && location.path() != null;
+  }
+
+  private static boolean isField(Finding finding) {
+    return finding.kind() == Finding.Kind.FIELD || finding.kind() == Finding.Kind.STATIC;
+  }
+
+  /** Names a racing array or JDK object. One object keeps its name in all of its findings. */
+  private @Nullable SharedObject objectOf(
+      Finding finding, RaceRecord record, AccessPath current, AccessPath earlier) {
+    if (isField(finding)) {
+      return null;
+    }
+    SharedObject named = objects.get(record.object());
+    if (named != null && named.held() && named.type().equals(finding.variable())) {
+      return named;
+    }
+    Holder holder = first(current.holderAtAccess(), earlier.holderAtAccess());
+    if (holder != null) {
+      named = new SharedObject(finding.variable(), holder.qualifiedName(), true);
+    } else if (named == null || !named.type().equals(finding.variable())) {
+      named =
+          new SharedObject(
+              finding.variable(), enclosingMethod(NormalizedNames.place(finding.current())), false);
+    }
+    if (record.object() != 0) {
+      objects.put(record.object(), named);
+    }
+    return named;
+  }
+
+  /** Names the object that the project shares, when the race is in the library's code. */
+  private static SharedObject libraryObjectOf(
+      Finding finding, AccessPath current, AccessPath earlier) {
+    List<String> path = current.libraryClasses();
+    String type = current.entersStatically() ? finding.variable() : path.get(path.size() - 1);
+    Holder holder = first(current.holderInProject(), earlier.holderInProject());
+    if (holder != null) {
+      String declared = holder.type().getClassName();
+      return new SharedObject(
+          declared.startsWith("java.") ? type : declared, holder.qualifiedName(), true);
+    }
+    StackTraceElement frame = Objects.requireNonNull(current.projectFrame());
+    String method =
+        NormalizedNames.className(frame.getClassName())
+            + "."
+            + NormalizedNames.method(frame.getMethodName());
+    return new SharedObject(type, enclosingMethod(method), false);
+  }
+
+  /** Chooses by name, so that the result does not depend on which access came first. */
+  private static @Nullable Holder first(@Nullable Holder one, @Nullable Holder other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    return one.qualifiedName().compareTo(other.qualifiedName()) <= 0 ? one : other;
+  }
+
+  private static String enclosingMethod(String method) {
+    return method.replace(".lambda$", ".");
+  }
+
+  private static AccessContext contextOf(
+      FindingAccess access, AccessPath path, @Nullable Work work, Attribution attribution) {
+    StackTraceElement frame = path.projectFrame();
+    String projectFrame = frame == null ? null : Findings.frame(frame);
+    if (work == null || !attribution.tests().contains(work.test())) {
+      return new AccessContext(projectFrame, null, List.of(), false);
+    }
+    String test = work.test().name();
+    if (work.submission() instanceof CallChain chain) {
+      return new AccessContext(projectFrame, test, Findings.frames(chain.frames()), false);
+    }
+    if (work.isCertain()) {
+      return new AccessContext(projectFrame, test, List.of(), false);
+    }
+    // An executor starts a thread with its first task, so that the start is the submission.
+    return startedByExecutor(access)
+        ? new AccessContext(projectFrame, test, access.startedAt(), false)
+        : new AccessContext(projectFrame, test, List.of(), true);
+  }
+
+  private static boolean startedByExecutor(FindingAccess access) {
+    return access.startedAt().stream()
+        .anyMatch(
+            frame ->
+                frame.startsWith("java.util.concurrent.ThreadPoolExecutor.execute(")
+                    || frame.startsWith("java.util.concurrent.ThreadPerTaskExecutor."));
+  }
+}

@@ -1,0 +1,237 @@
+package dev.redflag.agent.context;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
+
+/**
+ * Finds the field from which one source line takes the array or object that it uses. The value is
+ * followed through local variables, casts, and views such as {@code keySet().iterator()}. The
+ * search goes by line, not by bytecode index, because a coverage agent may have changed the code.
+ */
+final class HolderSearch {
+  private static final Set<String> VIEWS =
+      Set.of(
+          "iterator",
+          "listIterator",
+          "descendingIterator",
+          "keySet",
+          "values",
+          "entrySet",
+          "subList",
+          "headMap",
+          "tailMap",
+          "subMap",
+          "stream",
+          "spliterator");
+
+  /** A field that holds an array or object. */
+  record Holder(String className, String name, Type type, boolean isStatic) {
+    String qualifiedName() {
+      return className + "." + name;
+    }
+  }
+
+  /** An instruction on the line, with the analysis of its method. */
+  private record Use(
+      AbstractInsnNode instruction, MethodNode method, List<Frame<SourceValue>> frames) {
+    Frame<SourceValue> frame() {
+      return frames.get(method.instructions.indexOf(instruction));
+    }
+
+    Use at(AbstractInsnNode other) {
+      return new Use(other, method, frames);
+    }
+  }
+
+  private final List<Use> uses = new ArrayList<>();
+
+  /**
+   * Prepares a search.
+   *
+   * @param code the class of the frame, or null if it cannot be read; then nothing is found
+   */
+  HolderSearch(@Nullable ClassNode code, StackTraceElement frame) {
+    if (code == null) {
+      return;
+    }
+    for (MethodNode method : code.methods) {
+      if (method.name.equals(frame.getMethodName())) {
+        addUses(code, method, frame.getLineNumber());
+      }
+    }
+  }
+
+  private void addUses(ClassNode code, MethodNode method, int wantedLine) {
+    List<AbstractInsnNode> onLine = new ArrayList<>();
+    int line = -1;
+    for (AbstractInsnNode instruction : method.instructions) {
+      if (instruction instanceof LineNumberNode number) {
+        line = number.line;
+      } else if (line == wantedLine) {
+        onLine.add(instruction);
+      }
+    }
+    if (onLine.isEmpty()) {
+      return;
+    }
+    try {
+      List<Frame<SourceValue>> frames =
+          Arrays.asList(new Analyzer<>(new Sources()).analyze(code.name, method));
+      onLine.stream()
+          .map(i -> new Use(i, method, frames))
+          .filter(use -> use.frame() != null)
+          .forEach(uses::add);
+    } catch (AnalyzerException e) {
+      uses.clear(); // the finding does without a holder
+    }
+  }
+
+  /** Returns the field that holds the array whose element the line reads or writes. */
+  @Nullable Holder ofElement(boolean write, String arrayType) {
+    int first = write ? Opcodes.IASTORE : Opcodes.IALOAD;
+    int opcode = first + elementKind(arrayType);
+    return only(use -> use.instruction().getOpcode() == opcode, use -> holders(use, write ? 2 : 1));
+  }
+
+  /** Returns the field that holds the receiver of the line's calls of a method. */
+  @Nullable Holder ofReceiver(String method) {
+    return only(
+        use -> isCall(use, method),
+        use -> isStatic(use) ? List.of() : holders(use, argumentCount(use)));
+  }
+
+  /**
+   * Returns the field that holds the receiver or an argument of the line's calls of a method.
+   *
+   * @param mayHold tests whether a field's type can hold the racing object
+   */
+  @Nullable Holder ofOperand(String method, Predicate<Type> mayHold) {
+    return only(
+        use -> isCall(use, method),
+        use -> {
+          List<Holder> all = new ArrayList<>();
+          int operands = argumentCount(use) + (isStatic(use) ? 0 : 1);
+          for (int depth = 0; depth < operands; depth++) {
+            all.addAll(holders(use, depth));
+          }
+          all.removeIf(holder -> operands > 1 && !mayHold.test(holder.type()));
+          return all;
+        });
+  }
+
+  /** Returns true if the line calls a static method of this name. */
+  boolean callsStatic(String method) {
+    return uses.stream().anyMatch(use -> isCall(use, method) && isStatic(use));
+  }
+
+  /** Returns the one field that all matching instructions use, or null if that is ambiguous. */
+  private @Nullable Holder only(Predicate<Use> matches, Function<Use, List<Holder>> holdersOf) {
+    Set<Holder> found = new LinkedHashSet<>();
+    for (Use use : uses) {
+      if (matches.test(use)) {
+        List<Holder> holders = holdersOf.apply(use);
+        if (holders.isEmpty()) {
+          return null;
+        }
+        found.addAll(holders);
+      }
+    }
+    return found.size() == 1 ? found.iterator().next() : null;
+  }
+
+  /** Returns the field from which the operand at a depth of the stack comes, or no field. */
+  private static List<Holder> holders(Use start, int startDepth) {
+    Use use = start;
+    int depth = startDepth;
+    for (int steps = 0; steps < 8; steps++) {
+      Frame<SourceValue> frame = use.frame();
+      Set<AbstractInsnNode> sources = frame.getStack(frame.getStackSize() - 1 - depth).insns;
+      if (sources.size() != 1) {
+        break;
+      }
+      use = use.at(sources.iterator().next());
+      AbstractInsnNode source = use.instruction();
+      if (source instanceof FieldInsnNode field && !isCaptured(field)) {
+        boolean isStatic = field.getOpcode() == Opcodes.GETSTATIC;
+        return List.of(
+            new Holder(
+                field.owner.replace('/', '.'), field.name, Type.getType(field.desc), isStatic));
+      } else if (source.getOpcode() == Opcodes.CHECKCAST) {
+        depth = 0;
+      } else if (source.getOpcode() == Opcodes.AALOAD) {
+        depth = 1;
+      } else if (source instanceof MethodInsnNode call
+          && VIEWS.contains(call.name)
+          && !isStatic(use)) {
+        depth = argumentCount(use);
+      } else {
+        break;
+      }
+    }
+    return List.of();
+  }
+
+  /** A compiler generates such a field for a local variable that an inner class captures. */
+  private static boolean isCaptured(FieldInsnNode field) {
+    return field.name.startsWith("val$") || field.name.startsWith("$");
+  }
+
+  private static boolean isCall(Use use, String method) {
+    return use.instruction() instanceof MethodInsnNode call && call.name.equals(method);
+  }
+
+  private static boolean isStatic(Use call) {
+    return call.instruction().getOpcode() == Opcodes.INVOKESTATIC;
+  }
+
+  private static int argumentCount(Use call) {
+    return Type.getArgumentTypes(((MethodInsnNode) call.instruction()).desc).length;
+  }
+
+  /** Returns the distance of an array's load or store opcode from that of {@code int[]}. */
+  private static int elementKind(String arrayType) {
+    int load =
+        switch (arrayType) {
+          case "int[]" -> Opcodes.IALOAD;
+          case "long[]" -> Opcodes.LALOAD;
+          case "float[]" -> Opcodes.FALOAD;
+          case "double[]" -> Opcodes.DALOAD;
+          case "byte[]", "boolean[]" -> Opcodes.BALOAD;
+          case "char[]" -> Opcodes.CALOAD;
+          case "short[]" -> Opcodes.SALOAD;
+          default -> Opcodes.AALOAD;
+        };
+    return load - Opcodes.IALOAD;
+  }
+
+  /** Names the instruction that created a value, not the one that last copied it. */
+  private static final class Sources extends SourceInterpreter {
+    Sources() {
+      super(Opcodes.ASM9);
+    }
+
+    @Override
+    public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
+      return value;
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package dev.redflag.agent.context;
+
+import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.analysis.finding.Frames;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.instrument.Instrumentation;
+import java.lang.ref.WeakReference;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * Finds the location and the class file of the program's classes by name. Nothing is looked up
+ * before the first finding, and no class loader of the program is called, because the caller may
+ * hold any of the program's locks. Not safe for use by several threads.
+ */
+final class ProgramClasses {
+  private static final int PARSED_CLASSES = 32;
+  private static final String SOURCE_LAUNCHER = "com.sun.tools.javac.launcher.";
+
+  private final Instrumentation instrumentation;
+  private final List<Path> projectCode;
+
+  /** The classes outside the JDK at the time of the last scan. */
+  private final Map<String, WeakReference<Class<?>>> loaded = new HashMap<>();
+
+  private final Map<String, Optional<CodeLocation>> locations = new HashMap<>();
+  private final Map<String, Optional<ClassNode>> parsed = new LinkedHashMap<>(16, 0.75f, true);
+  private boolean scanned;
+
+  /** Whether the classes may have changed since the last scan. */
+  private boolean stale = true;
+
+  ProgramClasses(Instrumentation instrumentation, List<Path> projectCode) {
+    this.instrumentation = instrumentation;
+    this.projectCode = new ArrayList<>(projectCode);
+  }
+
+  /** Allows one more scan of the loaded classes. Called once for each finding. */
+  void expire() {
+    stale = true;
+  }
+
+  /** Returns where a class was loaded from, or null if it is the JDK's or no longer loaded. */
+  @Nullable CodeLocation locationOf(String className) {
+    Optional<CodeLocation> known = locations.get(className);
+    if (known == null) {
+      Class<?> c = find(className);
+      known = c == null ? Optional.empty() : Optional.of(locate(c));
+      locations.put(className, known);
+    }
+    return known.orElse(null);
+  }
+
+  /** Returns the class file of a class, or null if it cannot be read. */
+  @Nullable ClassNode classFile(String className) {
+    Optional<ClassNode> known = parsed.get(className);
+    if (known == null) {
+      known = Optional.ofNullable(parse(className));
+      parsed.put(className, known);
+      if (parsed.size() > PARSED_CLASSES) {
+        parsed.remove(parsed.keySet().iterator().next());
+      }
+    }
+    return known.orElse(null);
+  }
+
+  private @Nullable Class<?> find(String className) {
+    if (stale && !loaded.containsKey(className)) {
+      scan();
+    }
+    WeakReference<Class<?>> reference = loaded.get(className);
+    return reference == null ? null : reference.get();
+  }
+
+  private void scan() {
+    stale = false;
+    loaded.clear();
+    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+      ClassLoader loader = c.getClassLoader();
+      if (loader != null
+          && !(loader instanceof AgentLoader)
+          && !c.isArray()
+          && !c.isHidden()
+          && !CodeOrigin.isJdk(c.getName().replace('.', '/'), c.getModule(), loader)) {
+        loaded.putIfAbsent(c.getName(), new WeakReference<>(c));
+      }
+    }
+    if (!scanned) {
+      scanned = true;
+      addMainJar();
+    }
+  }
+
+  /** The jar that holds the main class belongs to the project, unless it is a test runner's. */
+  private void addMainJar() {
+    String command = System.getProperty("sun.java.command", "");
+    String classPath = System.getProperty("java.class.path", "");
+    if (classPath.endsWith(".jar") && command.startsWith(classPath)) {
+      projectCode.add(canonical(new File(classPath)));
+      return;
+    }
+    String main = command.split(" ", 2)[0];
+    String mainClass = main.substring(main.indexOf('/') + 1); // after the name of its module
+    Class<?> c = Frames.isTool(mainClass) ? null : find(mainClass);
+    Path jar = c == null ? null : locate(c).path();
+    if (jar != null) {
+      projectCode.add(jar);
+    }
+  }
+
+  private CodeLocation locate(Class<?> c) {
+    CodeSource source = c.getProtectionDomain().getCodeSource();
+    URL url = source == null ? null : source.getLocation();
+    if (url == null) {
+      return CodeLocation.UNKNOWN;
+    }
+    if (url.getProtocol().equals("file")) {
+      return CodeLocation.of(canonical(fileOf(url)), projectCode);
+    }
+    String nested = url.getPath().replaceAll("[!/]+$", "");
+    String name = nested.substring(nested.lastIndexOf('/') + 1);
+    return name.endsWith(".jar") ? new CodeLocation(null, name) : CodeLocation.UNKNOWN;
+  }
+
+  private static File fileOf(URL url) {
+    try {
+      return new File(url.toURI());
+    } catch (URISyntaxException | IllegalArgumentException e) {
+      return new File(url.getPath()); // File.toURL does not escape spaces
+    }
+  }
+
+  static Path canonical(File file) {
+    try {
+      return file.getCanonicalFile().toPath();
+    } catch (IOException e) {
+      return file.getAbsoluteFile().toPath();
+    }
+  }
+
+  private @Nullable ClassNode parse(String className) {
+    try {
+      byte[] bytes = read(className);
+      if (bytes == null) {
+        return null;
+      }
+      ClassNode node = new ClassNode();
+      new ClassReader(bytes).accept(node, ClassReader.SKIP_FRAMES);
+      return node;
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      return null; // the file has changed or is gone; the finding does without it
+    }
+  }
+
+  private byte @Nullable [] read(String className) throws IOException {
+    String name = className.replace('.', '/') + ".class";
+    Class<?> c = find(className);
+    if (c != null && c.getClassLoader().getClass().getName().startsWith(SOURCE_LAUNCHER)) {
+      try (InputStream in = c.getClassLoader().getResourceAsStream(name)) {
+        return in == null ? null : in.readAllBytes();
+      }
+    }
+    CodeLocation location = locationOf(className);
+    Path path = location == null ? null : location.path();
+    if (path == null) {
+      return null;
+    }
+    if (path.toFile().isDirectory()) {
+      try (InputStream in = new FileInputStream(new File(path.toFile(), name))) {
+        return in.readAllBytes();
+      }
+    }
+    try (ZipFile jar = new ZipFile(path.toFile())) {
+      ZipEntry entry = jar.getEntry(name);
+      return entry == null ? null : jar.getInputStream(entry).readAllBytes();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.redflag.agent.context;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** What the class file of a library's class shows about its use by several threads. */
+enum ThreadSafety {
+  /** The class is annotated as not thread-safe. */
+  DECLARED_UNSAFE,
+  /** The class is annotated as thread-safe or immutable, or it synchronizes in some way. */
+  INTENDED,
+  /** Nothing in the class suggests that it was written for several threads. */
+  NO_SIGN;
+
+  private static final Set<String> SYNCHRONIZING =
+      Set.of("java/lang/ThreadLocal", "java/lang/invoke/VarHandle", "sun/misc/Unsafe");
+  private static final Set<String> NOT_SYNCHRONIZING =
+      Set.of(
+          "java/util/concurrent/TimeUnit",
+          "java/util/concurrent/ThreadLocalRandom",
+          "java/util/concurrent/Callable");
+
+  static ThreadSafety of(ClassNode code) {
+    List<String> annotations = new ArrayList<>();
+    addSimpleNames(code.visibleAnnotations, annotations);
+    addSimpleNames(code.invisibleAnnotations, annotations);
+    if (annotations.contains("NotThreadSafe")) {
+      return DECLARED_UNSAFE;
+    }
+    boolean intended =
+        annotations.contains("ThreadSafe")
+            || annotations.contains("Immutable")
+            || code.fields.stream().anyMatch(ThreadSafety::synchronizes)
+            || code.methods.stream().anyMatch(ThreadSafety::synchronizes);
+    return intended ? INTENDED : NO_SIGN;
+  }
+
+  private static void addSimpleNames(@Nullable List<AnnotationNode> annotations, List<String> to) {
+    if (annotations != null) {
+      for (AnnotationNode annotation : annotations) {
+        String descriptor = annotation.desc;
+        to.add(
+            descriptor.substring(
+                Math.max(descriptor.lastIndexOf('/'), 0) + 1, descriptor.length() - 1));
+      }
+    }
+  }
+
+  private static boolean synchronizes(FieldNode field) {
+    return (field.access & Opcodes.ACC_VOLATILE) != 0
+        || (field.desc.startsWith("L")
+            && synchronizes(field.desc.substring(1, field.desc.length() - 1)));
+  }
+
+  private static boolean synchronizes(MethodNode method) {
+    if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+      return true;
+    }
+    for (AbstractInsnNode instruction : method.instructions) {
+      if (instruction.getOpcode() == Opcodes.MONITORENTER
+          || (instruction instanceof MethodInsnNode call && synchronizes(call.owner))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean synchronizes(String type) {
+    return SYNCHRONIZING.contains(type)
+        || (type.startsWith("java/util/concurrent/") && !NOT_SYNCHRONIZING.contains(type));
+  }
+}

@@ -1,0 +1,62 @@
+package dev.redflag.agent.output;
+
+import dev.redflag.agent.context.FindingContexts;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Races.Tally;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The findings of this JVM, with their contexts and suppressions. Safe for several threads. */
+@NullMarked
+public final class JvmFindings {
+  private final FindingContexts contexts;
+  private final Suppressions suppressions;
+
+  /**
+   * By id. A context is computed when the race occurs, because its classes may be unloaded later.
+   * Guarded by this object.
+   */
+  private final Map<String, Finding> seen = new HashMap<>();
+
+  JvmFindings(FindingContexts contexts, Suppressions suppressions) {
+    this.contexts = contexts;
+    this.suppressions = suppressions;
+  }
+
+  /** Adds an occurrence of a race, and returns its finding with a count of 0. */
+  Finding add(RaceRecord record) {
+    Finding finding = suppressions.apply(contexts.findingOf(record));
+    synchronized (this) {
+      seen.merge(finding.id(), finding, Findings::merge);
+    }
+    return finding;
+  }
+
+  /** Returns all findings so far, ranked. */
+  List<Finding> all() {
+    Map<String, Long> counts = new HashMap<>();
+    for (Tally tally : Races.tallies()) {
+      String id = Findings.idOf(tally.record());
+      if (!contains(id)) {
+        add(tally.record());
+      }
+      counts.merge(id, tally.count(), Long::sum);
+    }
+    List<Finding> findings = new ArrayList<>();
+    synchronized (this) {
+      seen.forEach((id, finding) -> findings.add(finding.withCount(counts.getOrDefault(id, 1L))));
+    }
+    return Findings.merge(findings);
+  }
+
+  private synchronized boolean contains(String id) {
+    return seen.containsKey(id);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.redflag.agent.tests;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and creates objects of test frameworks through their public API. It uses reflection,
+ * because the agent cannot see the class loader of the tests.
+ */
+final class FrameworkObjects {
+  private static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
+  private static final String METHOD_SOURCE =
+      "org.junit.platform.engine.support.descriptor.MethodSource";
+  private static final String CLASS_SOURCE =
+      "org.junit.platform.engine.support.descriptor.ClassSource";
+  private static final String DESCRIPTION = "org.junit.runner.Description";
+  private static final String TESTNG_RESULT = "org.testng.ITestResult";
+  private static final String TESTNG_METHOD = "org.testng.ITestNGMethod";
+
+  private FrameworkObjects() {}
+
+  /** Returns true if a descriptor of the JUnit Platform is a test, not only a container. */
+  static boolean isTest(Object descriptor) throws ReflectiveOperationException {
+    return Boolean.TRUE.equals(call(descriptor, DESCRIPTOR, "isTest"));
+  }
+
+  /** Returns the name of a descriptor of the JUnit Platform, or null if it is an engine. */
+  static @Nullable String platformName(Object descriptor) throws ReflectiveOperationException {
+    Object parent = orNull(call(descriptor, DESCRIPTOR, "getParent"));
+    if (parent == null) {
+      return null;
+    }
+    Object source = orNull(call(descriptor, DESCRIPTOR, "getSource"));
+    if (source != null && source.getClass().getName().equals(METHOD_SOURCE)) {
+      return call(source, METHOD_SOURCE, "getClassName")
+          + "#"
+          + call(source, METHOD_SOURCE, "getMethodName");
+    }
+    String shown = String.valueOf(call(descriptor, DESCRIPTOR, "getDisplayName"));
+    if (source != null && source.getClass().getName().equals(CLASS_SOURCE)) {
+      return call(source, CLASS_SOURCE, "getClassName") + (isTest(descriptor) ? "#" + shown : "");
+    }
+    String ofParent = platformName(parent);
+    return ofParent == null ? shown : ofParent + (ofParent.contains("#") ? " " : "#") + shown;
+  }
+
+  /** Returns the name of a JUnit 4 description. */
+  static String junit4Name(Object description) throws ReflectiveOperationException {
+    Object method = call(description, DESCRIPTION, "getMethodName");
+    return call(description, DESCRIPTION, "getClassName") + (method == null ? "" : "#" + method);
+  }
+
+  /** Returns the name of the method of a TestNG result, or null if it has none yet. */
+  static @Nullable String testNgName(Object result) throws ReflectiveOperationException {
+    Object method = call(result, TESTNG_RESULT, "getMethod");
+    if (method == null || !(call(method, TESTNG_METHOD, "getRealClass") instanceof Class<?> c)) {
+      return null;
+    }
+    return c.getName() + "#" + call(method, TESTNG_METHOD, "getMethodName");
+  }
+
+  /** Returns a failed result of the JUnit Platform. The test's own failure becomes the cause. */
+  static Object platformFailure(Object result, AssertionError error)
+      throws ReflectiveOperationException {
+    if (orNull(result.getClass().getMethod("getThrowable").invoke(result))
+        instanceof Throwable own) {
+      error.initCause(own);
+    }
+    return result.getClass().getMethod("failed", Throwable.class).invoke(null, error);
+  }
+
+  /** Reports the failure of a test to a JUnit 4 notifier. */
+  static void reportJunit4Failure(Object notifier, Object description, AssertionError error)
+      throws ReflectiveOperationException {
+    Class<?> failure = type(description, "org.junit.runner.notification.Failure");
+    Object reported =
+        failure
+            .getConstructor(type(description, DESCRIPTION), Throwable.class)
+            .newInstance(description, error);
+    type(description, "org.junit.runner.notification.RunNotifier")
+        .getMethod("fireTestFailure", failure)
+        .invoke(notifier, reported);
+  }
+
+  private static @Nullable Object call(Object receiver, String type, String name)
+      throws ReflectiveOperationException {
+    Method method = type(receiver, type).getMethod(name);
+    return method.invoke(receiver);
+  }
+
+  private static Class<?> type(Object near, String name) throws ClassNotFoundException {
+    return Class.forName(name, false, near.getClass().getClassLoader());
+  }
+
+  private static @Nullable Object orNull(@Nullable Object optional) {
+    return optional instanceof Optional<?> value ? value.orElse(null) : null;
+  }
+}

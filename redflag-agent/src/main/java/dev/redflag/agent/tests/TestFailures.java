@@ -1,0 +1,96 @@
+package dev.redflag.agent.tests;
+
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.Plural;
+import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.thread.TestCase;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the findings of running tests, and creates their failures. Safe for several threads. */
+public final class TestFailures {
+  /** Groups that a failure shows in full. The report has all of them. */
+  private static final int SHOWN = 3;
+
+  private record Race(RaceRecord record, Finding finding) {}
+
+  private final Map<TestCase, List<Race>> ofRunning = new IdentityHashMap<>();
+  private volatile boolean enabled;
+
+  /**
+   * Creates an empty collection.
+   *
+   * @param enabled whether tests fail from the start
+   */
+  public TestFailures(boolean enabled) {
+    this.enabled = enabled;
+  }
+
+  void enable() {
+    enabled = true;
+  }
+
+  synchronized void start(TestCase test) {
+    ofRunning.put(test, new ArrayList<>());
+  }
+
+  /** Adds a finding that fails the run to each of its tests that is still running. */
+  public synchronized void add(RaceRecord record, Finding finding) {
+    for (TestCase test : record.attribution().tests()) {
+      List<Race> races = ofRunning.get(test);
+      if (races != null) {
+        races.add(new Race(record, finding));
+      }
+    }
+  }
+
+  /** Returns the error that a finished test must fail with, or null if it caused no race. */
+  @Nullable AssertionError finish(TestCase test) {
+    List<Race> races;
+    synchronized (this) {
+      races = ofRunning.remove(test);
+    }
+    if (!enabled || races == null || races.isEmpty()) {
+      return null;
+    }
+    List<RaceGroup> groups =
+        RaceGroup.of(Findings.merge(races.stream().map(Race::finding).toList()));
+    AssertionError error = new AssertionError((Object) message(groups));
+    String lead = groups.get(0).lead().id();
+    races.stream()
+        .filter(race -> race.finding().id().equals(lead))
+        .findFirst()
+        .ifPresent(race -> error.setStackTrace(traceOf(race.record())));
+    return error;
+  }
+
+  private static String message(List<RaceGroup> groups) {
+    StringBuilder out = new StringBuilder("Data race on ");
+    out.append(RaceGroup.subject(groups.get(0).lead()));
+    if (groups.size() > 1) {
+      out.append(" and ").append(Plural.of(groups.size() - 1, "more variable"));
+    }
+    for (RaceGroup group : groups.subList(0, Math.min(groups.size(), SHOWN))) {
+      out.append('\n').append(FindingText.withoutRules(group));
+    }
+    return out.toString();
+  }
+
+  /** The stack trace of the access, so that an IDE opens the racing line. */
+  private static StackTraceElement[] traceOf(RaceRecord record) {
+    StackTraceElement[] stack = record.current().stack();
+    StackTraceElement[] own =
+        Arrays.stream(stack)
+            .filter(frame -> !Frames.isFramework(frame.getClassName()))
+            .toArray(StackTraceElement[]::new);
+    return own.length == 0 ? stack : own;
+  }
+}

@@ -1,0 +1,130 @@
+package dev.redflag.agent.tests;
+
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
+import dev.redflag.runtime.work.RunningTests;
+import dev.redflag.runtime.work.TestListener;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of test frameworks into starts and ends of tests. The JUnit Platform also
+ * reports the JUnit 4 and TestNG tests that it runs, so their own events are ignored under it.
+ */
+final class TestTracker implements TestListener {
+  private record Running(TestCase test, @Nullable Work before) {}
+
+  private interface Step<T extends @Nullable Object> {
+    T run(ThreadState t) throws ReflectiveOperationException;
+  }
+
+  private final TestFailures failures;
+
+  /** By descriptor on the JUnit Platform, and by thread in the other frameworks. */
+  private final Map<Object, Running> running = Collections.synchronizedMap(new IdentityHashMap<>());
+
+  private volatile boolean onPlatform;
+
+  TestTracker(TestFailures failures) {
+    this.failures = failures;
+  }
+
+  @Override
+  public void failRacingTests() {
+    failures.enable();
+  }
+
+  @Override
+  public void platformStarted(Object descriptor) {
+    onPlatform = true;
+    unobserved(
+        t ->
+            start(
+                t,
+                descriptor,
+                FrameworkObjects.platformName(descriptor),
+                !FrameworkObjects.isTest(descriptor)));
+  }
+
+  @Override
+  public Object platformFinished(Object descriptor, Object result) {
+    Object failed =
+        unobserved(
+            t -> {
+              AssertionError error = finish(t, descriptor);
+              return error == null ? result : FrameworkObjects.platformFailure(result, error);
+            });
+    return failed == null ? result : failed;
+  }
+
+  @Override
+  public void junit4Started(Object description) {
+    if (!onPlatform) {
+      unobserved(t -> start(t, t, FrameworkObjects.junit4Name(description), false));
+    }
+  }
+
+  @Override
+  public void junit4Finished(Object notifier, Object description) {
+    AssertionError error = onPlatform ? null : unobserved(t -> finish(t, t));
+    if (error != null) {
+      try { // the framework's listeners run with their synchronization tracked
+        FrameworkObjects.reportJunit4Failure(notifier, description, error);
+      } catch (Throwable e) {
+        Faults.caught("the failure of a test", e);
+      }
+    }
+  }
+
+  @Override
+  public void testNgSwitched(@Nullable Object result) {
+    if (!onPlatform) {
+      unobserved(
+          t -> {
+            finish(t, t);
+            return start(t, t, result == null ? null : FrameworkObjects.testNgName(result), false);
+          });
+    }
+  }
+
+  private boolean start(ThreadState t, Object key, @Nullable String name, boolean container) {
+    if (name == null) {
+      return false;
+    }
+    Work before = t.history.work;
+    TestCase test = RunningTests.start(t, name, container);
+    failures.start(test);
+    running.put(key, new Running(test, before));
+    return true;
+  }
+
+  /** Finishes a test, and returns the error that it must fail with, if any. */
+  private @Nullable AssertionError finish(ThreadState t, Object key) {
+    Running finished = running.remove(key);
+    if (finished == null) {
+      return null;
+    }
+    RunningTests.finish(t, finished.test(), finished.before());
+    return failures.finish(finished.test());
+  }
+
+  /** Runs a step with the hooks off, so that its locks do not order the program's threads. */
+  private static <T extends @Nullable Object> @Nullable T unobserved(Step<T> step) {
+    ThreadState t = Threads.current();
+    boolean before = t.inRuntime;
+    t.inRuntime = true;
+    try {
+      return step.run(t);
+    } catch (Throwable e) {
+      Faults.caught("an event of the test framework", e);
+      return null;
+    } finally {
+      t.inRuntime = before;
+    }
+  }
+}

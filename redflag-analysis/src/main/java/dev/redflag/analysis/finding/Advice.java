@@ -1,0 +1,88 @@
+package dev.redflag.analysis.finding;
+
+import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Says how to fix a finding, with advice that fits the type of the shared object. */
+@NullMarked
+public final class Advice {
+  private static final String LOCK = "guard every use, including iteration, with one lock";
+  private static final String OWN_INSTANCE =
+      "create one instance per call, or keep one per thread in a ThreadLocal";
+
+  private record Rule(Pattern type, String fix) {
+    static Rule of(String type, String fix) {
+      return new Rule(Pattern.compile(type), fix);
+    }
+
+    static Rule replace(String type, String by) {
+      return of("java\\.util\\.(" + type + ")(\\$.*)?", "use " + by + ", or " + LOCK);
+    }
+  }
+
+  /** The first rule that matches applies. */
+  private static final List<Rule> RULES =
+      List.of(
+          Rule.replace(
+              "HashMap", "a ConcurrentHashMap (or ConcurrentHashMap.newKeySet() for a set)"),
+          Rule.replace("TreeMap", "a ConcurrentSkipListMap"),
+          Rule.replace(
+              "LinkedHashMap|WeakHashMap|IdentityHashMap|EnumMap", "Collections.synchronizedMap"),
+          Rule.replace("HashSet", "ConcurrentHashMap.newKeySet()"),
+          Rule.replace("TreeSet", "a ConcurrentSkipListSet"),
+          Rule.replace("LinkedHashSet|\\w*EnumSet", "Collections.synchronizedSet"),
+          Rule.replace("ArrayList", "a CopyOnWriteArrayList or Collections.synchronizedList"),
+          Rule.replace("ArrayDeque|LinkedList", "a ConcurrentLinkedDeque or a BlockingQueue"),
+          Rule.replace("PriorityQueue", "a PriorityBlockingQueue"),
+          Rule.of(
+              "java\\.text\\.(Simple)?DateFormat",
+              "use java.time.format.DateTimeFormatter, which is immutable, or " + OWN_INSTANCE),
+          Rule.of(
+              "java\\.util\\.(Date|\\w*Calendar)",
+              "use the immutable classes of java.time, or " + OWN_INSTANCE),
+          Rule.of(
+              "java\\.util\\.regex\\.Matcher",
+              "share the Pattern, which is immutable, and create a Matcher for each call"),
+          Rule.of(
+              "java\\.util\\.SplittableRandom",
+              "give each thread its own generator from split(), or use ThreadLocalRandom"),
+          Rule.of(
+              "java\\.nio\\.\\w*Buffer",
+              "give each thread its own duplicate() or slice() of the buffer and its own range of"
+                  + " bytes, or guard every use with one lock"),
+          Rule.of(
+              "java\\.lang\\.(Abstract)?StringBuilder",
+              "give each thread its own builder, or guard every use with one lock"),
+          Rule.of(
+              "(java\\.text|java\\.security|javax\\.crypto|java\\.util\\.zip|java\\.nio\\.charset)\\..*"
+                  + "|java\\.util\\.(Formatter|Scanner|StringJoiner|StringTokenizer)",
+              OWN_INSTANCE));
+
+  private Advice() {}
+
+  /** Returns the fix as a clause, without a capital letter or a full stop. */
+  public static String of(Finding finding) {
+    FindingContext context = finding.context();
+    if (context.origin() == Origin.DEPENDENCY) {
+      return "the race is inside a dependency; upgrade it, report the race to its authors, or"
+          + " suppress the finding";
+    }
+    SharedObject object = context.object();
+    if (object != null && !object.type().equals(finding.variable())) {
+      return object.type()
+          + " does not synchronize; give each thread its own instance, or guard every use with"
+          + " one lock";
+    }
+    if (finding.kind() == Finding.Kind.OBJECT) {
+      for (Rule rule : RULES) {
+        if (rule.type().matcher(finding.variable()).matches()) {
+          return rule.fix();
+        }
+      }
+    }
+    return finding.raceClass().repair();
+  }
+}

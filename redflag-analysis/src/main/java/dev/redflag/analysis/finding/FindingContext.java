@@ -1,0 +1,86 @@
+package dev.redflag.analysis.finding;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known about a finding beyond its two accesses: whose code it is in, which tests caused
+ * it, and which object it is about.
+ *
+ * @param origin whether the project or a dependency has to fix the race
+ * @param jar file name of the dependency that contains the racing code; null for project code
+ * @param module name of the build module whose code is on the stack
+ * @param tests the tests that caused the race, sorted, as {@code com.acme.CartTest#adds}
+ * @param object the array or object that raced; null if the race is on a field of a class that was
+ *     meant to be shared
+ * @param doubt a sentence that says why the accesses may be ordered after all
+ */
+@NullMarked
+public record FindingContext(
+    Origin origin,
+    @Nullable String jar,
+    @Nullable String module,
+    List<String> tests,
+    @Nullable SharedObject object,
+    @Nullable String doubt) {
+
+  /** The context of a finding about which nothing more is known. It counts as the project's. */
+  public static final FindingContext UNKNOWN =
+      new FindingContext(Origin.PROJECT, null, null, List.of(), null, null);
+
+  private static final int MAX_TESTS = 100;
+
+  /** Who has to fix a race. */
+  public enum Origin {
+    /** The race is in the project's code, or on a non-thread-safe object that it shares. */
+    PROJECT,
+    /** The race is inside a library that is meant to be thread-safe. */
+    DEPENDENCY;
+
+    /** Returns the name of this origin in reports. */
+    public String key() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the origin with this name. An unknown name stands for the project. */
+    public static Origin ofKey(@Nullable String key) {
+      return DEPENDENCY.key().equals(key) ? DEPENDENCY : PROJECT;
+    }
+  }
+
+  /**
+   * An array, a JDK object or a library's object that threads share without synchronization.
+   *
+   * @param type its class
+   * @param place the field that holds it or, if that is not known, the method that first used it
+   * @param held whether the place is a field
+   */
+  public record SharedObject(String type, String place, boolean held) {}
+
+  public FindingContext {
+    tests = new TreeSet<>(tests).stream().limit(MAX_TESTS).map(Printable::wellFormed).toList();
+  }
+
+  /** Returns the field that holds the racing array or object, or null if it is not known. */
+  public @Nullable String holder() {
+    return (object != null && object.held()) ? object.place() : null;
+  }
+
+  /** Returns this context with more tests. */
+  public FindingContext withTests(List<String> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    TreeSet<String> all = new TreeSet<>(tests);
+    all.addAll(more);
+    return new FindingContext(origin, jar, module, List.copyOf(all), object, doubt);
+  }
+
+  /** Returns this context with another doubt. */
+  public FindingContext withDoubt(@Nullable String newDoubt) {
+    return new FindingContext(origin, jar, module, tests, object, newDoubt);
+  }
+}

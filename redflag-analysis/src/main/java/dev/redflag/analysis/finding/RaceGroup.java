@@ -1,0 +1,91 @@
+package dev.redflag.analysis.finding;
+
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The findings on one variable or one shared object. They usually have one cause and one fix, so
+ * the console and the HTML report show them as one entry.
+ *
+ * @param findings at least one, the most important first
+ */
+@NullMarked
+public record RaceGroup(List<Finding> findings) {
+  public RaceGroup {
+    findings = List.copyOf(findings);
+  }
+
+  /** Groups ranked findings. New, baselined and suppressed findings never share a group. */
+  public static List<RaceGroup> of(Collection<Finding> ranked) {
+    Map<String, List<Finding>> groups = new LinkedHashMap<>();
+    for (Finding finding : ranked) {
+      groups.computeIfAbsent(key(finding), key -> new ArrayList<>()).add(finding);
+    }
+    return groups.values().stream().map(RaceGroup::new).toList();
+  }
+
+  /** Returns a text that is equal for the findings of one group. */
+  public static String key(Finding finding) {
+    return finding.suppressed()
+        + " "
+        + finding.known()
+        + " "
+        + finding.context().origin()
+        + " "
+        + subject(finding);
+  }
+
+  /** Returns the variable, the field that holds the object, or the object with its method. */
+  public static String subject(Finding finding) {
+    SharedObject object = finding.context().object();
+    if (object != null) {
+      return object.held() ? object.place() : kindOfObject(finding) + " in " + object.place();
+    }
+    return switch (finding.kind()) {
+      case FIELD, STATIC -> NormalizedNames.className(finding.variable());
+      case ARRAY, OBJECT -> finding.variable() + " in " + firstMethod(finding);
+    };
+  }
+
+  /**
+   * Returns the type of a finding's array or JDK object. For a library's object it is the jar,
+   * because the class that the project calls differs between the findings on one object.
+   */
+  public static String kindOfObject(Finding finding) {
+    String jar = finding.context().jar();
+    return (jar != null && finding.context().origin() == FindingContext.Origin.PROJECT)
+        ? jar
+        : finding.variable();
+  }
+
+  private static String firstMethod(Finding finding) {
+    String one = NormalizedNames.place(finding.current());
+    String other = NormalizedNames.place(finding.earlier());
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  /** Returns the finding that stands for the group, with the tests of all of them. */
+  public Finding lead() {
+    Finding first = findings.get(0);
+    FindingContext context = first.context();
+    for (Finding other : others()) {
+      context = context.withTests(other.context().tests());
+    }
+    return first.withContext(context);
+  }
+
+  /** Returns the findings other than the leading one. */
+  public List<Finding> others() {
+    return findings.subList(1, findings.size());
+  }
+
+  /** Returns how often the races of this group occurred. */
+  public long count() {
+    return findings.stream().mapToLong(Finding::count).sum();
+  }
+}

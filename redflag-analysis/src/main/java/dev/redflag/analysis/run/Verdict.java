@@ -1,0 +1,42 @@
+package dev.redflag.analysis.run;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The result of a run. Only {@link #CLEAN} passes. */
+@NullMarked
+public enum Verdict {
+  /** The program was checked, and no finding fails the run. */
+  CLEAN("no finding fails the run"),
+  /** A finding fails the run. */
+  RACE("a data race was found"),
+  /** An internal error may have lost a finding. */
+  INCOMPLETE("a finding may have been lost"),
+  /** No JVM of the run checked anything. */
+  NOTHING_CHECKED("nothing was checked");
+
+  private final String reason;
+
+  Verdict(String reason) {
+    this.reason = reason;
+  }
+
+  /** Judges a run. */
+  public static Verdict of(Run run, FailurePolicy policy) {
+    if (run.findings().stream().anyMatch(policy::fails)) {
+      return RACE;
+    }
+    if (has(run, Notice.Kind.INCOMPLETE)) {
+      return INCOMPLETE;
+    }
+    return has(run, Notice.Kind.NOTHING_CHECKED) ? NOTHING_CHECKED : CLEAN;
+  }
+
+  private static boolean has(Run run, Notice.Kind kind) {
+    return run.notices().stream().anyMatch(notice -> notice.kind() == kind);
+  }
+
+  /** Returns the reason for this verdict, as a clause. */
+  public String reason() {
+    return reason;
+  }
+}

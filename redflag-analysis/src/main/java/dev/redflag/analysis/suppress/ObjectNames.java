@@ -1,0 +1,65 @@
+package dev.redflag.analysis.suppress;
+
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.analysis.finding.RaceGroup;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The names by which an {@code Object} line refers to a racing array or object: the field that
+ * holds it, {@code TYPE@CLASS} and {@code TYPE@METHOD}.
+ *
+ * <p>Whether the field is known depends on the two accesses, and those vary between runs. So a
+ * baseline must cover an object both with and without its field. A class name covers only findings
+ * without a field; otherwise it would also hide a new race on another field of that class.
+ */
+@NullMarked
+final class ObjectNames {
+  private ObjectNames() {}
+
+  /** Returns true if a finding is about an array or an object, not about one field. */
+  static boolean apply(Finding finding) {
+    return finding.context().object() != null
+        || finding.kind() == Finding.Kind.ARRAY
+        || finding.kind() == Finding.Kind.OBJECT;
+  }
+
+  /** Returns the names that cover a finding. */
+  static List<String> covering(Finding finding) {
+    String holder = finding.context().holder();
+    List<String> names = users(finding, true);
+    names.addAll(holder == null ? users(finding, false) : List.of(holder));
+    return names;
+  }
+
+  /** Returns the names that a baseline records for a finding. */
+  static List<String> recorded(Finding finding) {
+    String holder = finding.context().holder();
+    List<String> names = users(finding, false);
+    names.addAll(holder == null ? users(finding, true) : List.of(holder));
+    return names;
+  }
+
+  private static List<String> users(Finding finding, boolean withMethod) {
+    String type = NormalizedNames.className(RaceGroup.kindOfObject(finding));
+    boolean ofLibrary = !RaceGroup.kindOfObject(finding).equals(finding.variable());
+    List<String> names = new ArrayList<>();
+    for (FindingAccess access : finding.accesses()) {
+      if (!access.stack().isEmpty()) {
+        String frame = ofLibrary ? access.location() : access.stack().get(0);
+        String className = Frames.className(frame);
+        String method = Frames.method(frame).substring(className.length()).replaceFirst("^\\.", "");
+        names.add(
+            type
+                + "@"
+                + NormalizedNames.className(className)
+                + (withMethod ? "." + NormalizedNames.method(method) : ""));
+      }
+    }
+    return names;
+  }
+}

@@ -1,0 +1,237 @@
+package dev.redflag.report.text;
+
+import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Explanation;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
+import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.RaceGroup;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** One finding as text: what raced, where, why nothing ordered it, and how to fix it. */
+@NullMarked
+public final class FindingText {
+  private static final String RULE = "=".repeat(72) + "\n";
+  private static final int START_FRAMES = 10;
+  private static final int SUBMISSION_FRAMES = 3;
+  private static final int TESTS = 3;
+  private static final int OTHER_PAIRS = 3;
+
+  private final StringBuilder out = new StringBuilder(1024);
+  private final Finding finding;
+  private final boolean fold;
+
+  private FindingText(Finding finding, boolean fold) {
+    this.finding = finding;
+    this.fold = fold;
+  }
+
+  /** Returns a finding with its framework frames folded. */
+  public static String of(Finding finding) {
+    return RULE + new FindingText(finding, true).body(List.of()) + RULE;
+  }
+
+  /** Returns a finding with all of its frames. */
+  public static String unfolded(Finding finding) {
+    return RULE + new FindingText(finding, false).body(List.of()) + RULE;
+  }
+
+  /** Returns the leading finding of a group, and one line for each of the next few. */
+  public static String of(RaceGroup group) {
+    return RULE + withoutRules(group) + RULE;
+  }
+
+  /** Returns a group without the lines above and below it, for the message of a failed test. */
+  public static String withoutRules(RaceGroup group) {
+    return new FindingText(group.lead(), true).body(group.others());
+  }
+
+  /** Returns both accesses of a finding that was first printed without its earlier stack trace. */
+  public static String completion(Finding finding) {
+    FindingText text = new FindingText(finding, true);
+    text.line("Finding " + finding.id() + " occurred again, now with both stack traces");
+    text.line("Variable: " + variable(finding));
+    text.accesses();
+    return RULE + text.out + RULE;
+  }
+
+  /** Returns the variable and its kind, as the line {@code Variable:} shows them. */
+  public static String variable(Finding finding) {
+    return switch (finding.kind()) {
+      case FIELD -> finding.variable() + " (field)";
+      case STATIC -> finding.variable() + " (static field)";
+      case ARRAY -> finding.variable() + " (array, element " + finding.index() + ")";
+      case OBJECT -> finding.variable() + " (state of the object)";
+    };
+  }
+
+  /** Returns both accesses of a finding in one clause. */
+  public static String pair(Finding finding) {
+    return site(finding.current()) + " and " + site(finding.earlier());
+  }
+
+  private static String site(FindingAccess access) {
+    return access.kind()
+        + " at "
+        + (access.stack().isEmpty() ? "an unknown location" : access.stack().get(0));
+  }
+
+  private String body(List<Finding> others) {
+    line("WARNING: DATA RACE");
+    line("Variable: " + variable(finding));
+    context();
+    accesses();
+    cause(finding.current());
+    if (!finding.earlier().thread().equals(finding.current().thread())) {
+      cause(finding.earlier());
+    }
+    others(others);
+    line("");
+    line(Explanation.of(finding));
+    line(
+        "Finding "
+            + finding.id()
+            + ", "
+            + finding.raceClass().key()
+            + ": "
+            + finding.raceClass().sentence()
+            + ".");
+    line("Fix: " + Advice.of(finding) + ".");
+    if (finding.pair() != null) {
+      line("Pair: " + finding.pair());
+    }
+    return out.toString();
+  }
+
+  private void context() {
+    FindingContext context = finding.context();
+    if (context.holder() != null) {
+      line("Held in: " + context.holder());
+    }
+    if (context.jar() != null) {
+      String label =
+          context.origin() == Origin.DEPENDENCY ? "Dependency: " : "Shared object from: ";
+      line(label + context.jar());
+    }
+    List<String> tests = context.tests();
+    for (String test : tests.subList(0, Math.min(tests.size(), TESTS))) {
+      line("Test: " + test);
+    }
+    if (tests.size() > TESTS) {
+      line("      and " + Plural.of(tests.size() - TESTS, "more test"));
+    }
+  }
+
+  private void accesses() {
+    line("");
+    access(finding.current().write() ? "Write" : "Read", finding.current(), false);
+    line("");
+    String before = finding.caught() ? "At the same time, " : "Previous ";
+    access(before + finding.earlier().kind(), finding.earlier(), finding.unseen());
+  }
+
+  private void access(String kind, FindingAccess access, boolean unseen) {
+    String location =
+        finding.kind() == Finding.Kind.ARRAY
+            ? "element " + finding.index() + " of " + finding.variable()
+            : finding.variable();
+    if (unseen) {
+      line(kind + " of " + location + " by " + access.thread() + ", writing " + access.value());
+      return;
+    }
+    String value = access.seen() == null ? "" : access.seen() + ", ";
+    line(
+        kind
+            + " of "
+            + location
+            + " by thread \""
+            + access.thread()
+            + "\", "
+            + value
+            + locks(access)
+            + ":");
+    if (access.operation() != null) {
+      line("    by calling " + access.operation());
+    }
+    stack(access.stack());
+    if (access.isCut() && !(fold && endsFolded(access.stack()))) {
+      line("    (the stack trace is cut at " + access.stack().size() + " frames)");
+    }
+    if (!access.wholeStack()) {
+      line(
+          access.stack().size() > 1
+              ? "    (this stack trace is from another execution of the same line)"
+              : "    (the rest of this stack trace was not recorded)");
+    }
+  }
+
+  private static boolean endsFolded(List<String> stack) {
+    List<FoldedStack.Part> parts = FoldedStack.of(stack);
+    return parts.get(parts.size() - 1).folded();
+  }
+
+  private static String locks(FindingAccess access) {
+    if (!access.locksKnown()) {
+      return "locks not known";
+    }
+    return access.locks().isEmpty()
+        ? "holding no lock"
+        : "holding " + String.join(", ", access.locks());
+  }
+
+  private void stack(List<String> stack) {
+    for (FoldedStack.Part part : FoldedStack.of(stack)) {
+      if (fold && part.folded()) {
+        line("    ... " + part.frames().size() + " framework frames");
+      } else {
+        part.frames().forEach(frame -> line("    at " + frame));
+      }
+    }
+  }
+
+  /** Says how the thread came to make its access: by a task, or by its own start. */
+  private void cause(FindingAccess access) {
+    if (!access.context().submittedAt().isEmpty()) {
+      callers(
+          "The task in thread \"" + access.thread() + "\" was submitted at:",
+          access.context().submittedAt(),
+          SUBMISSION_FRAMES);
+    } else if (finding.showsThreadStart(access)) {
+      callers(
+          "Thread \"" + access.thread() + "\" was started at:", access.startedAt(), START_FRAMES);
+    }
+  }
+
+  private void callers(String heading, List<String> stack, int limit) {
+    List<String> callers = fold ? FoldedStack.callers(stack) : stack;
+    int shown = fold ? Math.min(callers.size(), limit) : callers.size();
+    line("");
+    line(heading);
+    callers.subList(0, shown).forEach(frame -> line("    at " + frame));
+    if (shown < callers.size()) {
+      line("    ... " + (callers.size() - shown) + " more");
+    }
+  }
+
+  private void others(List<Finding> others) {
+    if (others.isEmpty()) {
+      return;
+    }
+    line("");
+    line("Other accesses that race in the same way:");
+    for (Finding other : others.subList(0, Math.min(others.size(), OTHER_PAIRS))) {
+      line("    " + pair(other));
+    }
+    if (others.size() > OTHER_PAIRS) {
+      line("    ... " + (others.size() - OTHER_PAIRS) + " more");
+    }
+  }
+
+  /** Adds a line. Names that the program chose cannot break it or control the terminal. */
+  private void line(String text) {
+    out.append(Printable.of(text)).append('\n');
+  }
+}

@@ -1,0 +1,158 @@
+package dev.redflag.report.text;
+
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.Coverage.Unmodelled;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** The text about a whole run. Every method returns complete lines, or an empty string. */
+@NullMarked
+public record RunText(Run run, FailurePolicy policy) {
+  /** Returns the groups of findings that the console shows in full. */
+  public List<RaceGroup> shown() {
+    return RaceGroup.of(run.findings().stream().filter(policy::shows).toList());
+  }
+
+  /** Returns one block for each group of findings. */
+  public String blocks() {
+    StringBuilder out = new StringBuilder();
+    shown().forEach(group -> out.append(FindingText.of(group)));
+    return out.toString();
+  }
+
+  /** Returns true if the blocks do not show every finding, because some are grouped. */
+  public boolean groupsFindings() {
+    return shown().stream().anyMatch(group -> !group.others().isEmpty());
+  }
+
+  /** Returns one line for each group of findings, the most important first. */
+  public String list() {
+    StringBuilder out = new StringBuilder();
+    int number = 0;
+    for (RaceGroup group : shown()) {
+      Finding lead = group.lead();
+      String holder = lead.context().holder();
+      List<String> tests = lead.context().tests();
+      String line =
+          "  "
+              + ++number
+              + ". "
+              + FindingText.variable(lead)
+              + (holder == null ? "" : " in " + holder)
+              + ", "
+              + FindingText.pair(lead)
+              + (group.others().isEmpty()
+                  ? ""
+                  : ", and " + Plural.of(group.others().size(), "more pair"))
+              + (tests.isEmpty() ? "" : ", in " + tests.get(0))
+              + (tests.size() < 2 ? "" : " and " + Plural.of(tests.size() - 1, "more test"))
+              + ", "
+              + Plural.of(group.count(), "time");
+      out.append(Printable.of(line)).append('\n');
+    }
+    return out.toString();
+  }
+
+  /** Returns one line for each dependency whose findings are not shown in full. */
+  public String dependencies() {
+    Map<String, List<Finding>> byJar = new TreeMap<>();
+    for (Finding f : run.findings()) {
+      if (!f.suppressed() && !policy.shows(f)) {
+        String jar = Objects.requireNonNullElse(f.context().jar(), "a dependency");
+        byJar.computeIfAbsent(jar, key -> new ArrayList<>()).add(f);
+      }
+    }
+    StringBuilder out = new StringBuilder();
+    byJar.forEach(
+        (jar, findings) ->
+            out.append("Redflag: dependency " + Printable.of(jar) + " has ")
+                .append(Plural.of(findings.size(), "finding") + " on ")
+                .append(Plural.of(RaceGroup.of(findings).size(), "variable") + ".\n"));
+    return out.toString();
+  }
+
+  /** Returns the notices of the run, one per line. */
+  public String notices() {
+    StringBuilder out = new StringBuilder();
+    for (Notice notice : run.notices()) {
+      out.append("Redflag: ").append(Printable.of(notice.text())).append('\n');
+    }
+    return out.toString();
+  }
+
+  /**
+   * Returns a line about JDK calls that may have synchronized threads unnoticed. Calls by test
+   * frameworks and other tools are left out, because the user cannot act on them.
+   */
+  public String unmodelledCalls() {
+    List<Unmodelled> calls =
+        run.coverage().unmodelled().stream().filter(call -> !Frames.isTool(call.site())).toList();
+    if (calls.isEmpty()) {
+      return "";
+    }
+    Unmodelled first = calls.get(0);
+    return "Redflag: "
+        + Plural.of(calls.stream().mapToLong(Unmodelled::calls).sum(), "call")
+        + " may have synchronized threads in a way that is not modelled: "
+        + first.method()
+        + (first.site().isEmpty() ? "" : " at " + first.site())
+        + (calls.size() == 1 ? "" : " and " + Plural.of(calls.size() - 1, "more site"))
+        + ". The JSON report lists them under coverage.\n";
+  }
+
+  /**
+   * Returns the summary line without its line break. Scripts read its start.
+   *
+   * @param place what ran: a main class, or a number of JVMs
+   */
+  public String summary(String place) {
+    long inDependencies = 0;
+    long suspected = 0;
+    for (Finding f : run.findings()) {
+      if (!f.suppressed() && !policy.fails(f)) {
+        if (f.context().origin() == Origin.DEPENDENCY && !policy.dependencies()) {
+          inDependencies++;
+        } else {
+          suspected++;
+        }
+      }
+    }
+    List<String> passing = new ArrayList<>();
+    if (inDependencies > 0) {
+      passing.add(inDependencies + " in dependencies");
+    }
+    if (suspected > 0) {
+      passing.add(suspected + " suspected");
+    }
+    String verb =
+        inDependencies + suspected == 1 ? " does not fail the run" : " do not fail the run";
+    return "Redflag: "
+        + Plural.of(run.open(), "finding")
+        + " ("
+        + run.suppressed()
+        + " suppressed) in "
+        + place
+        + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
+  }
+
+  /** Returns everything that precedes the summary line at the end of a run. */
+  public String remarks() {
+    return dependencies() + unmodelledCalls() + notices();
+  }
+
+  /** Returns the remarks and the summary line. */
+  public String ending(String place) {
+    return remarks() + summary(place) + "\n";
+  }
+}

@@ -1,0 +1,55 @@
+package dev.redflag.runtime.thread;
+
+import org.jspecify.annotations.NullMarked;
+
+/** One execution of a test, or of a container of tests such as a test class. */
+@NullMarked
+public final class TestCase {
+  /** How many task submissions of one test record their stack trace. */
+  private static final int RECORDED_SUBMISSIONS = 256;
+
+  private final String name;
+  private final boolean container;
+
+  private final long start;
+
+  private volatile boolean running = true;
+
+  /** Updated by several threads without a lock: a lost update records one more stack trace. */
+  private int submissions;
+
+  public TestCase(String name, boolean container, long start) {
+    this.name = name;
+    this.container = container;
+    this.start = start;
+  }
+
+  /** Returns {@code com.acme.CartTest#adds} for a test method, or the name of a test class. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the epoch of the test's thread when the test started. */
+  public long start() {
+    return start;
+  }
+
+  /** Returns true if this is a test, not a container, and it has not finished. */
+  public boolean isRunningTest() {
+    return running && !container;
+  }
+
+  /** Records that the test has finished. */
+  public void finish() {
+    running = false;
+  }
+
+  /** Counts a task submission, and returns true if its stack trace should be recorded. */
+  public boolean tryRecordSubmission() {
+    if (submissions >= RECORDED_SUBMISSIONS) {
+      return false;
+    }
+    submissions++;
+    return true;
+  }
+}
