@@ -24,6 +24,9 @@ public record Jdk(Path home, int feature) {
   /** Names further JDKs, separated like a class path. */
   public static final String PROPERTY = "redflag.jdks";
 
+  /** Restricts {@link #all} to one feature version, for example 21. */
+  public static final String ONLY_PROPERTY = "redflag.jdk.only";
+
   private static final Path INSTALLED = Path.of("/usr/lib/jvm");
   private static final int OLDEST = 17;
   private static final Pattern VERSION =
@@ -43,7 +46,14 @@ public record Jdk(Path home, int feature) {
           .filter(jdk -> jdk.feature() >= OLDEST)
           .ifPresent(jdk -> found.putIfAbsent(jdk.feature(), jdk));
     }
-    return List.copyOf(found.values());
+    Integer only = Integer.getInteger(ONLY_PROPERTY);
+    if (only == null) {
+      return List.copyOf(found.values());
+    }
+    if (!found.containsKey(only)) {
+      throw new IllegalStateException("JDK " + only + " is not among " + found.values());
+    }
+    return List.of(found.get(only));
   }
 
   private static List<Path> candidates() {
