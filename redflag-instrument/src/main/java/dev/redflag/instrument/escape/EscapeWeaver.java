@@ -227,7 +227,10 @@ public final class EscapeWeaver {
               ? !method.name.equals("<init>")
               : calls.mayBeCalledByJdk(method.access, method.name, method.desc);
       boolean publishResult = fromJdk && calls.mayHold(Type.getReturnType(method.desc));
-      MethodInsnNode other = method.name.equals("<init>") ? otherConstructor(code) : null;
+      MethodInsnNode other =
+          method.name.equals("<init>") && !Uninitialized.losesThis(method)
+              ? otherConstructor(code)
+              : null;
       Set<AbstractInsnNode> fresh =
           !chosen.isEmpty() && other != null && isTop(other.owner) && !finalized
               ? FreshThis.accesses(method, className, other)

@@ -37,6 +37,9 @@ final class Body {
    */
   final Set<AbstractInsnNode> barred;
 
+  /** The calls that a constructor makes before its object is initialized. */
+  final Prologue prologue;
+
   /** Accesses that no thread but the one that runs the method can race with: not checked. */
   final Set<AbstractInsnNode> pruned;
 
@@ -154,6 +157,7 @@ final class Body {
     this.freeLocal = method.maxLocals;
     Set<AbstractInsnNode> found = Uninitialized.uses(method, plan.internalName());
     this.barred = found == null ? Collections.emptySet() : found;
+    this.prologue = Prologue.of(method, plan.internalName());
     LocalObjects local = checked ? LocalObjects.of(method, plan.internalName()) : LocalObjects.NONE;
     this.pruned = plan.prunes(Optimization.LOCAL_OBJECTS) ? local.accesses : Set.of();
     this.steps = plan.prunes(Optimization.LOCAL_ITERATORS) ? local.steps : Map.of();
@@ -176,6 +180,11 @@ final class Body {
    * method writes to it, or a frame does not name it, as tools that shrink code write frames.
    */
   boolean losesThis() {
+    return losesThis(method);
+  }
+
+  static boolean losesThis(MethodNode method) {
+    InsnList code = method.instructions;
     int known = Type.getArgumentTypes(method.desc).length + 1; // variables of a frame
     for (AbstractInsnNode insn = code.getFirst(); insn != null; insn = insn.getNext()) {
       if (insn instanceof VarInsnNode store

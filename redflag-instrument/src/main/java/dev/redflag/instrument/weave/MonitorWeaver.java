@@ -97,7 +97,9 @@ final class MonitorWeaver {
   static void guardExits(Body body) {
     for (TryCatchBlockNode block : List.copyOf(body.method.tryCatchBlocks)) {
       AbstractInsnNode exit = exitOf(block.handler);
-      if (exit != null && body.covers(block, Body.nextReal(block.handler))) {
+      if (exit != null
+          && !body.barred.contains(exit)
+          && body.covers(block, Body.nextReal(block.handler))) {
         guardExit(body, block.handler, exit, around(body, exit));
       }
     }
@@ -120,6 +122,9 @@ final class MonitorWeaver {
     if (!around.isEmpty() && frame != null) { // they need the variables that the program's has
       body.wantsFrames |= !body.expanded;
       locals = body.expanded ? frame.local : locals;
+    } else if (body.isConstructor() && frame != null) {
+      body.wantsFrames |= !body.expanded;
+      locals = body.expanded ? Prologue.localsWithMonitor(frame, monitor) : locals;
     }
     LabelNode end = new LabelNode();
     body.code.insertBefore(exit, end);

@@ -70,6 +70,47 @@ public final class Uninitialized {
     return uses;
   }
 
+  /**
+   * The instructions of a constructor that run while {@code this} is uninitialized, and those that
+   * are never reached. The frame of a handler that covers one must name the uninitialized {@code
+   * this} (JVMS 4.10.1.4).
+   */
+  static Set<AbstractInsnNode> prologue(MethodNode constructor, String owner) {
+    Set<AbstractInsnNode> prologue = Collections.newSetFromMap(new IdentityHashMap<>());
+    AbstractInsnNode[] code = constructor.instructions.toArray();
+    try {
+      Frame<BasicValue>[] frames = new Flow(new Marking(constructor)).analyze(owner, constructor);
+      for (int i = 0; i < code.length; i++) {
+        if (frames[i] == null || holdsUninitializedThis(frames[i])) {
+          prologue.add(code[i]);
+        }
+      }
+    } catch (AnalyzerException | RuntimeException e) {
+      Collections.addAll(prologue, code);
+    }
+    return prologue;
+  }
+
+  /** Whether variable 0 may not hold {@code this} everywhere in an instance method. */
+  public static boolean losesThis(MethodNode method) {
+    return Body.losesThis(method);
+  }
+
+  private static boolean holdsUninitializedThis(Frame<BasicValue> frame) {
+    BasicValue self = Marking.marked("this");
+    for (int i = 0; i < frame.getLocals(); i++) {
+      if (self.equals(frame.getLocal(i))) {
+        return true;
+      }
+    }
+    for (int i = 0; i < frame.getStackSize(); i++) {
+      if (self.equals(frame.getStack(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean isCandidate(AbstractInsnNode insn) {
     int opcode = insn.getOpcode();
     return opcode == PUTFIELD || opcode == MONITORENTER || opcode == MONITOREXIT;

@@ -2,7 +2,6 @@ package dev.redflag.instrument.weave;
 
 import static org.objectweb.asm.Opcodes.ATHROW;
 import static org.objectweb.asm.Opcodes.DUP;
-import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,17 +85,6 @@ final class WaitWeaver {
 
   /** In a constructor, no handler of ours may stand where {@code this} is uninitialized still. */
   static boolean mayHaveHandler(Body body, AbstractInsnNode insn) {
-    if (!body.isConstructor()) {
-      return true;
-    }
-    for (AbstractInsnNode i = insn.getPrevious(); i != null; i = i.getPrevious()) {
-      if (i instanceof MethodInsnNode call
-          && call.getOpcode() == INVOKESPECIAL
-          && call.name.equals("<init>")
-          && (body.plan.isOwn(call.owner) || body.plan.isSuperclass(call.owner))) {
-        return true;
-      }
-    }
-    return false;
+    return !body.prologue.contains(insn);
   }
 }
