@@ -2,6 +2,7 @@ package dev.redflag.agent.caper;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.ClassDump;
+import dev.redflag.agent.transform.HookAccess;
 import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.escape.EscapeWeaver;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
@@ -177,6 +178,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   @Override
   public byte[] weave(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
     try {
+      HookAccess.grant(host, bytes);
       return weaver
           .weave(bytes, EscapeWeaver.Kind.HIDDEN, EscapeWeaver.Chosen.NONE, counted)
           .bytes();

@@ -25,6 +25,10 @@ public final class ReferenceTransformer implements HiddenClasses.Weaver {
 
   @Override
   public byte[] weave(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
-    return instrumenter.instrumentReference(host, calls, bytes);
+    byte[] woven = instrumenter.instrumentReference(host, calls, bytes);
+    if (woven != null) {
+      HookAccess.grant(host, bytes);
+    }
+    return woven;
   }
 }
