@@ -134,6 +134,17 @@ public final class ClockMap {
     return true;
   }
 
+  /** A map with the entry of {@code own} and those of the last {@code updates} updates. */
+  ClockMap recent(int updates, int own) {
+    ClockMap recent = new ClockMap(bound);
+    for (int i = 0; i < ids.length; i++) {
+      if (ids[i] != 0 && (stamps[i] > stamp - updates || ids[i] == own)) {
+        recent.raise(ids[i], clocks[i], own);
+      }
+    }
+    return recent;
+  }
+
   private void dropOldest(int own) {
     int[] sorted = new int[size];
     int n = 0;

@@ -11,8 +11,13 @@ import dev.redflag.runtime.thread.ThreadState;
  * (section 2.2).
  */
 abstract class ConcurrencyDetector extends Detector {
-  /** All threads seen, for the counters. Guarded by this object's monitor. */
-  private RaceTrackThread threads;
+  /**
+   * The head of the list of living threads, for the counters. It is no thread itself: it holds the
+   * sums of those that have ended. Guarded by this object's monitor.
+   */
+  private final RaceTrackThread threads = new RaceTrackThread(-1);
+
+  private final EndedClocks endedClocks = new EndedClocks();
 
   /** The last id that was given to a thread. Guarded likewise. */
   private int lastId;
@@ -30,8 +35,12 @@ abstract class ConcurrencyDetector extends Detector {
 
   private synchronized RaceTrackThread make(ThreadState t) {
     RaceTrackThread made = new RaceTrackThread(++lastId);
-    made.next = threads;
-    threads = made;
+    made.next = threads.next;
+    made.previous = threads;
+    if (made.next != null) {
+      made.next.previous = made;
+    }
+    threads.next = made;
     t.detectorState = made;
     return made;
   }
@@ -75,7 +84,7 @@ abstract class ConcurrencyDetector extends Detector {
         merged.merge(known, me.id);
         sync.clock = merged;
       }
-      sync.releaser = me;
+      sync.releaser = me.id;
     } finally {
       if (!locked) {
         object.unlock();
@@ -91,9 +100,9 @@ abstract class ConcurrencyDetector extends Detector {
     }
     object.lock();
     try {
-      if (sync.releaser == of(t)) { // else another thread released since
+      if (sync.releaser == of(t).id) { // else another thread released since
         sync.clock = sync.before;
-        sync.releaser = null;
+        sync.releaser = 0;
       }
     } finally {
       object.unlock();
@@ -115,9 +124,31 @@ abstract class ConcurrencyDetector extends Detector {
   public void end(ThreadState t, SyncObject ended) {
     release(t, ended, EdgeKind.EDGE);
     ended.clock = t.releaseClock();
+    RaceTrackThread me = of(t);
+    me.dropped += endedClocks.add(ended, me.id);
+    retire(me);
   }
 
-  /** The head of the list of all threads seen. */
+  @Override
+  public void notStarted(ThreadState child) {
+    retire(of(child));
+  }
+
+  /** Takes a thread out of the list and keeps only its counters. */
+  private synchronized void retire(RaceTrackThread gone) {
+    if (gone.previous == null) {
+      return;
+    }
+    gone.previous.next = gone.next;
+    if (gone.next != null) {
+      gone.next.previous = gone.previous;
+    }
+    gone.previous = null;
+    gone.next = null;
+    threads.takeCounters(gone);
+  }
+
+  /** The head of the list of threads; to be walked under this object's monitor. */
   final synchronized RaceTrackThread threads() {
     return threads;
   }

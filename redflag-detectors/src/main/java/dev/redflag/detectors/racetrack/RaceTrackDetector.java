@@ -501,14 +501,16 @@ public class RaceTrackDetector extends ConcurrencyDetector {
     long atObjectLevel = 0;
     long inExclusive0 = 0;
     long dropped = 0;
-    for (RaceTrackThread t = threads(); t != null; t = t.next) {
-      ticks += t.ticks;
-      objects += t.objects;
-      refined += t.refined;
-      accesses += t.accesses;
-      atObjectLevel += t.atObjectLevel;
-      inExclusive0 += t.inExclusive0;
-      dropped += t.dropped + t.clock.dropped();
+    synchronized (this) {
+      for (RaceTrackThread t = threads(); t != null; t = t.next) {
+        ticks += t.ticks;
+        objects += t.objects;
+        refined += t.refined;
+        accesses += t.accesses;
+        atObjectLevel += t.atObjectLevel;
+        inExclusive0 += t.inExclusive0;
+        dropped += t.dropped + t.clock.dropped();
+      }
     }
     return new String[] {
       "thread clock ticks", Long.toString(ticks),

@@ -14,7 +14,7 @@ final class RaceTrackSync extends WeakReference<SyncObject> {
   /** What was published before the last release, and who made that. Under the same lock. */
   ClockMap before;
 
-  RaceTrackThread releaser;
+  int releaser;
 
   /** Index of the lockset of this lock alone; zero where it is not known yet. Racy. */
   private int indexAlone;

@@ -66,11 +66,25 @@ final class RaceTrackThread {
   /** Next of the detector's list of threads. */
   RaceTrackThread next;
 
+  /** The previous one in that list; null once the thread has ended. */
+  RaceTrackThread previous;
+
   RaceTrackThread(int id) {
     this.id = id;
     exclusive0 = RaceTrackEncoding.of(RaceTrackEncoding.EXCLUSIVE0, id, 0);
     clock.raise(id, 1, id);
     begin();
+  }
+
+  /** Adds the counters of a thread that has ended to these. */
+  void takeCounters(RaceTrackThread ended) {
+    ticks += ended.ticks;
+    dropped += ended.dropped + ended.clock.dropped();
+    accesses += ended.accesses;
+    atObjectLevel += ended.atObjectLevel;
+    inExclusive0 += ended.inExclusive0;
+    objects += ended.objects;
+    refined += ended.refined;
   }
 
   /** The thread's clock has ticked. */
