@@ -102,6 +102,14 @@ public final class Values {
     if (leftOut) {
       return Seen.NOTHING;
     }
+    try {
+      return read(holder, index, site, moment);
+    } catch (RuntimeException | LinkageError | VirtualMachineError e) {
+      return Seen.NOTHING; // the race is reported without its values
+    }
+  }
+
+  private static Seen read(Object holder, int index, int site, Moment moment) {
     String there = index < 0 ? field(holder, site) : element(holder, index);
     if (there == null) {
       return Seen.NOTHING;

@@ -18,7 +18,10 @@ public final class FieldContent {
     if (type == 'C' || type == 'L' || type == '[') {
       return null;
     }
-    long offset = Memory.U.objectFieldOffset(declaring, field.name());
+    long offset =
+        field.isStatic()
+            ? StaticOffsets.of(declaring, field.name())
+            : Memory.U.objectFieldOffset(declaring, field.name());
     return switch (type) {
       case 'Z' -> Memory.U.getBoolean(base, offset) ? "true" : "false";
       case 'B' -> Integer.toString(Memory.U.getByte(base, offset));

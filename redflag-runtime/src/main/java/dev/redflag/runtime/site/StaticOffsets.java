@@ -1,0 +1,39 @@
+package dev.redflag.runtime.site;
+
+import dev.redflag.runtime.lockfree.Memory;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the offset of a static field in its {@code Class} object.
+ *
+ * <p>Up to JDK 25, {@code Unsafe.objectFieldOffset(Class, String)} also finds static fields. Later
+ * JDKs refuse them (JDK-8361300). Reflection works everywhere, but it loads the types of all fields
+ * of the class, so it is only the fallback.
+ */
+@NullMarked
+final class StaticOffsets {
+  /** Whether the lookup by name has failed once. Racy: a stale value only repeats the attempt. */
+  private static boolean refused;
+
+  private StaticOffsets() {}
+
+  /**
+   * Returns the offset.
+   *
+   * @throws LinkageError if the field, or the type of another field of the class, is missing
+   */
+  static long of(Class<?> declaring, String name) {
+    if (!refused) {
+      try {
+        return Memory.U.objectFieldOffset(declaring, name);
+      } catch (InternalError | IllegalArgumentException e) {
+        refused = true;
+      }
+    }
+    try {
+      return Memory.U.staticFieldOffset(declaring.getDeclaredField(name));
+    } catch (NoSuchFieldException e) {
+      throw new NoSuchFieldError(name);
+    }
+  }
+}
