@@ -25,6 +25,7 @@ public final class ArmedSite {
   /** A field as found in a class. All final: it is published by a race of our own. */
   private static final class Bound {
     final Class<?> named;
+    final Class<?> declaring;
     final Object statics;
     final long offset;
     final String variable;
@@ -32,7 +33,14 @@ public final class ArmedSite {
     /** Why it cannot race, as the end of a sentence; else null. */
     final String safe;
 
-    Bound(Class<?> named, Object statics, long offset, String variable, String safe) {
+    Bound(
+        Class<?> named,
+        Class<?> declaring,
+        Object statics,
+        long offset,
+        String variable,
+        String safe) {
+      this.declaring = declaring;
       this.named = named;
       this.statics = statics;
       this.offset = offset;
@@ -73,7 +81,8 @@ public final class ArmedSite {
               base.getClass().getComponentType().descriptorString().charAt(0),
               LocationKind.ARRAY,
               base.getClass().getTypeName(),
-              index);
+              index,
+              true);
     }
     Bound b = bound;
     if (b == null || !(site.isStatic() ? b.named == base : b.named.isInstance(base))) {
@@ -82,13 +91,18 @@ public final class ArmedSite {
     if (b.safe != null) {
       return null;
     }
+    boolean initialized = !site.isStatic() || !Memory.U.shouldBeInitialized(b.declaring);
+    if (!initialized && Initializers.isRunning()) {
+      return null; // every other thread's access waits until the class is initialized
+    }
     return new Place(
         site.isStatic() ? b.statics : base,
         b.offset,
         site.descriptor().charAt(0),
         site.isStatic() ? LocationKind.STATIC : LocationKind.FIELD,
         b.variable,
-        -1);
+        -1,
+        initialized);
   }
 
   /**
@@ -149,7 +163,7 @@ public final class ArmedSite {
   }
 
   private static Bound unknown(Class<?> named) {
-    return new Bound(named, null, -1, null, "its field cannot be found");
+    return new Bound(named, named, null, -1, null, "its field cannot be found");
   }
 
   private static Bound bound(Class<?> named, Field f) {
@@ -162,6 +176,7 @@ public final class ArmedSite {
     boolean isStatic = Modifier.isStatic(modifiers);
     return new Bound(
         named,
+        f.getDeclaringClass(),
         isStatic ? Memory.U.staticFieldBase(f) : null,
         isStatic ? Memory.U.staticFieldOffset(f) : Memory.U.objectFieldOffset(f),
         variable,

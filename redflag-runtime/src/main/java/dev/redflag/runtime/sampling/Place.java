@@ -24,7 +24,18 @@ public final class Place {
   /** Index of the element, or -1. */
   public final int index;
 
-  Place(Object holder, long offset, char type, LocationKind kind, String variable, int index) {
+  /** False for a static field whose class initializer may still write it. */
+  private final boolean initialized;
+
+  Place(
+      Object holder,
+      long offset,
+      char type,
+      LocationKind kind,
+      String variable,
+      int index,
+      boolean initialized) {
+    this.initialized = initialized;
     this.holder = holder;
     this.offset = offset;
     this.type = type;
@@ -62,9 +73,9 @@ public final class Place {
     };
   }
 
-  /** Whether two snapshots of this memory differ. */
+  /** Whether two snapshots of this memory differ, and no class initializer can be the cause. */
   public boolean changed(Object before, Object after) {
-    return isReference() ? before != after : !before.equals(after);
+    return initialized && (isReference() ? before != after : !before.equals(after));
   }
 
   /** Whether what lies there is a reference. */
