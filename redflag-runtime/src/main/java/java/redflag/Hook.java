@@ -3,6 +3,7 @@ package java.redflag;
 import dev.redflag.runtime.bulk.BulkCalls;
 import dev.redflag.runtime.bulk.LockedArrays;
 import dev.redflag.runtime.hook.AccessHooks;
+import dev.redflag.runtime.hook.AtomicValueHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
 import dev.redflag.runtime.hook.ElementHooks;
@@ -14,6 +15,7 @@ import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.hook.SyncHooks;
+import dev.redflag.runtime.hook.UnmodelledHooks;
 import dev.redflag.runtime.rule.Stamps;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.state.CallReceivers;
@@ -1287,10 +1289,28 @@ public final class Hook {
     CellHooks.leave(false, false);
   }
 
+  /** Before a call that may access the value of an atomic variable; {@code index} may be -1. */
+  @Hidden
+  public static void atomicCalling(Object receiver, int index, int kind, int site) {
+    AtomicValueHooks.before(receiver, index, kind, site);
+  }
+
+  /** After a call that has read or updated the value of an atomic variable. */
+  @Hidden
+  public static void atomicCalled() {
+    AtomicValueHooks.after();
+  }
+
   /** Before a call of a JDK method that may order threads and has no rule. */
   @Hidden
   public static void unmodelled(int number) {
     CallHooks.unmodelled(number);
+  }
+
+  /** At a JDK call without a rule that may release (no name) or acquire on a channel. */
+  @Hidden
+  public static void possibleEdge(Object channel, String acquiringCall) {
+    UnmodelledHooks.record(channel, acquiringCall);
   }
 
   /** Before code of the JDK waits on a monitor, or any code parks or unparks a thread. */

@@ -112,6 +112,15 @@ class CorpusIT {
         complaints.add("wrote " + actual.stdout() + " and not " + expected.stdout());
       }
       complaints.addAll(program.complaints(findings.get(program.mainClass())));
+      for (Findings.Finding finding : findings.get(program.mainClass())) {
+        if (!finding.confidence().equals("proved") && !program.isLabelled(finding)) {
+          complaints.add(
+              "only suspected: "
+                  + finding.variable()
+                  + " at "
+                  + finding.linesIn(program.source().getFileName().toString()));
+        }
+      }
       return complaints;
     }
 

@@ -60,6 +60,7 @@ class LayersTest {
               || p.equals("java.lang.runtime")
               || p.equals("jdk.internal.misc")
               || p.equals("jdk.internal.vm.annotation")
+              || p.equals("org.jspecify.annotations") // ignored by the JVM where they are missing
               || COLLECTIONS.contains(c.getBaseComponentType().getName())
               || WALKED.contains(c.getBaseComponentType().getName());
         });
@@ -94,11 +95,14 @@ class LayersTest {
           .layer("work")
           .definedBy("dev.redflag.runtime.work..")
           .layer("race")
-          .definedBy("dev.redflag.runtime.race..")
+          .definedBy("dev.redflag.runtime.race..", "dev.redflag.runtime.doubt..")
           .layer("detector")
           .definedBy("dev.redflag.runtime.detector..")
           .layer("rule")
-          .definedBy("dev.redflag.runtime.rule..", "dev.redflag.runtime.state..")
+          .definedBy(
+              "dev.redflag.runtime.rule..",
+              "dev.redflag.runtime.state..",
+              "dev.redflag.runtime.net..")
           .layer("hook")
           .definedBy("dev.redflag.runtime.hook..")
           .layer("woven")

@@ -13,9 +13,12 @@ import java.util.Set;
  * # comment
  * muted CLASS…        methods of these are muted where a quiet class calls them
  * CLASS [CLASS…]      a quiet class, and what else is muted in it
+ * CLASS only CLASS…   a class in which nothing else is muted
  * </pre>
  */
 public final class QuietClasses {
+  private static final String ONLY = "only";
+
   private final Set<String> muted = new HashSet<>();
   private final Map<String, Set<String>> quiet = new LinkedHashMap<>();
 
@@ -63,7 +66,8 @@ public final class QuietClasses {
   /** Whether calls by one class of the methods of another are muted; by internal names. */
   public boolean mutes(String caller, String called) {
     Set<String> more = quiet.get(caller);
-    return more != null && (muted.contains(called) || more.contains(called));
+    return more != null
+        && (more.contains(called) || (muted.contains(called) && !more.contains(ONLY)));
   }
 
   /** Whether methods of a class are muted wherever a quiet class calls them. */

@@ -14,8 +14,10 @@ import java.util.Map;
 public final class RuleSet {
   /** The files of the JDK's rules, in {@code dev/redflag/rules}. */
   static final String[] FILES = {
+    "java.awt.rules",
     "java.io.rules",
     "java.lang.rules",
+    "java.net.rules",
     "java.util.rules",
     "java.util.concurrent.rules",
     "java.util.concurrent.atomic.rules",

@@ -123,6 +123,28 @@ public enum Verb {
   INTERRUPTED(1),
   /** Finds that the initialization of a class has failed, which the receiver, an error, names. */
   FAILED_INITIALIZER(0),
+  /** Begins to connect the receiver, a socket, to an address. */
+  CONNECT(1),
+  /** Has finished connecting a socket, if its ports are known. */
+  CONNECTED(1),
+  /** Has accepted a socket: acquires what its peer released before it connected. */
+  ACCEPTED(1),
+  /** Writes to a socket: a release to its peer. */
+  SEND(1),
+  /** Shuts down the output of a socket. */
+  SEND_END(1),
+  /** Closes a socket. */
+  DISCONNECT(1),
+  /** Has read from a socket: acquires what its peer sent. */
+  RECEIVE(1),
+  /**
+   * Has met the end of a socket's input: acquires what its peer sent, and its shutdown or close.
+   */
+  RECEIVE_END(1),
+  /** May release on an object at the start: races across this edge are suspected, not proved. */
+  MAY_RELEASE(1),
+  /** May acquire on an object at the end: races across this edge are suspected, not proved. */
+  MAY_ACQUIRE(1),
   /** Mutes the rules of the methods called inside. */
   MUTE(0),
   /** The class's own monitors order, as its documentation says. */

@@ -29,4 +29,12 @@ class QuietClassesTest {
         .isInstanceOf(RuleSyntaxException.class)
         .hasMessage("test.quiet:3: b.Cache stands there twice.");
   }
+
+  @Test
+  void onlyExcludesTheCommonClasses() {
+    QuietClasses quiet = new QuietClasses();
+    quiet.add("test", "muted a.Lock\nb.Client only a.Counter");
+    assertThat(quiet.mutes("b/Client", "a/Counter")).isTrue();
+    assertThat(quiet.mutes("b/Client", "a/Lock")).isFalse();
+  }
 }

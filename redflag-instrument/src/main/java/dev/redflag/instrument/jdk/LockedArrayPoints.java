@@ -11,6 +11,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -58,8 +59,10 @@ final class LockedArrayPoints {
         if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
           before(insn, opcode, false);
         }
-      } else if (opcode == Opcodes.MONITORENTER) {
+      } else if (opcode == Opcodes.MONITORENTER || callsInternalLock(insn, "lock")) {
         taken(insn);
+      } else if (callsInternalLock(insn, "unlock")) {
+        beforeUnlock(insn);
       } else if (opcode == Opcodes.MONITOREXIT) {
         int next = next(insn);
         if (next >= Opcodes.IRETURN && next <= Opcodes.RETURN) {
@@ -75,11 +78,40 @@ final class LockedArrayPoints {
   }
 
   private static int next(AbstractInsnNode insn) {
+    AbstractInsnNode next = following(insn);
+    return next == null ? -1 : next.getOpcode();
+  }
+
+  private static AbstractInsnNode following(AbstractInsnNode insn) {
     AbstractInsnNode next = insn.getNext();
     while (next != null && next.getOpcode() < 0) {
       next = next.getNext();
     }
-    return next == null ? -1 : next.getOpcode();
+    return next;
+  }
+
+  /** JDK 19 to 23 guard most streams by such a lock, which is treated here like a monitor. */
+  private static boolean callsInternalLock(AbstractInsnNode insn, String name) {
+    return insn instanceof MethodInsnNode call
+        && call.owner.equals("jdk/internal/misc/InternalLock")
+        && call.name.equals(name);
+  }
+
+  /** Weaves the unlock in a {@code finally} block that is followed by the return of a count. */
+  private void beforeUnlock(AbstractInsnNode unlock) {
+    if (effect.kind() == Kind.READ
+        || !(following(unlock) instanceof VarInsnNode count)
+        || next(count) != Opcodes.IRETURN) {
+      return;
+    }
+    InsnList code = new InsnList();
+    MethodVisitor v = emitter(code); //                                lock
+    v.visitInsn(Opcodes.DUP);
+    v.visitVarInsn(Opcodes.ILOAD, count.var);
+    v.visitInsn(Opcodes.SWAP); //                                      lock count lock
+    v.visitVarInsn(Opcodes.ALOAD, local(effect.range().array())); //   lock count lock array
+    HookCalls.hook(v, "lockedEnded", "(ILjava/lang/Object;Ljava/lang/Object;)V");
+    method.instructions.insertBefore(unlock, code);
   }
 
   /** Weaves the taking of a monitor. */

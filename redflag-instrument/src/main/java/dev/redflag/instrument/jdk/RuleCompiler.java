@@ -72,6 +72,16 @@ final class RuleCompiler {
         case INTERRUPT -> b.interrupt(path(row, a, 0));
         case FAILED_INITIALIZER -> b.failedInitializer();
         case INTERRUPTED -> b.interrupted(path(row, a, 0), a.condition());
+        case CONNECT -> b.connect(path(row, a, 0));
+        case CONNECTED -> b.connected(path(row, a, 0));
+        case ACCEPTED -> b.accepted(path(row, a, 0));
+        case SEND -> b.send(path(row, a, 0), false);
+        case SEND_END -> b.send(path(row, a, 0), true);
+        case DISCONNECT -> b.disconnect(path(row, a, 0));
+        case RECEIVE -> b.receive(path(row, a, 0), false, a.condition(), exceptions(a));
+        case RECEIVE_END -> b.receive(path(row, a, 0), true, a.condition(), exceptions(a));
+        case MAY_RELEASE -> b.mayRelease(path(row, a, 0));
+        case MAY_ACQUIRE -> b.mayAcquire(path(row, a, 0), a.condition(), describe(row, a));
         case READ -> {
           if (row.point() != null) {
             b.readAtPoint(path(row, a, 0), a.condition());
@@ -90,6 +100,16 @@ final class RuleCompiler {
     boolean needsEntry = b.needsEntry() || argument > 0;
     boolean needsExit = b.needsExit() || argument > 0;
     return new WovenRule(b.register(), argument, needsEntry, needsExit, row, cell);
+  }
+
+  /**
+   * Names a call for reports: by the name of its global object if it has one, else by its method.
+   */
+  private static String describe(Row row, Action a) {
+    String object = a.objects().get(0);
+    return object.startsWith("global.")
+        ? "a call on a " + object.substring("global.".length())
+        : "a call of " + row.className() + "." + row.methods().get(0).name();
   }
 
   private static String[] exceptions(Action a) {

@@ -53,6 +53,11 @@ public final class ClassPlan {
   /** What of the class's code cannot synchronize. */
   private QuietCode quiet;
 
+  /** The class file, until {@link #namesPlainMethods()} has searched it. */
+  private byte[] unsearched;
+
+  private boolean namesPlainMethods;
+
   /** The same, and what of it comes to an end. */
   private QuietCode brief;
 
@@ -177,8 +182,18 @@ public final class ClassPlan {
     return UnmodelledCalls.place(record.name, method, sourceFile, line);
   }
 
+  /** Whether the class may call {@code getPlain} or {@code setPlain}; found when first asked. */
+  boolean namesPlainMethods() {
+    if (unsearched != null) {
+      namesPlainMethods = AtomicValueWeaver.namesPlainMethods(unsearched);
+      unsearched = null;
+    }
+    return namesPlainMethods;
+  }
+
   /** Takes the class file of the class that is about to be woven. */
   void code(byte[] bytes) {
+    unsearched = bytes;
     quiet = new QuietCode(this, bytes);
     brief = quiet.brief();
   }

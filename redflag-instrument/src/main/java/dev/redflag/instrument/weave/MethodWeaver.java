@@ -170,6 +170,7 @@ final class MethodWeaver {
       StateCallWeaver.weave(body, insn, tables.states());
       ArrayCallWeaver.weave(body, insn, tables.arrays());
       IndirectCallWeaver.weave(body, insn);
+      AtomicValueWeaver.weave(body, insn);
     }
     if (body.plan.scope().unmodelled().has(insn.owner, insn.name)) {
       String method = insn.owner.replace('/', '.') + "." + insn.name;
@@ -178,6 +179,7 @@ final class MethodWeaver {
           .push(UnmodelledCalls.number(method, place))
           .call(Hooks.UNMODELLED);
     }
+    PossibleEdgeWeaver.weave(body, insn);
     HandleWeaver.weave(body, insn);
     InitializationWeaver.weave(body, insn);
     CallWeaver.weave(body, insn);

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -53,6 +54,10 @@ final class StampWeaver {
   private final AbstractInsnNode[] code;
   private final List<Edge> edges = new ArrayList<>();
   private final List<Kept> kept = new ArrayList<>();
+
+  /** Calls whose stamp the method never validates and hands to nobody. */
+  private final List<MethodInsnNode> discarded = new ArrayList<>();
+
   private final List<Integer> sites = new ArrayList<>();
 
   /** Null until a stamp is met. */
@@ -64,9 +69,7 @@ final class StampWeaver {
     this.code = code;
     try {
       for (AbstractInsnNode insn : code) {
-        if (insn instanceof MethodInsnNode call
-            && GIVING.contains(call.name)
-            && !body.isConstructor()) {
+        if (insn instanceof MethodInsnNode call && GIVING.contains(call.name)) {
           follow(call);
         }
       }
@@ -80,21 +83,47 @@ final class StampWeaver {
     if (next.getOpcode() == Opcodes.GOTO) { // s = wanted ? stamp : 0
       next = Body.nextReal(((JumpInsnNode) next).label);
     }
-    if (next.getOpcode() == Opcodes.DUP2) { // (s = stamp) != 0
+    boolean copied = next.getOpcode() == Opcodes.DUP2; // (s = stamp) != 0
+    if (copied) {
       next = Body.nextReal(next);
     }
+    boolean unused;
     if (next.getOpcode() == Opcodes.LSTORE) {
-      follow(body.code.indexOf(next));
+      boolean validated = follow(body.code.indexOf(next));
+      unused =
+          !validated
+              && isConfined(((VarInsnNode) next).var)
+              && (!copied || ignores(Body.nextReal(next)));
+    } else {
+      unused = !copied && ignores(next);
+    }
+    // A wrapper with the same method name may remember the stamp itself.
+    if (unused && call.owner.equals("java/util/concurrent/locks/StampedLock")) {
+      discarded.add(call);
     }
   }
 
-  private void follow(int store) throws AnalyzerException {
+  /** Whether an instruction drops, prints or merely tests the stamp on top of the stack. */
+  private static boolean ignores(AbstractInsnNode next) {
+    if (next instanceof MethodInsnNode call) {
+      return call.owner.equals("java/io/PrintStream") || NOT_LOOKING.contains(call.name);
+    }
+    if (next instanceof InvokeDynamicInsnNode dynamic) {
+      return dynamic.bsm.getOwner().equals("java/lang/invoke/StringConcatFactory");
+    }
+    return next.getOpcode() == Opcodes.POP2
+        || (next.getOpcode() == Opcodes.LCONST_0
+            && Body.nextReal(next).getOpcode() == Opcodes.LCMP);
+  }
+
+  /** Follows a stamp from its store, and returns whether a validation may follow. */
+  private boolean follow(int store) throws AnalyzerException {
     if (frames == null) {
       frames = new Flow().analyze(body.plan.internalName(), body.method);
     }
     VarInsnNode into = (VarInsnNode) code[store];
     BitSet live = live(into.var);
-    if (live.get(store + 1)) {
+    if (live.get(store + 1) && !body.isConstructor()) {
       List<AbstractInsnNode> ends = new ArrayList<>();
       for (Edge edge : edges) {
         if (live.get(edge.from) && !live.get(edge.to)) {
@@ -106,6 +135,7 @@ final class StampWeaver {
       }
       kept.add(new Kept(into, isConfined(into.var), ends));
     }
+    return live.get(store + 1);
   }
 
   /** Not in a handler that covers itself, as of {@code finally}: C1 compiles no call there. */
@@ -163,11 +193,9 @@ final class StampWeaver {
   }
 
   private static boolean usesUp(AbstractInsnNode next) {
-    return next instanceof MethodInsnNode call
-        ? call.name.equals("validate")
-            || call.name.startsWith("tryConvertTo")
-            || NOT_LOOKING.contains(call.name)
-        : next.getOpcode() == Opcodes.LCONST_0 && Body.nextReal(next).getOpcode() == Opcodes.LCMP;
+    return ignores(next)
+        || (next instanceof MethodInsnNode call
+            && (call.name.equals("validate") || call.name.startsWith("tryConvertTo")));
   }
 
   private static boolean mayValidate(MethodInsnNode call) {
@@ -181,6 +209,16 @@ final class StampWeaver {
 
   /** Weaves starts and ends; before the hooks of accesses, which are to stand behind an end. */
   void weave() {
+    for (MethodInsnNode call : discarded) {
+      int site = body.site(null, null, null);
+      Emitter.after(body.code, call) //    stamp
+          .op(Opcodes.DUP2)
+          .push(1)
+          .push(site) //                   stamp stamp confined site
+          .call(Hooks.STAMP_KEPT)
+          .push(site)
+          .call(Hooks.STAMP_DONE); //      stamp
+    }
     for (Kept stamp : kept) {
       int site = body.site(null, null, null);
       sites.add(site);

@@ -31,7 +31,7 @@ import org.objectweb.asm.tree.analysis.BasicVerifier;
 final class JdkImage {
   private static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
-  private final int feature;
+  final int feature;
   private final Path modules;
   private final Map<String, List<ClassFile>> known = new HashMap<>();
   private final Map<String, ClassNode> nodes = new HashMap<>();
@@ -95,7 +95,8 @@ final class JdkImage {
   private List<ClassFile> find(String name) throws IOException {
     List<ClassFile> found = new ArrayList<>();
     int slash = name.lastIndexOf('/');
-    for (String module : List.of("java.base", "java.logging", "java.net.http")) {
+    for (String module :
+        List.of("java.base", "java.logging", "java.net.http", "java.desktop", "jdk.httpserver")) {
       Path folder = modules.resolve(module).resolve(name.substring(0, slash));
       if (!name.endsWith("*")) {
         Path file = folder.resolve(name.substring(slash + 1) + ".class");

@@ -22,6 +22,9 @@ import org.objectweb.asm.tree.MethodNode;
  * are not there are noted.
  */
 final class ReviewedMethods {
+  /** Marks a line for methods of JDK 21, which need not be installed. */
+  private static final String ONLY_IN_21 = "(21)";
+
   private final Map<String, Set<String>> excused = new HashMap<>();
   private final Set<String> used = new HashSet<>();
   private final Set<String> open = new TreeSet<>();
@@ -33,7 +36,12 @@ final class ReviewedMethods {
         String bare = line.strip();
         if (!bare.isEmpty() && !bare.startsWith("#")) {
           List<String> words = new ArrayList<>(List.of(bare.split(" +")));
-          excused.computeIfAbsent(words.remove(0), key -> new HashSet<>()).addAll(words);
+          boolean onlyIn21 = words.remove(ONLY_IN_21);
+          String type = words.remove(0);
+          excused.computeIfAbsent(type, key -> new HashSet<>()).addAll(words);
+          if (onlyIn21) {
+            words.forEach(name -> used.add(type + " " + name));
+          }
         }
       }
     } catch (IOException e) {

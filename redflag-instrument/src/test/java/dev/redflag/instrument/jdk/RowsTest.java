@@ -49,7 +49,7 @@ class RowsTest {
     List<String> missing = new ArrayList<>();
     for (Row row : RULES.rows()) {
       for (MethodPattern m : row.methods()) {
-        if (!isSomewhere(row, m)) {
+        if (canBeChecked(row) && !isSomewhere(row, m)) {
           missing.add(row.place() + ": " + row.className() + "." + m);
         }
       }
@@ -75,6 +75,12 @@ class RowsTest {
     assertThat(unknown).isEmpty();
   }
 
+  /** {@code StructuredTaskScope} is a class with code of its own only in JDK 21. */
+  private static boolean canBeChecked(Row row) {
+    boolean onlyIn21 = row.className().matches(".*\\.StructuredTaskScope(\\$.*)?");
+    return !onlyIn21 || JDKS.stream().anyMatch(jdk -> jdk.feature == 21);
+  }
+
   private static boolean isSomewhere(Row row, MethodPattern m) throws IOException {
     for (JdkImage jdk : JDKS) {
       for (JdkImage.ClassFile c : jdk.classes(row.internalName())) {
@@ -93,7 +99,7 @@ class RowsTest {
   void eachPointIsInAMethodOfAJdk() throws IOException {
     List<String> missing = new ArrayList<>();
     for (Row row : RULES.rows()) {
-      if (row.point() == null) {
+      if (row.point() == null || !canBeChecked(row)) {
         continue;
       }
       for (MethodPattern m : row.methods()) {

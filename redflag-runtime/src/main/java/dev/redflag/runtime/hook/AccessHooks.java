@@ -387,7 +387,7 @@ public final class AccessHooks {
     return index < shadow.length() && checkTable(t, shadow, index, site, write, atomic);
   }
 
-  private static boolean checkTable(
+  static boolean checkTable(
       ThreadState t, TableShadow shadow, int location, int site, boolean write, boolean atomic) {
     if (!shadow.findsRoom(location)) {
       return false;

@@ -54,6 +54,9 @@ public final class CellHooks {
     t.inRuntime = true;
     try {
       SyncObject sync = index < 0 ? t.objects.syncOf(self) : Cells.get(self, index);
+      if (t.writingByHandle) {
+        HandleHooks.leave(t);
+      }
       sync.lock();
       t.writing = sync;
     } catch (Throwable error) {
@@ -106,6 +109,9 @@ public final class CellHooks {
     try {
       SyncObject sync = syncOf(target, updater, true);
       if (sync != null) {
+        if (t.writingByHandle) {
+          HandleHooks.leave(t);
+        }
         sync.lock();
         t.writing = sync;
       }
@@ -194,7 +200,7 @@ public final class CellHooks {
   private static void done(boolean acquires, boolean releases) {
     ThreadState t = Threads.current();
     SyncObject sync = t.writing;
-    if (sync == null || t.inRuntime) {
+    if (sync == null || t.inRuntime || t.writingByHandle) {
       return;
     }
     try {
@@ -202,6 +208,9 @@ public final class CellHooks {
         DETECTOR.acquire(t, sync, EdgeKind.VOLATILE);
       }
       if (releases) {
+        if (t.atomicCall != null) {
+          AtomicValueHooks.updated(t, sync);
+        }
         DETECTOR.release(t, sync, EdgeKind.VOLATILE);
       }
     } catch (Throwable error) {

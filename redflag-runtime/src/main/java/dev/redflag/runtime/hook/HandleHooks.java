@@ -128,6 +128,7 @@ public final class HandleHooks {
         if (sync != null) {
           sync.lock();
           t.writing = sync;
+          t.writingByHandle = true;
         }
       }
       return; // checked when it is known what it did
@@ -341,9 +342,10 @@ public final class HandleHooks {
   }
 
   /** Gives back the lock of an update. */
-  private static void leave(ThreadState t) {
+  static void leave(ThreadState t) {
     SyncObject locked = t.writing;
     if (locked != null) {
+      t.writingByHandle = false;
       t.writing = null;
       locked.unlock();
     }

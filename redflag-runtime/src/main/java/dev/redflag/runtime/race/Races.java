@@ -1,6 +1,8 @@
 package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.doubt.Doubts;
+import dev.redflag.runtime.doubt.FinalFields;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.ClassRecord;
@@ -64,6 +66,10 @@ public final class Races {
   public static final class Tally {
     private RaceRecord record;
     private long count;
+
+    /** Whether the record has a doubt that a later occurrence of the race may be free of. */
+    private boolean mayBeProved;
+
     private final RaceTests tests = new RaceTests();
 
     private Tally() {}
@@ -288,6 +294,8 @@ public final class Races {
     Tally tally;
     boolean isNew = false;
     boolean isNewInTest;
+    boolean isProvedNow;
+    RaceRecord before;
     synchronized (TALLIES) {
       tally = TALLIES.get(key);
       if (tally == null) {
@@ -297,7 +305,13 @@ public final class Races {
       }
       tally.count++;
       isNewInTest = tally.tests.add(t);
-      if (!isNew && !isNewInTest && !isBetter(prior, isLookedAt(tally.count), tally.record)) {
+      before = tally.record;
+      isProvedNow =
+          tally.mayBeProved && isLookedAt(tally.count) && Doubts.ofAccess(t, write) == null;
+      if (!isNew
+          && !isNewInTest
+          && !isProvedNow
+          && !isBetter(prior, isLookedAt(tally.count), tally.record)) {
         return;
       }
     }
@@ -309,12 +323,18 @@ public final class Races {
       } else {
         Stacks.watch(site);
       }
-      if (!isNew && !isNewInTest && !isBetter(prior, false, tally.record)) {
+      if (!isNew && !isNewInTest && !isProvedNow && !isBetter(prior, false, tally.record)) {
         return;
       }
     }
     Values.Seen seen =
         moment == null ? Values.Seen.NOTHING : Values.seen(holder, index, site, moment);
+    String ofAccess = prior.proved ? Doubts.ofAccess(t, write) : null;
+    String doubt = ofAccess;
+    if (doubt == null && prior.proved && prior.write && !write) {
+      boolean keeps = before != null && !earlier.wholeStack() && !isProvedNow;
+      doubt = keeps ? before.doubt() : doubtOfFinalFields(t, kind, variable, earlier);
+    }
     RaceRecord made =
         new RaceRecord(
             detector,
@@ -327,14 +347,18 @@ public final class Races {
             false,
             current(t, site, write, seen),
             prior.proved ? Values.agreed(earlier, seen, moment) : earlier,
-            null,
+            doubt,
             kind == LocationKind.ARRAY || kind == LocationKind.OBJECT
                 ? System.identityHashCode(holder)
                 : 0,
             Attribution.of(t, earlierWork(prior)));
     synchronized (TALLIES) {
-      if (isNew || isBetter(prior, earlier.wholeStack(), tally.record)) {
+      RaceRecord there = tally.record;
+      boolean differsInDoubt = there != null && (doubt == null) != (there.doubt() == null);
+      if (isNew
+          || (differsInDoubt ? doubt == null : isBetter(prior, earlier.wholeStack(), there))) {
         tally.record = made;
+        tally.mayBeProved = ofAccess != null;
       } else if (!isNewInTest) {
         return; // another thread was faster
       }
@@ -343,6 +367,16 @@ public final class Races {
     if (to != null) {
       to.race(made, !isNew);
     }
+  }
+
+  private static String doubtOfFinalFields(
+      ThreadState t, LocationKind kind, String variable, AccessRecord write) {
+    if (kind == LocationKind.STATIC) {
+      return null;
+    }
+    String type =
+        kind == LocationKind.FIELD ? variable.substring(0, variable.lastIndexOf('.')) : variable;
+    return FinalFields.doubt(type, write.stack(), creation(t.history));
   }
 
   /**

@@ -353,6 +353,9 @@ public final class RuleBuilder {
 
   /** The current thread ends with the method. */
   public RuleBuilder end() {
+    before(new FlockExit(false));
+    after(Condition.ALWAYS, new FlockExit(true), null);
+    thrown(new FlockExit(true));
     after(Condition.ALWAYS, new ThreadSteps.End(), null);
     thrown(new ThreadSteps.End());
     return this;
@@ -377,6 +380,51 @@ public final class RuleBuilder {
   /** It is found that a class's initialization has failed, which the receiver, an error, names. */
   public RuleBuilder failedInitializer() {
     return atEnd(new InitializationSteps.Failed(), Condition.ALWAYS);
+  }
+
+  /** The receiver, a socket, is about to connect to an address. */
+  public RuleBuilder connect(Path address) {
+    before(new SocketSteps.Connect(address));
+    return this;
+  }
+
+  /** A socket may have finished connecting. */
+  public RuleBuilder connected(Path socket) {
+    return atEnd(new SocketSteps.On(socket, SocketSteps.Event.CONNECTED), Condition.ALWAYS);
+  }
+
+  /** A socket has been accepted. */
+  public RuleBuilder accepted(Path socket) {
+    return atEnd(new SocketSteps.On(socket, SocketSteps.Event.ACCEPTED), Condition.ALWAYS);
+  }
+
+  /** A socket is about to write data or, if {@code end} is true, to end its output. */
+  public RuleBuilder send(Path socket, boolean end) {
+    before(new SocketSteps.On(socket, end ? SocketSteps.Event.SEND_END : SocketSteps.Event.SEND));
+    return this;
+  }
+
+  /** A socket is about to be closed. */
+  public RuleBuilder disconnect(Path socket) {
+    before(new SocketSteps.On(socket, SocketSteps.Event.CLOSE));
+    return this;
+  }
+
+  /** A socket has read data or, if {@code end} is true, met the end of its input. */
+  public RuleBuilder receive(Path socket, boolean end, Condition condition, String... exceptions) {
+    SocketSteps.Event event = end ? SocketSteps.Event.RECEIVE_END : SocketSteps.Event.RECEIVE;
+    return atEnd(new SocketSteps.On(socket, event), condition, exceptions);
+  }
+
+  /** The method may release on an object, which makes races suspected but removes none. */
+  public RuleBuilder mayRelease(Path path) {
+    before(new PossibleSteps.Release(path));
+    return this;
+  }
+
+  /** The method may have acquired on an object; {@code call} names it in reports. */
+  public RuleBuilder mayAcquire(Path path, Condition condition, String call) {
+    return atEnd(new PossibleSteps.Acquire(path, call), condition);
   }
 
   private RuleBuilder atEnd(Step step, Condition condition, String... exceptions) {

@@ -1,7 +1,9 @@
 package dev.redflag.runtime.rule;
 
+import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.doubt.LooseStamps;
 import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
@@ -37,7 +39,8 @@ public final class Stamps {
     for (Stamp s = innermost(t); s != null; s = s.outer) {
       s.isOpen &= s.keeper != 0;
     }
-    settle(t);
+    settle(t, true);
+    t.looseStampEpoch = 0;
     HeldReads held = t.heldReads == null ? new HeldReads(t) : t.heldReads;
     held.open(lock, stamp);
     t.heldReads = held;
@@ -100,6 +103,9 @@ public final class Stamps {
   static void valid(ThreadState t, SyncObject lock) {
     for (Stamp s = innermost(t); s != null; s = s.outer) {
       if (s.isOpen && s.lock == lock) {
+        if (s.keeper == 0 && !s.isFollowed) {
+          t.looseStampEpoch = t.epoch;
+        }
         s.isFollowed = true;
         s.validated = t.heldReads.size();
         s.isOpen = s.keeper != 0;
@@ -134,8 +140,16 @@ public final class Stamps {
     return t == null || t.heldReads == null ? null : t.heldReads.innermost();
   }
 
-  /** Checks the reads, unless a stamp that is open has not been looked at since. */
   private static void settle(ThreadState t) {
+    settle(t, false);
+  }
+
+  /**
+   * Checks the reads, unless a stamp that is open has not been looked at since.
+   *
+   * @param early whether a stamp that is not followed may still be validated
+   */
+  private static void settle(ThreadState t, boolean early) {
     HeldReads held = t.heldReads;
     if (held == null) {
       return;
@@ -155,6 +169,9 @@ public final class Stamps {
       if (isFollowed && read.epoch != t.epoch) {
         HeldReads.countDropped(1); // a release came since: a write may be ordered after it
       } else if (races(t, held, read, i < validated)) {
+        if (!isFollowed && (early || read.epoch != t.epoch)) {
+          t.prior.doubt = LooseStamps.DOUBT;
+        }
         report(t, read);
       }
     }
@@ -168,6 +185,20 @@ public final class Stamps {
   }
 
   private static boolean races(ThreadState t, HeldReads held, Read r, boolean validated) {
+    if (validated || r.epoch != t.epoch || !Detectors.installed().forgets()) {
+      return check(t, held, r, validated);
+    }
+    // What the thread has acquired since the read does not order the read.
+    VectorClock present = t.clock;
+    t.clock = r.clock;
+    try {
+      return check(t, held, r, false);
+    } finally {
+      t.clock = present;
+    }
+  }
+
+  private static boolean check(ThreadState t, HeldReads held, Read r, boolean validated) {
     Detector detector = Detectors.installed();
     if (r.isAtomic) {
       return validated

@@ -17,7 +17,7 @@ record Thrown(String simpleName, Step then, Step otherwise) implements Step {
     for (Class<?> c = thrown; c != null; c = c.getSuperclass()) {
       String name = c.getName();
       if (name.endsWith(simpleName)
-          && name.charAt(name.length() - simpleName.length() - 1) == '.') {
+          && ".$".indexOf(name.charAt(name.length() - simpleName.length() - 1)) >= 0) {
         return true;
       }
     }

@@ -149,6 +149,7 @@ public final class StateCalls {
       return;
     }
     try {
+      CoarseStates.before(t, receiver, index, number, site);
       if (call.way() == CallEffect.Way.OTHER) {
         apply(t, receiver, call.effect(), index, number & ~EXACT, site);
       } else {
@@ -769,7 +770,11 @@ public final class StateCalls {
   }
 
   static boolean check(ThreadState t, TableShadow shadow, int location, boolean write, int site) {
-    return !isRedundant(t, shadow, location, write) && checkSlow(t, shadow, location, write, site);
+    if (isRedundant(t, shadow, location, write) || !checkSlow(t, shadow, location, write, site)) {
+      return false;
+    }
+    t.prior.doubt = CoarseStates.doubt(t, shadow.get(), site);
+    return true;
   }
 
   static boolean isRedundant(ThreadState t, TableShadow shadow, int location, boolean write) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.state;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.doubt.OpaqueKeys;
 import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
@@ -109,6 +110,7 @@ public final class ValueCalls {
       if (call.way() == CallEffect.Way.READ_VALUE) {
         read(t, receiver, call.effect(), key, site);
       } else {
+        CoarseStates.before(t, receiver, -1, number, site);
         apply(t, receiver, key, call.effect(), number & ~StateCalls.EXACT, site);
       }
     } catch (Throwable error) {
@@ -123,7 +125,7 @@ public final class ValueCalls {
     if (!isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
       if (place != MapPlaces.NONE) {
-        at(t, map, state, place, false, site);
+        at(t, map, state, place, key, false, site);
       }
     }
   }
@@ -143,9 +145,12 @@ public final class ValueCalls {
     boolean readsFirst = certain || effect.isOfFunction();
     long place = readsFirst ? place(receiver, map, key) : MapPlaces.NONE;
     boolean structure = certain && place != MapPlaces.NONE && isMoving(receiver, effect);
+    if (structure) {
+      CoarseStates.beforeMove(t, map, site);
+    }
     StateCalls.shown(t, receiver, effect, structure, structure, 0, 0, site, 0);
     if (!structure) {
-      one(t, map, place, false, site);
+      one(t, map, place, key, false, site);
     }
   }
 
@@ -298,7 +303,7 @@ public final class ValueCalls {
         if (comesBy && isMoving(receiver, effect)) {
           StateCalls.shown(t, receiver, effect, true, true, 0, 0, site, 0);
         } else {
-          one(t, map, place, write, site);
+          one(t, map, place, key, write, site);
         }
       }
     } catch (Throwable error) {
@@ -322,7 +327,7 @@ public final class ValueCalls {
         long place = MapPlaces.of(map, key);
         if (place != MapPlaces.NONE) {
           Outcome outcome = call.effect().access().outcome();
-          at(t, map, state, place, isWrite(outcome, place, done, false, call.number()), site);
+          at(t, map, state, place, key, isWrite(outcome, place, done, false, call.number()), site);
         }
       }
     } catch (Throwable error) {
@@ -355,7 +360,7 @@ public final class ValueCalls {
       } finally {
         t.inRuntime = false;
       }
-      one(t, map, MapPlaces.of(map, key), false, site);
+      one(t, map, MapPlaces.of(map, key), key, false, site);
     }
   }
 
@@ -365,7 +370,7 @@ public final class ValueCalls {
   static void entry(ThreadState t, Object shown, Object entry, boolean write, int site) {
     Object map = behind(shown, shown(shown));
     if (map != null) {
-      one(t, map, MapPlaces.ofEntry(map, entry), write, site);
+      one(t, map, MapPlaces.ofEntry(map, entry), null, write, site);
     }
   }
 
@@ -373,7 +378,7 @@ public final class ValueCalls {
   static void next(ThreadState t, Object iterator, Object shown, int site) {
     Object map = shown == null ? null : behind(shown, shown(shown));
     if (map != null) {
-      one(t, map, MapPlaces.next(iterator, map), false, site);
+      one(t, map, MapPlaces.next(iterator, map), null, false, site);
     }
   }
 
@@ -406,15 +411,16 @@ public final class ValueCalls {
   private static void several(
       ThreadState t, Object map, TableShadow state, Walk walk, boolean write, int site) {
     for (int i = 0; i < walk.count(); i++) {
-      at(t, map, state, walk.place(i), write, site);
+      at(t, map, state, walk.place(i), null, write, site);
     }
   }
 
-  private static void one(ThreadState t, Object map, long place, boolean write, int site) {
+  private static void one(
+      ThreadState t, Object map, long place, Object key, boolean write, int site) {
     if (place != MapPlaces.NONE) {
       TableShadow state = t.arrays.stateOf(map);
       if (!isCovered(t, state)) {
-        at(t, map, state, place, write, site);
+        at(t, map, state, place, key, write, site);
       }
     }
   }
@@ -425,7 +431,13 @@ public final class ValueCalls {
   }
 
   private static void at(
-      ThreadState t, Object map, TableShadow state, long place, boolean write, int site) {
+      ThreadState t,
+      Object map,
+      TableShadow state,
+      long place,
+      Object key,
+      boolean write,
+      int site) {
     ValueShadow level = state.values();
     if (!state.isKept() || level == null && ShadowRoom.isShort()) {
       ShadowRoom.leftOut();
@@ -443,7 +455,14 @@ public final class ValueCalls {
     if (StateCalls.wantsNames(t)) {
       locations.name(shown(map).reported());
     }
+    boolean opaque = place == MapPlaces.OTHER && key != null;
+    if (opaque && !StateCalls.isRedundant(t, locations, location, write)) {
+      OpaqueKeys.record(t, map, site, key);
+    }
     if (StateCalls.check(t, locations, location, write, site)) {
+      if (opaque) {
+        t.prior.doubt = OpaqueKeys.doubt(t, map, key);
+      }
       Races.state(t, map, shown(map).reported(), site, write);
     }
   }

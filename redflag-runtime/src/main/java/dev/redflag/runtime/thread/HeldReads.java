@@ -1,5 +1,6 @@
 package dev.redflag.runtime.thread;
 
+import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.sync.SyncObject;
 import java.util.Arrays;
 
@@ -33,13 +34,17 @@ public final class HeldReads {
     /** The thread's epoch at the time. */
     public final long epoch;
 
+    /** What the thread knew of others at the time. */
+    public final VectorClock clock;
+
     /** Whether it races with plain writes alone. */
     public boolean isAtomic;
 
     /** Where its site does not tell what was read: the target of a handle, the class of a clone. */
     public Object target;
 
-    private Read(Object base, long slot, Object side, int site, long epoch) {
+    private Read(Object base, long slot, Object side, int site, long epoch, VectorClock clock) {
+      this.clock = clock;
       this.base = base;
       this.slot = slot;
       this.side = side;
@@ -95,7 +100,7 @@ public final class HeldReads {
       reads = Arrays.copyOf(reads, size << 1);
     }
     thread.epochUsed = true; // so that a release shows
-    reads[size] = new Read(base, slot, side, site, thread.epoch);
+    reads[size] = new Read(base, slot, side, site, thread.epoch, thread.clock);
     size++;
     return true;
   }

@@ -20,10 +20,14 @@ public final class PriorAccess {
   /** That level in words, for reports; null where the detector has one level only. */
   public String accuracy;
 
+  /** Why the model that found this race is approximate here; null if it is exact. */
+  public String doubt;
+
   /** Notes the earlier access of a proved race; always true, for the caller's convenience. */
   public boolean set(long priorWord, boolean isWrite) {
     word = priorWord;
     write = isWrite;
+    doubt = null;
     proved = true;
     level = 0;
     accuracy = null;
@@ -34,6 +38,7 @@ public final class PriorAccess {
   public boolean suspect(long priorWord, boolean isWrite, int atLevel, String inWords) {
     word = priorWord;
     write = isWrite;
+    doubt = null;
     proved = false;
     level = atLevel;
     accuracy = inWords;

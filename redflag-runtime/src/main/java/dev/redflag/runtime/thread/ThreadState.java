@@ -143,6 +143,12 @@ public final class ThreadState {
   /** The atomic variable that this thread is updating now, its sync object locked; else null. */
   public SyncObject writing;
 
+  /** Whether an access by handle took {@link #writing}. One that throws leaves it locked. */
+  public boolean writingByHandle;
+
+  /** The checked call on an atomic variable that is under way; null if there is none. */
+  public AtomicCall atomicCall;
+
   /** Details of the race that the detector has just found in this thread. */
   public final PriorAccess prior = new PriorAccess();
 
@@ -166,6 +172,9 @@ public final class ThreadState {
 
   /** Reads that are held back until a stamp is validated; null outside of such a section. */
   public HeldReads heldReads;
+
+  /** The epoch in which the thread last validated a stamp that it may validate again; else 0. */
+  public long looseStampEpoch;
 
   /**
    * Holds a read back, where it is in an optimistic section; false where it must be checked now.

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * out where the corpus is recorded ({@code // trace: none}), for its accesses are more than the
  * oracle can go through, or such as a trace does not have. The lines of the racing accesses are
  * marked with {@code label: A} and {@code race with: A}. A variable that is {@code labelled} may be
- * reported, but only in a class of findings whose name has the word immutable in it.
+ * reported, but only as suspected or in a class of findings whose name has the word immutable in
+ * it.
  */
 public final class CorpusProgram {
   private static final Pattern HEADER =
@@ -225,8 +226,8 @@ public final class CorpusProgram {
   /** Whether a finding is one that the program expects with its reservation. */
   public boolean isLabelled(Findings.Finding finding) {
     return labelled.contains(finding.variable())
-        && finding.type() != null
-        && finding.type().contains("immutable");
+        && ("suspected".equals(finding.confidence())
+            || (finding.type() != null && finding.type().contains("immutable")));
   }
 
   private Set<String> labelsOf(List<Optional<Integer>> lines) {

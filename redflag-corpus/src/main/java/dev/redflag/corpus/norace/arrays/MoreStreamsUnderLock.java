@@ -25,8 +25,13 @@ public class MoreStreamsUnderLock {
   static final StringReader string = new StringReader("a".repeat(64));
   static final PushbackReader reader = new PushbackReader(string, 2);
   static final ByteArrayOutputStream toBytes = new ByteArrayOutputStream();
+
+  /** JDK 19 to 23 guard this stream by a private lock, and only a subclass by its monitor. */
   static final BufferedOutputStream buffered =
-      new BufferedOutputStream(new ByteArrayOutputStream(), 64);
+      Runtime.version().feature() >= 19 && Runtime.version().feature() <= 23
+          ? new BufferedOutputStream(new ByteArrayOutputStream(), 64) {}
+          : new BufferedOutputStream(new ByteArrayOutputStream(), 64);
+
   static final StringWriter text = new StringWriter();
   static final BufferedWriter writer = new BufferedWriter(text, 64);
   static final StringWriter printed = new StringWriter();

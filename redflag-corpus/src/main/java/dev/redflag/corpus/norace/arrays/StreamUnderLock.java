@@ -20,19 +20,31 @@ import java.io.StringReader;
  * Arrays that streams and readers access under their own lock, which guards them elsewhere, too.
  */
 public class StreamUnderLock {
+  /** JDK 19 to 23 guard some streams by a private lock, and only subclasses by their monitor. */
+  static final boolean SUBCLASSES =
+      Runtime.version().feature() >= 19 && Runtime.version().feature() <= 23;
+
   static final ByteArrayInputStream bytes = new ByteArrayInputStream(new byte[64]);
   static final DataInputStream data = new DataInputStream(bytes);
   static final BufferedInputStream buffered =
-      new BufferedInputStream(new ByteArrayInputStream(new byte[64]), 8);
+      SUBCLASSES
+          ? new BufferedInputStream(new ByteArrayInputStream(new byte[64]), 8) {}
+          : new BufferedInputStream(new ByteArrayInputStream(new byte[64]), 8);
   static final StringReader string = new StringReader("a".repeat(64));
   static final StringReader lines = new StringReader("a".repeat(64));
   static final BufferedReader reader = new BufferedReader(lines);
   static final CharArrayReader chars = new CharArrayReader(new char[64]);
   static final ByteArrayOutputStream toBytes = new ByteArrayOutputStream();
   static final DataOutputStream toData = new DataOutputStream(toBytes);
-  static final PrintStream print = new PrintStream(new ByteArrayOutputStream());
+  static final PrintStream print =
+      SUBCLASSES
+          ? new PrintStream(new ByteArrayOutputStream()) {}
+          : new PrintStream(new ByteArrayOutputStream());
   static final CharArrayWriter toChars = new CharArrayWriter();
-  static final OutputStreamWriter writer = new OutputStreamWriter(new ByteArrayOutputStream());
+  static final OutputStreamWriter writer =
+      SUBCLASSES
+          ? new OutputStreamWriter(new ByteArrayOutputStream()) {}
+          : new OutputStreamWriter(new ByteArrayOutputStream());
 
   static final byte[] ofBytes = new byte[4];
   static final byte[] ofData = new byte[4];

@@ -80,7 +80,7 @@ public class Thrown {
           empty.add("x"); // race with: empty
           one.peek(); // race with: one
           list.get(0); // race with: list
-          linked.get(0); // race with: linked
+          linked.get(1); // race with: linked
           sorted.get("a"); // race with: sorted
           text.charAt(0); // race with: text
           bits.get(0); // race with: bits

@@ -1,0 +1,42 @@
+package dev.redflag.runtime.hook;
+
+import dev.redflag.runtime.doubt.PossibleEdges;
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Records the possible edges of JDK calls that the program makes and that have no rule. */
+@NullMarked
+public final class UnmodelledHooks {
+  private UnmodelledHooks() {}
+
+  /**
+   * Records one end of a possible edge.
+   *
+   * @param channel what both ends have in common: the receiver, or an interned name
+   * @param acquiringCall a noun phrase for the call if it may acquire; null if it may release
+   */
+  public static void record(@Nullable Object channel, @Nullable String acquiringCall) {
+    if (channel == null || !CallHooks.isActive()) {
+      return;
+    }
+    ThreadState t = Threads.current();
+    if (t.inRuntime) {
+      return;
+    }
+    t.inRuntime = true;
+    try {
+      if (acquiringCall == null) {
+        PossibleEdges.release(t, channel);
+      } else {
+        PossibleEdges.acquire(t, channel, acquiringCall);
+      }
+    } catch (Throwable error) {
+      Faults.caught("call without a rule", error);
+    } finally {
+      t.inRuntime = false;
+    }
+  }
+}
