@@ -162,6 +162,14 @@ interface Connections extends AutoCloseable {
     private static final long PATIENCE_MILLIS = 5_000;
 
     private static final long PATIENCE_NANOS = 1_000_000 * PATIENCE_MILLIS;
+
+    /** Covers a server or network that has stopped answering; longer than a statement may take. */
+    private static final String SOCKET_SECONDS = "15";
+
+    /** The server cancels a statement that waits, and frees the locks of a frozen launcher. */
+    private static final String TIME_LIMITS =
+        "set statement_timeout = '10s'; set idle_in_transaction_session_timeout = '60s'";
+
     private static final String TOO_MANY_CONNECTIONS = "53300";
     private static final int LEAST_MILLIS = 20;
     private static final int MOST_MILLIS = 100;
@@ -180,6 +188,8 @@ interface Connections extends AutoCloseable {
       config.setPassword(address.password());
       config.addDataSourceProperty("connectTimeout", "3");
       config.addDataSourceProperty("loginTimeout", "3");
+      config.addDataSourceProperty("socketTimeout", SOCKET_SECONDS);
+      config.setConnectionInitSql(TIME_LIMITS);
       config.setJdbcUrl(address.url());
       pool = pool(config);
     }
@@ -230,7 +240,11 @@ interface Connections extends AutoCloseable {
               c.commit();
               return result;
             } catch (SQLException | RuntimeException e) {
-              c.rollback();
+              try {
+                c.rollback();
+              } catch (SQLException broken) {
+                e.addSuppressed(broken);
+              }
               throw e;
             }
           });

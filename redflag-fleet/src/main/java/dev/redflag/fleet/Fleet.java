@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 public final class Fleet {
   private static final long LATE_MILLIS = 2_000;
   private static final String TOLD =
-      "the store was told all the same; set REDFLAG_SPOOL to a folder that can be written";
+      "the store was still updated; set REDFLAG_SPOOL to a writable directory";
 
   private final StoreAddress address;
   private final Path folder;
@@ -26,7 +26,7 @@ public final class Fleet {
   private String trouble;
   private boolean damaged;
   private boolean lost;
-  private String remedy = "the run did what the last one here did";
+  private String remedy = "the run repeated the last task of this machine";
 
   /** What asks the store; null before. */
   private Thread asking;
@@ -119,7 +119,7 @@ public final class Fleet {
       }
       trouble = e.getCause().getMessage();
     } catch (IOException e) {
-      trouble = "cannot keep the assignment (" + e + ")";
+      trouble = "cannot save the assignment (" + e + ")";
       return answer.join();
     } catch (InterruptedException e) {
       answer.cancel(false);
@@ -135,7 +135,7 @@ public final class Fleet {
     try {
       spool.keep(report);
     } catch (IOException e) {
-      trouble = "cannot keep the run's report (" + e + ")";
+      trouble = "cannot save the run's report (" + e + ")";
       remedy = TOLD;
       kept = false;
     }
@@ -149,15 +149,15 @@ public final class Fleet {
     } catch (StoreException e) {
       trouble = e.getMessage();
     } catch (IOException e) {
-      trouble = "cannot tidy up what is kept for the store (" + e + ")";
+      trouble = "cannot clean up the saved reports (" + e + ")";
       remedy = TOLD;
     }
     lost = !told && !kept;
     if (!told) {
       remedy =
           kept
-              ? "the run is told of later"
-              : "what came of the run is lost; set REDFLAG_SPOOL to a folder that can be written";
+              ? "the run will be reported later"
+              : "the run's result is lost; set REDFLAG_SPOOL to a writable directory";
     }
   }
 

@@ -9,9 +9,6 @@ import dev.redflag.fleet.RunReport.Kind;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,8 +29,8 @@ import org.flywaydb.core.api.FlywayException;
 public final class Store implements AutoCloseable {
   private static final String MIGRATIONS = "classpath:dev/redflag/fleet/migrations";
 
-  /** The newest migration; to be raised with each. */
-  private static final String SCHEMA = "4";
+  /** How often, a second apart, a migration asks for the lock that another one holds. */
+  private static final int LOCK_RETRIES = 10;
 
   /** Tries of a transaction that others got in the way of. */
   private static final int TRIES = 8;
@@ -72,25 +69,29 @@ public final class Store implements AutoCloseable {
   public static Store openToRead(StoreAddress address) throws StoreException {
     if (address.isFile() && !Files.exists(address.file())) {
       throw StoreException.wrongUse(
-          "there is no store '" + address + "'; check its path, or let a run make it");
+          "there is no store '" + address + "'; check its path, or create it with a run");
     }
     Store store = connect(address, true);
-    if (!store.isCurrent()) {
+    try {
+      if (!store.isCurrent()) {
+        throw StoreException.wrongUse(
+            "the store '"
+                + address
+                + "' has no tables of this version of Redflag; a run with --store creates them");
+      }
+      return store;
+    } catch (StoreException | RuntimeException e) {
       store.close();
-      throw StoreException.wrongUse(
-          "the store '"
-              + address
-              + "' has no tables of this version of Redflag; a run with --store makes them");
+      throw e;
     }
-    return store;
   }
 
   private static Store connect(StoreAddress address, boolean readOnly) throws StoreException {
     if (address.isFile() && !readOnly) {
       makeFolder(address);
     }
-    if (address.isFile() && ForeignFile.is(address.file())) {
-      throw noStore(address, null);
+    if (address.isFile()) {
+      refuseUnusable(address, ForeignFile.schemaOf(address.file()));
     }
     try {
       return new Store(address, Connections.open(address, readOnly));
@@ -103,7 +104,7 @@ public final class Store implements AutoCloseable {
     try {
       Files.createDirectories(address.file().getParent());
     } catch (IOException e) {
-      throw StoreException.wrongUse("cannot make the folder of the store '" + address + "'");
+      throw StoreException.wrongUse("cannot create the directory of the store '" + address + "'");
     }
   }
 
@@ -118,37 +119,40 @@ public final class Store implements AutoCloseable {
     }
     if (isDamage(reason)) {
       return StoreException.damaged(
-          "the store '" + address + "' is damaged; put a copy of it there, or move it away", cause);
+          "the store '" + address + "' is damaged; restore a backup, or move the file away", cause);
     }
-    return StoreException.away("the store '" + address + "' cannot be had (" + text + ")", cause);
+    return StoreException.away("the store '" + address + "' is unavailable (" + text + ")", cause);
   }
 
   private static StoreException noStore(StoreAddress address, Exception cause) {
     return StoreException.damaged(
-        "'" + address + "' is no store of Redflag but something else; give another path", cause);
+        "'"
+            + address
+            + "' is not a Redflag store and was left unchanged; use another file or database",
+        cause);
   }
 
   private boolean isCurrent() throws StoreException {
     try {
-      return connections.use(Store::isCurrent);
+      Schema schema = connections.use(connection -> Schema.of(connection, address.isFile()));
+      refuseUnusable(address, schema);
+      return schema == Schema.CURRENT;
     } catch (SQLException e) {
       throw away(address, e);
     }
   }
 
-  private static boolean isCurrent(Connection connection) throws SQLException {
-    try (PreparedStatement query =
-        connection.prepareStatement(
-            "select count(*) from flyway_schema_history where success and version = ?")) {
-      query.setString(1, SCHEMA);
-      try (ResultSet rows = query.executeQuery()) {
-        return rows.next() && rows.getLong(1) > 0;
-      }
-    } catch (SQLException e) {
-      if (isNoStore(e) || isDamage(e)) {
-        throw e;
-      }
-      return false; // no table yet
+  private static void refuseUnusable(StoreAddress address, Schema schema) throws StoreException {
+    if (schema == Schema.FOREIGN) {
+      throw noStore(address, null);
+    }
+    if (schema == Schema.NEWER) {
+      throw StoreException.damaged(
+          "the store '"
+              + address
+              + "' was written by a newer version of Redflag and was left unchanged; upgrade"
+              + " Redflag",
+          null);
     }
   }
 
@@ -162,12 +166,14 @@ public final class Store implements AutoCloseable {
   }
 
   private void migrate() throws StoreException {
+    long begin = System.nanoTime();
     for (int tries = 1; ; tries++) {
       try {
         Flyway.configure()
             .loggers("slf4j")
             .dataSource(connections.source())
             .locations(MIGRATIONS)
+            .lockRetryCount(LOCK_RETRIES)
             .load()
             .migrate();
         return;
@@ -176,7 +182,7 @@ public final class Store implements AutoCloseable {
           return; // another JVM was first
         }
         StoreException failed = away(address, e);
-        if (tries == TRIES || failed.isDamaged()) {
+        if (tries == TRIES || failed.isDamaged() || System.nanoTime() - begin > PATIENCE_NANOS) {
           throw failed;
         }
       }

@@ -1,11 +1,16 @@
 package dev.redflag.fleet;
 
+import dev.redflag.text.Line;
+import dev.redflag.text.LineReader;
+import dev.redflag.text.SizeLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Where a store is.
@@ -27,6 +32,11 @@ public record StoreAddress(String url, String user, String password) {
   private static final String SQLITE = "jdbc:sqlite:";
   private static final String POSTGRESQL = "jdbc:postgresql:";
 
+  /** Matches {@code user:password@host} and {@code password=}, in a URL of any kind. */
+  private static final Pattern CREDENTIALS =
+      Pattern.compile(
+          "(password|pwd)\\s*=|://([^?]*|[^=]*)@|^(?!jdbc:sqlite:)[^/\\\\:]++:(?![/\\\\])[^@=]*+@");
+
   /**
    * Reads an address.
    *
@@ -36,23 +46,27 @@ public record StoreAddress(String url, String user, String password) {
   public static StoreAddress of(String text, UnaryOperator<String> environment)
       throws StoreException {
     String lower = text.toLowerCase(Locale.ROOT);
+    // Neither message quotes the text, which may contain a password in any form.
+    if (CREDENTIALS.matcher(lower).find()) {
+      throw StoreException.wrongUse(
+          "the store's URL contains credentials, which other users of this machine can read;"
+              + " write jdbc:postgresql://HOST/DATABASE, and put the user in "
+              + USER
+              + " and the password in "
+              + PASSWORD
+              + " or in the file that "
+              + PASSWORD_FILE
+              + " names");
+    }
     if (lower.startsWith(POSTGRESQL)) {
-      if (lower.contains("password=") || lower.matches("jdbc:postgresql://[^/]*@.*")) {
-        throw StoreException.wrongUse(
-            "the store's URL has a password in it, which other users of the machine can read; put it"
-                + " into "
-                + PASSWORD
-                + ", or into a file that "
-                + PASSWORD_FILE
-                + " names");
-      }
       return new StoreAddress(text, environment.apply(USER), password(environment));
     }
-    if (lower.startsWith("jdbc:") && !lower.startsWith(SQLITE)) {
+    boolean isUrl =
+        lower.startsWith("jdbc:") || lower.contains("://") || lower.matches("postgres(ql)?:.*");
+    if (isUrl && !lower.startsWith(SQLITE)) {
       throw StoreException.wrongUse(
-          "the store '"
-              + text
-              + "' is none; give the path of a file, or jdbc:postgresql://HOST/DATABASE");
+          "the store's URL is not supported; give the path of a file, or"
+              + " jdbc:postgresql://HOST/DATABASE");
     }
     String file = lower.startsWith(SQLITE) ? text.substring(SQLITE.length()) : text;
     if (file.isBlank()) {
@@ -63,11 +77,11 @@ public record StoreAddress(String url, String user, String password) {
       Path path = Path.of(file).toAbsolutePath();
       if (Files.isDirectory(path)) {
         throw StoreException.wrongUse(
-            "the store '" + file + "' is a folder; give the path of a file in it");
+            "the store '" + file + "' is a directory; give the path of a file in it");
       }
       return new StoreAddress(SQLITE + path, null, null);
     } catch (InvalidPathException e) {
-      throw StoreException.wrongUse("the store '" + file + "' is no path of a file");
+      throw StoreException.wrongUse("the store '" + file + "' is not a valid path");
     }
   }
 
@@ -76,12 +90,19 @@ public record StoreAddress(String url, String user, String password) {
     if (file == null) {
       return environment.apply(PASSWORD);
     }
-    try {
-      return Files.readString(Path.of(file)).lines().findFirst().orElse("");
+    try (LineReader in = LineReader.open(Path.of(file), SizeLimit.SETTINGS)) {
+      Line first = in.next();
+      return first == null ? "" : first.raw();
     } catch (IOException | InvalidPathException e) {
       throw StoreException.wrongUse(
           "cannot read the file that " + PASSWORD_FILE + " names, '" + file + "'; check its path");
     }
+  }
+
+  /** Removes the password from the environment of a process that is about to start. */
+  public static void hidePassword(Map<String, String> environment) {
+    environment.remove(PASSWORD);
+    environment.remove(PASSWORD_FILE);
   }
 
   /** Whether it is a file of this machine. */

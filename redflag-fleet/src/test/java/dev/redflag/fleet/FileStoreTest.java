@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
@@ -14,6 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,11 +94,11 @@ class FileStoreTest extends StoreContract {
     StoreAddress address = StoreAddress.of(file.toString(), name -> null);
     assertThatThrownBy(() -> Store.open(address))
         .isInstanceOf(StoreException.class)
-        .hasMessageContaining("is no store of Redflag")
+        .hasMessageContaining("is not a Redflag store")
         .matches(e -> ((StoreException) e).isDamaged());
     assertThatThrownBy(() -> Store.openToRead(address))
         .isInstanceOf(StoreException.class)
-        .hasMessageContaining("is no store of Redflag")
+        .hasMessageContaining("is not a Redflag store")
         .matches(e -> ((StoreException) e).isDamaged());
     assertThat(contents()).isEqualTo(before);
   }
@@ -108,6 +112,66 @@ class FileStoreTest extends StoreContract {
       statement.execute(
           "create index flyway_schema_history_s_idx on" + " flyway_schema_history (version)");
     }
-    assertThat(ForeignFile.is(file)).isFalse();
+    assertThat(ForeignFile.schemaOf(file)).isEqualTo(Schema.OLDER);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "insert into flyway_schema_history values (5, '5', 'x', 'SQL', 'V5__x.sql', 0, '',"
+            + " '', 0, 1) | by a newer version of Redflag",
+        "update flyway_schema_history set script = 'V1__orders.sql' where version = '1' | is"
+            + " not a Redflag store"
+      })
+  void anotherHistoryIsRefusedAndLeftUntouched(String change, String message) throws Exception {
+    StoreAddress address = StoreAddress.of(folder.resolve("other.db").toString(), name -> null);
+    Store.open(address).close();
+    try (Connection connection = DriverManager.getConnection(address.url());
+        Statement statement = connection.createStatement()) {
+      statement.execute(change);
+      statement.execute("pragma journal_mode = delete");
+    }
+    Map<String, String> before = contents();
+    assertThatThrownBy(() -> Store.open(address)).hasMessageContaining(message);
+    assertThatThrownBy(() -> Store.openToRead(address)).hasMessageContaining(message);
+    assertThat(contents()).isEqualTo(before);
+  }
+
+  @Test
+  void everyMigrationIsKnownToTheSchemaCheck() throws IOException {
+    try (Stream<Path> files =
+        Files.list(Path.of("src/main/resources/dev/redflag/fleet/migrations"))) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .containsExactlyInAnyOrderElementsOf(Schema.MIGRATIONS);
+    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void inspectingAFileKeepsTheLocksOfThisProcess() throws Exception {
+    try (Store store = open()) {
+      store.addStaticPairs(ONE, pairs(WRITE, READ), Map.of(), 1);
+      assertThat(ForeignFile.schemaOf(address().file())).isEqualTo(Schema.CURRENT);
+      Process probe =
+          new ProcessBuilder(
+                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                  "-cp",
+                  "target/test-classes",
+                  LockProbe.class.getName(),
+                  address().file().toString())
+              .start();
+      assertThat(probe.getInputStream()).hasContent("locked");
+    }
+  }
+
+  /** Prints whether another process holds a lock on a file. */
+  static final class LockProbe {
+    public static void main(String[] arguments) throws IOException {
+      try (FileChannel file = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
+        System.out.println(file.tryLock() == null ? "locked" : "free");
+      }
+    }
   }
 }

@@ -127,7 +127,7 @@ class FleetTest {
     Assignment assignment = late.ask(StoreContract.ONE, 0);
     assertThat(late.trouble()).contains("did not answer in 0 ms");
     late.tell(StoreContract.report(assignment.run(), StoreContract.ONE, Kind.IDLE));
-    assertThat(late.remedy()).isEqualTo("the run did what the last one here did");
+    assertThat(late.remedy()).isEqualTo("the run repeated the last task of this machine");
     try (Store store = store()) {
       FleetStatus status = store.status().get(0);
       assertThat(status.runs()).isEqualTo(2);
@@ -142,13 +142,13 @@ class FleetTest {
     String run = fleet.ask(StoreContract.ONE, PATIENCE).run();
     fleet.tell(StoreContract.report(run, StoreContract.ONE, Kind.IDLE));
     assertThat(fleet.trouble()).startsWith("cannot ").contains("spool");
-    assertThat(fleet.remedy()).startsWith("the store was told all the same");
+    assertThat(fleet.remedy()).startsWith("the store was still updated");
     try (Store store = store()) {
       assertThat(store.status().get(0).unreported()).isZero();
     }
     hide();
     fleet.tell(StoreContract.report("lost", StoreContract.ONE, Kind.IDLE));
-    assertThat(fleet.remedy()).startsWith("what came of the run is lost");
+    assertThat(fleet.remedy()).startsWith("the run's result is lost");
   }
 
   @Test
@@ -156,7 +156,7 @@ class FleetTest {
     Files.writeString(file(), "this is no store, but a text that somebody wrote\n".repeat(40));
     assertThatExceptionOfType(StoreException.class)
         .isThrownBy(this::store)
-        .withMessageContaining("is no store of Redflag")
+        .withMessageContaining("is not a Redflag store")
         .matches(StoreException::isDamaged);
   }
 

@@ -124,7 +124,7 @@ class PostgresStoreTest extends StoreContract {
       other.kill();
       Fleet fleet = new Fleet(address, "shop", folder.resolve("spool"));
       fleet.tell(saw("late", ONE, TAKE));
-      assertThat(fleet.trouble()).contains("cannot be had");
+      assertThat(fleet.trouble()).contains("is unavailable");
 
       other.startAnew();
       try (Store store = Store.open(address)) {
@@ -137,5 +137,36 @@ class PostgresStoreTest extends StoreContract {
         assertThat(store.status().get(0).runs()).isEqualTo(3);
       }
     }
+  }
+
+  @Test
+  void aLockThatIsNeverReleasedEndsInAnError() throws Exception {
+    try (Store store = open();
+        Connection holder = server.getPostgresDatabase().getConnection();
+        Statement statement = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      statement.execute("lock table program_version");
+      assertThatThrownBy(() -> store.assign(ONE, 2)).hasMessageContaining("statement timeout");
+    }
+  }
+
+  @Test
+  void connectionsHaveASocketTimeout() throws Exception {
+    Connections connections = Connections.open(StoreAddress.of(url(), USER::get), false);
+    try (connections) {
+      int millis = connections.use(Connection::getNetworkTimeout);
+      assertThat(millis).isEqualTo(15_000);
+    }
+  }
+
+  @Test
+  void aNewerOrForeignHistoryIsRefused() throws Exception {
+    open().close();
+    execute(
+        "insert into flyway_schema_history values (5, '5', 'x', 'SQL', 'V5__x.sql', 0, '',"
+            + " now(), 0, true)");
+    assertThatThrownBy(this::open).hasMessageContaining("by a newer version of Redflag");
+    execute("update flyway_schema_history set script = 'V1__orders.sql' where version = '1'");
+    assertThatThrownBy(this::open).hasMessageContaining("is not a Redflag store");
   }
 }

@@ -53,6 +53,13 @@ class StoreAddressTest {
       strings = {
         "jdbc:postgresql://db/redflag?user=a&password=secret",
         "jdbc:postgresql://a:secret@db/redflag",
+        "postgresql://a:secret@db/redflag",
+        "postgres://db/redflag",
+        "jdbc:postgres://db/redflag?password=secret",
+        "jdbc:postgresql://a:secret/x?y@db/redflag",
+        "jdbc:oracle:thin:a/secret@db",
+        "a:secret@db/redflag",
+        "host=db password = secret",
         "jdbc:mysql://db/redflag"
       })
   void whatIsNoAddressIsRefused(String text) {
@@ -73,6 +80,13 @@ class StoreAddressTest {
   @Test
   void aFolderIsNoStore(@TempDir Path folder) {
     assertThatThrownBy(() -> StoreAddress.of(folder.toString(), name -> null))
-        .hasMessageContaining("is a folder");
+        .hasMessageContaining("is a directory");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"jobs/build@2/fleet.db", "jdbc:sqlite:build@2/fleet.db", SERVER + "&user=a@b"})
+  void anAtSignAloneIsNoPassword(String text) throws StoreException {
+    assertThat(StoreAddress.of(text, name -> null).url()).contains("@");
   }
 }

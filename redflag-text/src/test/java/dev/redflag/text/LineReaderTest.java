@@ -112,4 +112,10 @@ class LineReaderTest {
     assertThat(Quotes.split("a, \"b, c\" ,,'d' ,it's", ","))
         .containsExactly("a", "b, c", "d", "it's");
   }
+
+  @Test
+  void nounsAgreeWithTheirNumbers() {
+    assertThat(Plural.format("%,d run{s}, %,d class{es}, %,d class{es}", 1, 1_001, 1))
+        .isEqualTo("1 run, 1,001 classes, 1 class");
+  }
 }

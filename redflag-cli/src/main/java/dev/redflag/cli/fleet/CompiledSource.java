@@ -1,5 +1,6 @@
 package dev.redflag.cli.fleet;
 
+import dev.redflag.fleet.StoreAddress;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +56,7 @@ final class CompiledSource implements AutoCloseable {
     }
     words.addAll(options);
     ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    StoreAddress.hidePassword(builder.environment());
     builder.environment().remove("JDK_JAVAC_OPTIONS"); // which java does not heed
     Process compiler = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     compiler.getOutputStream().close();

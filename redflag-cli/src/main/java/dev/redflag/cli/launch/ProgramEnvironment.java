@@ -1,5 +1,6 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.fleet.StoreAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ public final class ProgramEnvironment {
   static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     restore(builder.environment());
+    StoreAddress.hidePassword(builder.environment());
     return builder;
   }
 

@@ -114,7 +114,8 @@ public final class Simulation {
         throw StoreException.wrongUse(
             "the store '"
                 + address
-                + "' has runs, among which made-up ones would stay; give one that is empty");
+                + "' already has runs, and the simulated ones would stay among them; use an"
+                + " empty store");
       }
       store.addStaticPairs(version, program.pairs(), Map.of(), System.currentTimeMillis());
       long start = System.nanoTime();

@@ -62,7 +62,7 @@ class SimulationTest {
     simulate(1, 1, 1, 0, 0);
     assertThatThrownBy(() -> simulate(1, 1, 1, 0, 0))
         .isInstanceOf(StoreException.class)
-        .hasMessageContaining("give one that is empty");
+        .hasMessageContaining("use an empty store");
     try (Store store = Store.openToRead(address())) {
       assertThat(store.size().runs()).isEqualTo(1);
     }
