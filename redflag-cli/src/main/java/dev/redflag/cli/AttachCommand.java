@@ -28,25 +28,24 @@ import picocli.CommandLine.Spec;
 /** {@code redflag attach}: samples a JVM that runs, or chases a pair in it. */
 @Command(
     name = "attach",
-    header = "Samples the accesses of a JVM that runs, and tells the races that it caught.",
+    header = "Samples the accesses of a running JVM and reports the races that it observes.",
     description = {
-      "The detector is datacollider, or racechaser for one pair of accesses (docs/production.md). The"
-          + " JVM needs no preparation, and goes on: when the time is over, all its classes have their"
-          + " own code again. An interrupt ends it early. The JVM must be of Java 17 or newer, and"
-          + " belong to the same user. It prints a warning of its own on the program's standard"
-          + " error, that classes of applications cannot be shared any more; JDK 21 and newer one"
-          + " more, that an agent was loaded dynamically, unless it was started with"
+      "The detector is datacollider, or racechaser for one pair of accesses"
+          + " (docs/production.md). The JVM needs no preparation and keeps running. When the time"
+          + " is up, all instrumentation is removed. An interrupt ends it early. The JVM must run"
+          + " Java 17 or newer and belong to the same user. It warns on the program's standard"
+          + " error that class sharing is now limited. JDK 21 and newer also warn that an agent"
+          + " was loaded dynamically, unless the JVM was started with"
           + " -XX:+EnableDynamicAgentLoading.",
       ""
     },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " 0:the findings were told",
-      "64:wrong use, or no such process",
+      " 0:the findings were reported",
+      "64:usage error, or no such process",
       "65:a file of --aim is damaged",
-      "69:the process is no JVM that can be attached to, runs with Redflag already, or has no such"
-          + " pair"
+      "69:cannot attach to the process, it already runs Redflag, or nothing was checked"
     })
 final class AttachCommand implements Callable<Integer> {
   private static final List<Option> OPTIONS =
@@ -111,7 +110,7 @@ final class AttachCommand implements Callable<Integer> {
           ExitStatus.WRONG_USE,
           "option 'detector' is '"
               + detector
-              + "', but a JVM that runs takes "
+              + "', but a running JVM supports "
               + String.join(" and ", DETECTORS)
               + " only; start it with redflag run for the others");
     }
@@ -138,7 +137,7 @@ final class AttachCommand implements Callable<Integer> {
           .getErr()
           .println(
               "redflag: "
-                  + (options.chase() == null ? "sampling JVM " : "chasing the pair in JVM ")
+                  + (options.chase() == null ? "sampling JVM " : "checking the pair in JVM ")
                   + pid
                   + " for "
                   + texts.get(Option.FOR)
@@ -156,14 +155,22 @@ final class AttachCommand implements Callable<Integer> {
         spec.commandLine().getErr().println("Redflag statistics:");
         statistics.forEach(line -> spec.commandLine().getErr().println("  " + line));
       }
-      return new SessionReport(
-              List.of(found),
-              new Outputs(
-                  null, json == null ? null : Path.of(json), null, null, SourceRoots.of(List.of())),
-              suppressions.sources(),
-              ExitStatus.FINE)
-          .of("JVM " + pid)
-          .run(spec.commandLine().getOut(), spec.commandLine().getErr());
+      int status =
+          new SessionReport(
+                  List.of(found),
+                  new Outputs(
+                      null,
+                      json == null ? null : Path.of(json),
+                      null,
+                      null,
+                      SourceRoots.of(List.of())),
+                  suppressions.sources(),
+                  ExitStatus.FINE)
+              .of("JVM " + pid)
+              .run(spec.commandLine().getOut(), spec.commandLine().getErr());
+      return status == ExitStatus.FINE && sampled.checkedNothing()
+          ? ExitStatus.NOT_ATTACHED
+          : status;
     }
   }
 
@@ -175,8 +182,8 @@ final class AttachCommand implements Callable<Integer> {
             ExitStatus.WRONG_USE,
             "option '"
                 + option.key()
-                + "' has no meaning for the detector 'racechaser', whose pair says in which classes"
-                + " it is; drop it");
+                + "' has no meaning for the detector 'racechaser', whose pair already names"
+                + " its classes; remove it");
       }
     }
   }

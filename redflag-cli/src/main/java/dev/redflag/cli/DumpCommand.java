@@ -19,19 +19,21 @@ import picocli.CommandLine.Spec;
 /** {@code redflag dump}: what a JVM that runs has found so far. */
 @Command(
     name = "dump",
-    header = "Tells what a JVM that runs has found so far.",
+    header = "Reports what a running JVM has found so far.",
     description = {
-      "The JVM goes on. It must run with Redflag, and belong to the same user. JDK 21 and newer print"
-          + " a warning on the program's standard error that an agent was loaded dynamically, unless"
+      "The JVM keeps running. It must run with Redflag and belong to the same user. JDK 21"
+          + " and newer print"
+          + " a warning on the program's standard error that an agent was loaded"
+          + " dynamically, unless"
           + " it was started with -XX:+EnableDynamicAgentLoading.",
       ""
     },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " 0:the findings were told",
-      "64:wrong use, or no such process",
-      "69:the process is no JVM that can be attached to, or runs without Redflag"
+      " 0:the findings were reported",
+      "64:usage error, or no such process",
+      "69:cannot attach to the process, or it runs without Redflag"
     })
 final class DumpCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -39,7 +41,7 @@ final class DumpCommand implements Callable<Integer> {
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "Write JSON to this file, in place of text.")
+      description = "Write JSON to this file instead of text.")
   private Path json;
 
   @Mixin private SuppressionOptions suppressions;

@@ -8,13 +8,13 @@ import dev.redflag.fleet.Store;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
 /** {@code redflag fleet}: what a store of runs knows. */
 @Command(
     name = "fleet",
-    header = "Shows what a store of runs knows, and tidies it up.",
+    header = "Inspects and maintains the store of a fleet.",
     description = {
-      "Runs with --store tell a store what came of them, and are told what to do (docs/fleet.md).",
+      "A run with --store gets its task from the store and saves its result there (docs/fleet.md).",
       ""
     },
     synopsisSubcommandLabel = "COMMAND",
@@ -104,13 +104,13 @@ final class FleetCommand implements Runnable {
   @Command(
       name = "status",
       sortOptions = false,
-      header = "Shows the pairs by state, the runs, and what comes next.",
+      header = "Shows the pairs by state, the runs, and the pairs to be checked next.",
       exitCodeListHeading = "%nExit status:%n",
       exitCodeList = {
-        " 0:it was shown",
-        "64:wrong use",
-        "65:it is no store, or damaged",
-        "69:the store cannot be had"
+        " 0:success",
+        "64:usage error",
+        "65:the store is damaged, too new, or not a Redflag store",
+        "69:the store is unavailable"
       })
   void status(@Mixin StoreOption from) throws CommandException {
     PrintWriter out = spec.commandLine().getOut();
@@ -140,15 +140,15 @@ final class FleetCommand implements Runnable {
         of.retired());
     line(
         out,
-        "  runs: %,d, of which %,d did not report; %,d races found",
+        "  runs: %,d, of which %,d did not report; %,d race{s} found",
         of.runs(),
         of.unreported(),
         of.findings());
     double share = of.totalMillis() == 0 ? 0 : PER_CENT * of.waitedMillis() / of.totalMillis();
     line(
         out,
-        "  time: %,.1f s, %.2f %% of it with a thread waiting; in one run at most %.2f %%, and %,d ms"
-            + " by which a wait was too long",
+        "  time: %,.1f s, %.2f %% of it with a thread waiting; in one run at most %.2f %%,"
+            + " and %,d ms as the longest overrun of a wait",
         of.totalMillis() / (double) TimeUnit.SECONDS.toMillis(1),
         share,
         of.worstShare() / MILLIONTHS_A_PER_CENT,
@@ -159,7 +159,7 @@ final class FleetCommand implements Runnable {
   }
 
   private static void line(PrintWriter out, String format, Object... values) {
-    out.println(String.format(Locale.ROOT, format, values));
+    out.println(Plural.format(format, values));
   }
 
   /** Findings through the usual reports. */
@@ -167,30 +167,33 @@ final class FleetCommand implements Runnable {
       name = "report",
       sortOptions = false,
       header = "Reports the races that the runs found.",
-      description = {"As text where no other form is asked for.", ""},
+      description = {"The report is text unless another format is requested.", ""},
       exitCodeListHeading = "%nExit status:%n",
       exitCodeList = {
-        " 0:the report was made",
-        "64:wrong use",
-        "65:it is no store, or damaged",
-        "69:the store cannot be had"
+        " 0:the report was written",
+        "64:usage error",
+        "65:the store is damaged, too new, or not a Redflag store",
+        "69:the store is unavailable"
       })
   int report(
       @Mixin StoreOption from,
-      @Option(names = "--program", paramLabel = "NAME", description = "Of this program alone.")
+      @Option(
+              names = "--program",
+              paramLabel = "NAME",
+              description = "Report on this program only.")
           String program,
       @Option(
               names = "--out",
               paramLabel = "DIR",
               description =
-                  "Write a page (index.html), SARIF, JSON and JUnit XML into this folder.")
+                  "Write a page (index.html), SARIF, JSON and JUnit XML to this directory.")
           Path folder,
       @Option(names = "--json", paramLabel = "FILE", description = "Write JSON to this file.")
           Path json,
       @Option(
               names = "--source-root",
               paramLabel = "DIR",
-              description = "Folder of the program's sources. May be given more than once.")
+              description = "Directory of the program's sources. May be given more than once.")
           List<Path> sourceRoots,
       @Mixin SuppressionOptions suppressions)
       throws CommandException {
@@ -241,7 +244,7 @@ final class FleetCommand implements Runnable {
     if (!known.contains(program)) {
       throw new CommandException(
           ExitStatus.WRONG_USE,
-          "the store knows no program '"
+          "the store has no program '"
               + program
               + (known.isEmpty() ? "'; it has no runs" : "', only " + String.join(", ", known)));
     }
@@ -251,14 +254,14 @@ final class FleetCommand implements Runnable {
   @Command(
       name = "forget",
       sortOptions = false,
-      header = "Forgets old runs, and versions that had none since.",
-      description = {"What was found stays.", ""},
+      header = "Deletes old runs, and program versions that have no newer run.",
+      description = {"Findings are kept.", ""},
       exitCodeListHeading = "%nExit status:%n",
       exitCodeList = {
-        " 0:it was done",
-        "64:wrong use",
-        "65:it is no store, or damaged",
-        "69:the store cannot be had"
+        " 0:success",
+        "64:usage error",
+        "65:the store is damaged, too new, or not a Redflag store",
+        "69:the store is unavailable"
       })
   void forget(
       @Mixin StoreOption from,
@@ -266,7 +269,7 @@ final class FleetCommand implements Runnable {
               names = "--older-than",
               paramLabel = "DAYS",
               required = true,
-              description = "How many days old, at least.")
+              description = "Minimum age in days.")
           int days)
       throws CommandException {
     if (days < 0) {
@@ -276,7 +279,7 @@ final class FleetCommand implements Runnable {
     try (Store store = from.toWrite()) {
       long[] gone = store.forget(System.currentTimeMillis() - TimeUnit.DAYS.toMillis(days));
       PrintWriter out = spec.commandLine().getOut();
-      line(out, "Forgot %,d runs and %,d versions.", gone[0], gone[1]);
+      line(out, "Forgot %,d run{s} and %,d version{s}.", gone[0], gone[1]);
       out.flush();
     } catch (StoreException e) {
       throw failed(e);

@@ -12,10 +12,9 @@ import picocli.CommandLine.ParameterException;
 
 /** The entry of {@code redflag}. */
 public final class Main {
-  private static final int INTERNAL_ERROR = 70;
   private static final String OUT_OF_MEMORY =
-      "redflag: ran out of memory; give the command a larger heap, for example with"
-          + " JAVA_TOOL_OPTIONS=-Xmx4g.";
+      "redflag: ran out of memory; give the command a larger heap by starting it as 'java"
+          + " -Xmx4g -jar redflag-cli.jar'.";
 
   private Main() {}
 
@@ -26,7 +25,7 @@ public final class Main {
       status = commandLine(arguments.length == 0 ? "" : arguments[0]).execute(arguments);
     } catch (OutOfMemoryError e) {
       System.err.println(OUT_OF_MEMORY);
-      status = INTERNAL_ERROR;
+      status = ExitStatus.INCOMPLETE;
     }
     System.exit(isLost() && status == ExitStatus.FINE ? ExitStatus.WRONG_USE : status);
   }
@@ -36,7 +35,8 @@ public final class Main {
     boolean lost = System.out.checkError();
     if (lost) {
       System.err.println(
-          "redflag: cannot write to standard output: it is full or closed, so the output is incomplete.");
+          "redflag: cannot write to standard output: it is full or closed, so the output is"
+              + " incomplete.");
     }
     return lost;
   }

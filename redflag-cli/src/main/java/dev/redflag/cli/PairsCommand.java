@@ -6,6 +6,7 @@ import dev.redflag.cli.session.Progress;
 import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.LoadedClassList;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -28,13 +28,13 @@ import picocli.CommandLine.Spec;
     name = "pairs",
     header = "Finds all pairs of accesses in a program's code that may race.",
     description = {
-      "The program is not run. Nearly all of the pairs never race: they are what other runs need"
-          + " not look beyond (docs/caper.md says under what assumptions none is missing).",
+      "The program is not run. Most of the pairs never race; they limit what later runs need"
+          + " to check (docs/caper.md lists the assumptions under which no race is missing).",
       ""
     },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
-    exitCodeList = {" 0:the pairs were written", "64:wrong use"})
+    exitCodeList = {" 0:the pairs were written", "64:usage error"})
 final class PairsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
@@ -49,32 +49,32 @@ final class PairsCommand implements Callable<Integer> {
       names = {"-cp", "-classpath", "--class-path"},
       paramLabel = "CP",
       required = true,
-      description = "Folders and jars of the program and its libraries, as java takes them.")
+      description = "The class path of the program and its libraries, as for java.")
   private String classPath;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
       defaultValue = "redflag.pairs",
-      description = "Where the pairs go (default: ${DEFAULT-VALUE}).")
+      description = "The output file (default: ${DEFAULT-VALUE}).")
   private Path output;
 
   @Option(
       names = "--loaded",
       paramLabel = "FILE",
       description =
-          "What java -Xlog:class+load:file=FILE wrote in a run of the program: classes of the"
-              + " program in it are taken to be used, by reflection perhaps.")
+          "The output of java -Xlog:class+load:file=FILE from a run of the program. The"
+              + " classes in it count as used, which covers reflection.")
   private List<Path> loaded = new ArrayList<>();
 
   @Option(
       names = "--locksets",
       description =
-          "Leave out pairs that hold a lock of the same name. Unsound, for comparison: two locks may"
-              + " have one name, so that races are missing.")
+          "Leave out pairs that hold a lock of the same name. This is unsound and meant for"
+              + " comparison: two locks may have the same name, so races may be missed.")
   private boolean locksets;
 
-  @Parameters(paramLabel = "MAIN", description = "The class whose main method begins the program.")
+  @Parameters(paramLabel = "MAIN", description = "The class whose main method starts the program.")
   private String main;
 
   @Override
@@ -102,8 +102,8 @@ final class PairsCommand implements Callable<Integer> {
     tellNames(err, "named by the code but not on the class path", result.missing());
     Set<String> alone = new TreeSet<>(result.absent());
     alone.removeAll(result.missing());
-    tellNames(err, "that ran but are not on the class path", alone);
-    tellNames(err, "whose files cannot be read", result.unreadable());
+    tellNames(err, "loaded but not on the class path", alone);
+    tellNames(err, "with an unreadable class file", result.unreadable());
     try {
       PairsFile.write(result.pairs(), output);
     } catch (IOException e) {
@@ -112,10 +112,9 @@ final class PairsCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     out.println(
-        String.format(
-            Locale.ROOT,
-            "%,d pairs of %,d accesses to %,d variables; %,d methods of %,d classes may run, %,d of"
-                + " %,d types of objects may be shared.",
+        Plural.format(
+            "%,d pair{s} of %,d access{es} to %,d variable{s}; %,d method{s} of %,d"
+                + " class{es} may run, %,d of %,d type{s} of objects may be shared.",
             result.pairs().pairs(),
             result.pairs().sites(),
             result.pairs().groups().size(),
@@ -152,12 +151,9 @@ final class PairsCommand implements Callable<Integer> {
   private static void tellNames(PrintWriter err, String what, Collection<String> names) {
     if (!names.isEmpty()) {
       err.println(
-          String.format(
-              Locale.ROOT,
-              "redflag: %,d classes %s: %s. Accesses in them are not among the pairs.",
-              names.size(),
-              what,
-              FirstNames.of(names)));
+          Plural.format(
+              "redflag: %,d class{es} %s: %s. Accesses in them are not among the pairs.",
+              names.size(), what, FirstNames.of(names)));
       err.flush();
     }
   }

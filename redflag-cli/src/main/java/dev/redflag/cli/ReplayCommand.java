@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
     name = "replay",
     header = "Looks for races in a run that was recorded.",
     description = {
-      "The trace is one of redflag run --record, or a text in the format STD. Findings go to"
-          + " standard error as they are made, a summary at the end.",
+      "The trace comes from redflag run --record or is a text file in STD format. Findings"
+          + " are printed to standard error as they occur, followed by a summary.",
       ""
     },
     synopsisHeading = "",
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       " 0:no race was found, or the trace was written as STD",
       "66:a race was found (see --exit-code)",
-      "64:wrong use, or an event that STD cannot hold",
+      "64:usage error, or an event that STD cannot express",
       "65:the trace is damaged or cut off; what came before was replayed"
     })
 final class ReplayCommand implements Callable<Integer> {
@@ -46,8 +46,8 @@ final class ReplayCommand implements Callable<Integer> {
       names = "--pair",
       paramLabel = "S1,S2",
       description =
-          "For the detectors litehb and fullhb: the two accesses to check, as the line Pair: of a"
-              + " finding names them.")
+          "For the detectors litehb and fullhb: the two accesses to check, as in the Pair:"
+              + " line of a finding.")
   private String pair;
 
   @Option(
@@ -62,7 +62,7 @@ final class ReplayCommand implements Callable<Integer> {
       names = "--exit-code",
       paramLabel = "N",
       description = {
-        "Exit status where a race is neither suppressed nor known.",
+        "Exit status if a race is neither suppressed nor known.",
         "Default: ${DEFAULT-VALUE}"
       },
       defaultValue = "66")
@@ -74,14 +74,14 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--to-std",
       paramLabel = "OUT",
-      description = "Look for no races: write the trace to this file in the format STD.")
+      description = "Convert the trace to STD format in this file instead of looking for races.")
   private Path std;
 
   @Option(
       names = "--lossy",
       description =
-          "With --to-std, write what STD has no event for as lock operations, so that no race is"
-              + " made up, but some may be lost. Without it such an event is refused.")
+          "With --to-std, write events that STD lacks as lock operations. This adds no false"
+              + " races but may hide real ones. Without it, such events are an error.")
   private boolean lossy;
 
   @Option(
@@ -99,8 +99,7 @@ final class ReplayCommand implements Callable<Integer> {
       return new StdCopy(trace, std, lossy).run();
     }
     if (lossy) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "option '--lossy' goes with '--to-std' only; add that, or drop it");
+      throw new CommandException(ExitStatus.WRONG_USE, "option '--lossy' requires '--to-std'");
     }
     return new TraceReplay(
             trace,

@@ -3,6 +3,7 @@ package dev.redflag.cli;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.simulation.Latencies;
 import dev.redflag.fleet.simulation.Simulation;
+import dev.redflag.text.Plural;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -18,19 +19,19 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "simulate",
     sortOptions = false,
-    header = "Has many made-up JVMs use an empty store, and tells how it fared.",
+    header = "Load-tests an empty store with simulated JVMs.",
     description = {
-      "Each asks the store what to do and tells it what came of it, again and again, without a"
-          + " program in between: this is the most that a fleet can ask of the store. Made-up runs"
-          + " stay in it.",
+      "Each simulated JVM repeatedly requests a task and reports a result without running a"
+          + " program, which is the highest load that a fleet can cause. The simulated runs stay"
+          + " in the store.",
       ""
     },
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " 0:it was done",
-      "64:wrong use",
-      "65:it is no store, or damaged",
-      "69:the store cannot be had"
+      " 0:success",
+      "64:usage error",
+      "65:the store is damaged, too new, or not a Redflag store",
+      "69:the store is unavailable"
     })
 final class SimulateCommand implements Callable<Integer> {
   private static final double MEGA = 1e6;
@@ -45,42 +46,42 @@ final class SimulateCommand implements Callable<Integer> {
       names = "--jvms",
       paramLabel = "N",
       defaultValue = "100",
-      description = "How many at a time. Default: 100")
+      description = "Number of concurrent JVMs. Default: 100")
   private int jvms;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "2000",
-      description = "How many in all. Default: 2000")
+      description = "Total number of runs. Default: 2000")
   private int runs;
 
   @Option(
       names = "--pairs",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Pairs of the program, rounded up to a multiple of 26. Default: 1000")
+      description = "Number of pairs, rounded up to a multiple of 26. Default: 1000")
   private int pairs;
 
   @Option(
       names = "--races",
       paramLabel = "N",
       defaultValue = "10",
-      description = "How many of them are races. Default: 10")
+      description = "Number of pairs that are races. Default: 10")
   private int races;
 
   @Option(
       names = "--luck",
       paramLabel = "SHARE",
       defaultValue = "0.3",
-      description = "Share of the runs chasing a race that prove it. Default: 0.3")
+      description = "Probability that a run proves the race that it checks. Default: 0.3")
   private double luck;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of what the runs see and prove. Default: 1")
+      description = "Random seed. Default: 1")
   private long seed;
 
   @Override
@@ -113,15 +114,15 @@ final class SimulateCommand implements Callable<Integer> {
 
   private void print(Simulation.Result of) {
     double rate = (of.observed() + of.chased()) / of.seconds();
-    line("%,d runs, %,d JVMs at a time: %,.1f s", runs, jvms, of.seconds());
+    line("%,d run{s}, %,d JVM{s} at a time: %,.1f s", runs, jvms, of.seconds());
     line(
         "  %,d observed, %,d chased one of %,d pairs, %,d failed",
         of.observed(), of.chased(), of.pairs(), of.failed());
     if (of.trouble() != null) {
-      line("  the last failed since %s", of.trouble());
+      line("  the last failure: %s", of.trouble());
     }
     line(
-        "  %,.0f runs a second, %,.1f million a day",
+        "  %,.0f runs per second, %,.1f million per day",
         rate, rate * TimeUnit.DAYS.toSeconds(1) / MEGA);
     line("  %s", times("to ask", of.asking()));
     line("  %s", times("to tell", of.telling()));
@@ -138,7 +139,7 @@ final class SimulateCommand implements Callable<Integer> {
                 proved.get((proved.size() - 1) / 2),
                 proved.get(proved.size() - 1)));
     line(
-        "  rows: %,d runs, %,d pairs, %,d sites, %,d findings",
+        "  rows: %,d run{s}, %,d pair{s}, %,d site{s}, %,d finding{s}",
         of.size().runs(), of.size().pairs(), of.size().sites(), of.size().findings());
     line("  size: %,.1f MB; a run adds %,.0f bytes", of.size().bytes() / MEGA, of.bytesARun());
     spec.commandLine().getOut().flush();
@@ -156,6 +157,6 @@ final class SimulateCommand implements Callable<Integer> {
 
   private void line(String format, Object... values) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(String.format(Locale.ROOT, format, values));
+    out.println(Plural.format(format, values));
   }
 }

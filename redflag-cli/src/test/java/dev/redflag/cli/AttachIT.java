@@ -142,7 +142,7 @@ class AttachIT {
                     site)
                 .status())
         .isZero();
-    Outcome outcome = attach("--for", "1s", "--aim", json.toString());
+    Outcome outcome = attach("--for", "1s", "--rate=0", "--aim", json.toString());
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
     Files.writeString(json, Files.readString(json).substring(0, 100));
     outcome = attach("--for", "1s", "--aim", json.toString());
@@ -155,11 +155,14 @@ class AttachIT {
     start("-XX:+EnableDynamicAgentLoading");
     Outcome outcome =
         attach("--for", "1s", "--sites", "programs.LoopingServer.serve(LoopingServer.java:1)");
-    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(69);
     assertThat(outcome.stderr())
         .contains("redflag: a site was not sampled: programs.LoopingServer.serve(")
-        .contains("; those of its method are programs.LoopingServer.serve(LoopingServer.java:12)#")
-        .hasLineCount(2);
+        .contains(
+            "; the accesses of that method are"
+                + " programs.LoopingServer.serve(LoopingServer.java:12)#")
+        .contains("redflag: datacollider sampled no access")
+        .hasLineCount(3);
     assertThat(Files.readString(folder.resolve("server"))).doesNotContain("edflag");
   }
 
@@ -174,7 +177,7 @@ class AttachIT {
               "--detector=racechaser", "--pair", pair, "--for=2s", "--budget=100%", "--delay=1000");
       assertThat(outcome.status()).as(outcome.stderr()).isZero();
       assertThat(outcome.stderr())
-          .isEqualTo("redflag: chasing the pair in JVM " + server.pid() + " for 2s.\n");
+          .isEqualTo("redflag: checking the pair in JVM " + server.pid() + " for 2s.\n");
       assertThat(outcome.stdout())
           .contains("Variable: programs.LoopingServer.served (static field)")
           .contains("Both threads were caught here at the same time");
@@ -182,17 +185,18 @@ class AttachIT {
     }
     Outcome outcome =
         attach("--detector=racechaser", "--pair=a.B.m(B.java:1),a.B.m(B.java:1)", "--for=1s");
-    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(69);
     assertThat(outcome.stderr())
-        .contains("redflag: the pair was not chased: no class a.B was loaded.");
+        .contains("redflag: the pair was not checked: the class a.B was not loaded.");
     outcome = attach("--for", "1s");
     assertThat(outcome.status()).isEqualTo(69);
     assertThat(outcome.stderr())
-        .contains("was sampled by the detector 'racechaser' before")
+        .contains("was already sampled with the detector 'racechaser'")
         .hasLineCount(1);
     outcome = attach("--detector=fasttrack");
     assertThat(outcome.status()).isEqualTo(64);
-    assertThat(outcome.stderr()).contains("a JVM that runs takes datacollider and racechaser only");
+    assertThat(outcome.stderr())
+        .contains("a running JVM supports datacollider and racechaser only");
     assertThat(Files.readString(folder.resolve("server"))).doesNotContain("edflag");
   }
 
@@ -202,11 +206,14 @@ class AttachIT {
     String write = "programs.LoopingServer.serve(LoopingServer.java)@5";
     for (String[] wrong :
         new String[][] {
-          {"programs.LoopingServer.serve(LoopingServer.java)#write@6", " is no access to a field"},
-          {"programs.LoopingServer.serve(LoopingServer.java:12)", " is one of several accesses"},
+          {
+            "programs.LoopingServer.serve(LoopingServer.java)#write@6",
+            " is not an access to a field"
+          },
+          {"programs.LoopingServer.serve(LoopingServer.java:99)", " is not an access to a field"},
           {
             "java.lang.String.hashCode(String.java:1)",
-            "java.lang.String has no hooks: it is the JDK"
+            "java.lang.String cannot be instrumented: it belongs to the JDK"
           }
         }) {
       Outcome outcome =
@@ -214,11 +221,11 @@ class AttachIT {
       assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(69);
       assertThat(outcome.stdout()).isEmpty();
       assertThat(outcome.stderr())
-          .startsWith("redflag: the JVM " + server.pid() + " does not take the pair: ")
+          .startsWith("redflag: the JVM " + server.pid() + " cannot check the pair: ")
           .contains(wrong[1])
           .hasLineCount(1);
     }
-    Outcome outcome = attach("--for", "1s");
+    Outcome outcome = attach("--for", "1s", "--rate=0");
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
     assertThat(ask()).isEqualTo("0");
     assertThat(Files.readString(folder.resolve("server"))).doesNotContain("edflag");
@@ -241,7 +248,7 @@ class AttachIT {
     start("-XX:+DisableAttachMechanism");
     Outcome outcome = attach("--for", "1s");
     assertThat(outcome.status()).isEqualTo(69);
-    assertThat(outcome.stderr()).contains("takes no attaching").hasLineCount(1);
+    assertThat(outcome.stderr()).contains("is not a JVM").hasLineCount(1);
     outcome = attach("--for", "soon");
     assertThat(outcome.status()).isEqualTo(64);
     assertThat(outcome.stderr()).contains("option 'for' is 'soon', but must be a time like 60s");

@@ -68,7 +68,7 @@ class CaperRunIT {
     assertThat(first.stderr())
         .startsWith(
             "Redflag: 2 of 4 accesses met shared objects, 2 of them first in this run; 2 of 4 pairs"
-                + " may have raced, in 1 runs.\n");
+                + " may have raced, in 1 run.\n");
     assertThat(caper(file, "one").stderr())
         .startsWith(
             "Redflag: 2 of 4 accesses met shared objects, 0 of them first in this run; 2 of 4 pairs"
@@ -87,10 +87,10 @@ class CaperRunIT {
     redflag("pairs", "-cp", PROGRAMS, "-o", file, "programs.Clean");
     assertThat(caper(file, "one").stderr())
         .startsWith(
-            "Redflag: the pairs of '"
+            "Redflag: the pairs in '"
                 + file
-                + "' are those of programs.Clean, but this JVM runs programs.TwoWays, so that some"
-                + " may be missing; make its own with redflag pairs.\n");
+                + "' were computed for programs.Clean, but this JVM runs programs.TwoWays,"
+                + " so some may be missing; compute new ones with redflag pairs.\n");
   }
 
   @Test
@@ -112,7 +112,7 @@ class CaperRunIT {
     assertThat(folder.resolve("two.pairs.seen")).doesNotExist();
     assertThat(caper(file, "other").stderr())
         .startsWith(
-            "Redflag: what 1 run had seen that did not come to an end was added to '"
+            "Redflag: what 1 run had observed before being killed was added to '"
                 + folder.resolve("two.pairs.seen")
                 + "'.\nRedflag: 4 of 4 accesses met shared objects, 2 of them first in this run; 4"
                 + " of 4 pairs may have raced, in 2 runs.\n");
@@ -133,8 +133,7 @@ class CaperRunIT {
                 "",
                 "redflag: '"
                     + seen
-                    + "' is damaged; delete it, and what earlier runs have seen is to be seen"
-                    + " anew.\n"));
+                    + "' is damaged; delete it, and later runs will collect its data again.\n"));
     Files.delete(seen);
     String text = Files.readString(file);
     Files.writeString(file, text.replaceFirst("any ", "main "));

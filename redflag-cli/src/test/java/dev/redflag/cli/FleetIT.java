@@ -126,9 +126,12 @@ class FleetIT extends FleetRounds {
             "main",
             "Host",
             "static int n; public static void main(String[] a)"
-                + " throws Exception { String in = a[0]; new java.net.URLClassLoader(new java.net.URL[] {"
-                + " new java.io.File(a[1]).toURI().toURL()}).loadClass(in + \"Guest\").getMethod(\"go\")"
-                + ".invoke(null); Class.forName(in + \"Inside\").getMethod(\"go\").invoke(null); }");
+                + " throws Exception { String in = a[0]; new java.net.URLClassLoader(new"
+                + " java.net.URL[] {"
+                + " new java.io.File(a[1]).toURI().toURL()}).loadClass(in +"
+                + " \"Guest\").getMethod(\"go\")"
+                + ".invoke(null); Class.forName(in +"
+                + " \"Inside\").getMethod(\"go\").invoke(null); }");
     compiled(
         "main",
         "Inside",
@@ -234,7 +237,7 @@ class FleetIT extends FleetRounds {
             "programs.Till");
     assertThat(outcome.status()).isZero();
     assertThat(outcome.stdout()).startsWith("seen ");
-    assertThat(outcome.stderr()).contains("cannot be had").contains("told of later");
+    assertThat(outcome.stderr()).contains("is unavailable").contains("will be reported later");
   }
 
   @Test
@@ -255,7 +258,7 @@ class FleetIT extends FleetRounds {
           .endsWith(
               "has no pairs of '"
                   + jar.getFileName()
-                  + "', which is no jar or module with a main class.\n")
+                  + "', which is not a jar or module with a main class.\n")
           .hasLineCount(2);
     }
     String classPath = String.join(File.pathSeparator, "missing.jar", damaged.toString(), PROGRAMS);
@@ -272,10 +275,10 @@ class FleetIT extends FleetRounds {
     Outcome outcome = run("fleet", "report", "--store", store(), "--program", "shop");
     assertThat(outcome.status()).isEqualTo(64);
     assertThat(outcome.stderr())
-        .isEqualTo("redflag: the store knows no program 'shop', only none.jar.\n");
+        .isEqualTo("redflag: the store has no program 'shop', only none.jar.\n");
     outcome = run("run", "--program", "shop", "--", java, "Main");
     assertThat(outcome.status()).isEqualTo(64);
-    assertThat(outcome.stderr()).contains("option 'program' goes with option 'store'");
+    assertThat(outcome.stderr()).contains("option 'program' requires option 'store'");
   }
 
   @Test
@@ -300,12 +303,12 @@ class FleetIT extends FleetRounds {
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
     assertThat(outcome.stdout())
         .startsWith("60 runs, 4 JVMs at a time: ")
-        .containsPattern("chased one of 26 pairs, 0 failed\\n +[0-9.,]+ runs a second")
+        .containsPattern("chased one of 26 pairs, 0 failed\\n +[0-9.,]+ runs per second")
         .contains("  races: 1 of 1 proved, half of these by run ")
         .contains("  rows: 60 runs, 26 pairs, 8 sites, 1 findings");
     outcome = run(simulate);
     assertThat(outcome.status()).isEqualTo(64);
-    assertThat(outcome.stderr()).contains("give one that is empty").hasLineCount(1);
+    assertThat(outcome.stderr()).contains("use an empty store").hasLineCount(1);
     simulate[3] = folder.resolve("none.db").toString();
     simulate[11] = "2";
     assertThat(run(simulate).stderr()).contains("--races is 2, but must be from 0 to 1");
@@ -321,10 +324,10 @@ class FleetIT extends FleetRounds {
         .isEqualTo(
             "redflag: '"
                 + store()
-                + "' is no store of Redflag but something else; give another path. The run goes on,"
-                + " and its report is kept.\n");
+                + "' is not a Redflag store and was left unchanged; use another file or database. The run"
+                + " continues, and its report is saved locally.\n");
     outcome = run("fleet", "status", "--store", store());
     assertThat(outcome.status()).isEqualTo(65);
-    assertThat(outcome.stderr()).contains("is no store of Redflag").hasLineCount(1);
+    assertThat(outcome.stderr()).contains("is not a Redflag store").hasLineCount(1);
   }
 }

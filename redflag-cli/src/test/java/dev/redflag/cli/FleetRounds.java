@@ -152,7 +152,9 @@ abstract class FleetRounds {
         assertThat(processes.get(i).exitValue()).as(said).isIn(0, 66);
         assertThat(folder.resolve("out" + i)).content().startsWith("seen ");
         if (killing && i >= JVMS / 2) {
-          assertThat(said).contains("cannot be had").endsWith("; the run is told of later.\n");
+          assertThat(said)
+              .contains("is unavailable")
+              .endsWith("; the run will be reported later.\n");
         }
       }
       if (killing) {

@@ -141,7 +141,7 @@ class LaunchIT {
     Outcome wrong = run("run", "--source-root", "none/there", "--", java, "-version");
     assertThat(wrong.status()).isEqualTo(64);
     assertThat(wrong.stderr())
-        .isEqualTo("redflag: the source root 'none/there' is no folder; check its path.\n");
+        .isEqualTo("redflag: the source root 'none/there' is not a directory; check its path.\n");
   }
 
   @Test
@@ -155,7 +155,8 @@ class LaunchIT {
         .contains("WARNING: DATA RACE", RACE)
         .last()
         .isEqualTo(
-            "Redflag: 1 finding (0 suppressed) in 1 JVM; exit status 66 because a data race was found");
+            "Redflag: 1 finding (0 suppressed) in 1 JVM; exit status 66 because a data race"
+                + " was found");
     Run run = JsonInput.read(json);
     assertThat(run.findings())
         .extracting(Finding::variable)
@@ -184,7 +185,8 @@ class LaunchIT {
             line -> line.matches("  1\\. programs.Racy.shared \\(static field\\), .* 2 times"))
         .last()
         .isEqualTo(
-            "Redflag: 1 finding (0 suppressed) in 2 JVMs; exit status 66 because a data race was found");
+            "Redflag: 1 finding (0 suppressed) in 2 JVMs; exit status 66 because a data race"
+                + " was found");
     assertThat(JsonInput.read(json).findings()).extracting(Finding::count).containsExactly(2L);
   }
 
@@ -208,7 +210,8 @@ class LaunchIT {
             new Outcome(
                 69,
                 "",
-                "redflag: no JVM was checked: 'sh -c exit 0' ended with status 0 without starting a JVM that loads the agent.\n"));
+                "redflag: no JVM was checked: 'sh -c exit 0' ended with status 0 without"
+                    + " starting a JVM that loads the agent.\n"));
   }
 
   @Test
@@ -373,8 +376,7 @@ class LaunchIT {
     assertThat(process.waitFor()).isEqualTo(64);
     assertThat(err)
         .hasContent(
-            "redflag: cannot write to standard output: it is full or closed, and what it was to hold"
-                + " is not whole.");
+            "redflag: cannot write to standard output: it is full or closed, so the output is incomplete.");
   }
 
   @Test

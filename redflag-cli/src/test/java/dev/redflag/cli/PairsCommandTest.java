@@ -46,7 +46,7 @@ class PairsCommandTest {
         "class M { public static void main(String[] a) { new Thread(A::go).start(); A.go(); } }");
     Path file = folder.resolve("m.pairs");
     assertThat(redflag("pairs", "-cp", folder + File.pathSeparator, "-o", file, "M")).isZero();
-    assertThat(out.toString()).startsWith("2 pairs of 2 accesses to 1 variables;");
+    assertThat(out.toString()).startsWith("2 pairs of 2 accesses to 1 variable;");
     assertThat(err.toString()).isEmpty();
     assertThat(PairsFile.read(file).groups().get(0).sites().get(0).name())
         .hasToString("A.go(A.java:1)#read@0");
@@ -65,7 +65,7 @@ class PairsCommandTest {
     assertThat(redflag("pairs", "-cp", folder, "-o", file, "--loaded", loaded, "M")).isZero();
     assertThat(err.toString())
         .isEqualTo(
-            "redflag: 1 classes named by the code but not on the class path: A."
+            "redflag: 1 class named by the code but not on the class path: A."
                 + " Accesses in them are not among the pairs.\n");
   }
 
@@ -114,7 +114,7 @@ class PairsCommandTest {
             "redflag: there is no '" + nothing + "', which -cp names; check its path.",
             "redflag: no class 'M' with a main method is on the class path; check -cp and its"
                 + " name.",
-            "redflag: '" + text + "' on the class path is neither a folder nor a jar.",
+            "redflag: '" + text + "' on the class path is neither a directory nor a jar.",
             "redflag: cannot read the list of loaded classes '" + nothing + "'; check its path.",
             "redflag: cannot write the pairs '" + nothing.resolve("x") + "'; check its path.",
             "redflag: Missing required option: '--class-path=CP'. Try 'redflag pairs --help'.");
@@ -130,8 +130,8 @@ class PairsCommandTest {
     Files.write(file, new byte[0]);
     assertThat(redflag("pairs", "-cp", folder, "M")).isEqualTo(64);
     String sentence =
-        "redflag: the class file of 'M' is damaged or newer than this version knows; compile it"
-            + " anew.";
+        "redflag: the class file of 'M' is damaged or too new for this version of Redflag;"
+            + " compile it again.";
     assertThat(err.toString().lines()).containsExactly(sentence, sentence);
   }
 }

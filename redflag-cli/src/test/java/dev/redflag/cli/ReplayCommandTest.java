@@ -204,7 +204,7 @@ class ReplayCommandTest {
                 + cut
                 + "': The trace is cut off at offset "
                 + (bytes.length - 4)
-                + ": its run was killed, or the file shortened.\n");
+                + ": its run was killed, or the file was truncated.\n");
     assertThat(JsonInput.read(json).findings()).hasSize(1);
   }
 
@@ -214,7 +214,9 @@ class ReplayCommandTest {
     assertThat(replay(junk.toString())).isEqualTo(65);
     assertThat(err.toString())
         .endsWith(
-            "redflag: '" + junk + "' is no trace; name a file that redflag run --record wrote.\n");
+            "redflag: '"
+                + junk
+                + "' is not a trace; name a file that redflag run --record wrote.\n");
   }
 
   @Test
@@ -248,14 +250,14 @@ class ReplayCommandTest {
       value = {
         "--detector quick TRACE|'--detector' is 'quick', but must be one of fasttrack",
         "--detector litehb TRACE|detector 'litehb' needs the option '--pair'",
-        "--pair a.B.put(B.java:10),a.B.take(B.java:20) TRACE|'--pair' goes with the detectors",
+        "--pair a.B.put(B.java:10),a.B.take(B.java:20) TRACE|'--pair' requires detector",
         "--detector fullhb --pair a.B TRACE|option '--pair': pair 'a.B' is not two sites",
         "--exit-code 256 TRACE|'256', but must be a number from 0 to 255",
         "--exit-code some TRACE|'--exit-code'",
         "/none/there|cannot read the trace '/none/there'; check its path",
         "--suppressions /none/there TRACE|'/none/there'; check its path",
         "--baseline /none/there TRACE|'/none/there'; check its path",
-        "--lossy TRACE|'--lossy' goes with '--to-std' only",
+        "--lossy TRACE|'--lossy' requires '--to-std'",
         "--to-std /none/there TRACE|cannot write '/none/there'",
         "TRACE TRACE|Unmatched argument"
       })

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -107,7 +109,8 @@ class RunningJvmIT {
                   .isEqualTo(
                       "redflag: the JVM "
                           + pid
-                          + " runs without Redflag; start it by redflag run, or with the agent.\n");
+                          + " runs without Redflag; start it with redflag run or with the"
+                          + " agent.\n");
             });
     assertThat(said).isEmpty();
   }
@@ -143,5 +146,22 @@ class RunningJvmIT {
         .contains("Attached to 0 JVMs: none\n")
         .contains("dropped JAVA_TOOL_OPTIONS on the way")
         .contains("-javaagent:" + ForkedJvm.agentJar());
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void aProcessThatIsNotAJvmGetsNoSignal() throws Exception {
+    Process cat = new ProcessBuilder("cat").start();
+    try {
+      for (String command : List.of("dump", "attach")) {
+        Outcome outcome = redflag(command, Long.toString(cat.pid()));
+        assertThat(outcome.status()).isEqualTo(69);
+        assertThat(outcome.stderr()).contains("process " + cat.pid() + " is not a JVM");
+      }
+      cat.getOutputStream().close();
+      assertThat(cat.waitFor()).isZero();
+    } finally {
+      cat.destroy();
+    }
   }
 }

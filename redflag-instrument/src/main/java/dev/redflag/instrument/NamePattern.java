@@ -11,8 +11,12 @@ import java.util.List;
 final class NamePattern {
   private final List<String> patterns;
 
+  /** Which patterns {@link #selects} has seen a class for. Guarded by itself. */
+  private final boolean[] matched;
+
   private NamePattern(List<String> patterns) {
     this.patterns = patterns;
+    this.matched = new boolean[patterns.size()];
   }
 
   /** Parses patterns separated by colons; empty ones are dropped. */
@@ -39,5 +43,39 @@ final class NamePattern {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns true if a user's pattern selects the class, and notes every pattern that does. A
+   * pattern without wildcards also selects the package of that name, with its subpackages.
+   */
+  boolean selects(String className) {
+    boolean selected = false;
+    for (int i = 0; i < matched.length; i++) {
+      String pattern = patterns.get(i);
+      boolean inPackage =
+          className.startsWith(pattern)
+              && (pattern.endsWith(".") || className.startsWith(".", pattern.length()));
+      if (inPackage || Glob.matches(pattern, className)) {
+        selected = true;
+        synchronized (matched) {
+          matched[i] = true;
+        }
+      }
+    }
+    return selected;
+  }
+
+  /** Returns the patterns that have selected no class so far. */
+  List<String> unmatched() {
+    List<String> unmatched = new ArrayList<>();
+    synchronized (matched) {
+      for (int i = 0; i < matched.length; i++) {
+        if (!matched[i]) {
+          unmatched.add(patterns.get(i));
+        }
+      }
+    }
+    return unmatched;
   }
 }

@@ -2,6 +2,9 @@ package dev.redflag.instrument;
 
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.UnmodelledMethods;
+import dev.redflag.text.Excerpt;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Decides by its name what is woven into a class that is not of the JDK: where accesses are
@@ -126,10 +129,31 @@ public final class Scope {
       return Verdict.UNTOUCHED;
     }
     boolean included =
-        includes.isEmpty() ? !FRAMEWORKS.matches(className) : includes.matches(className);
-    return included && !excludes.matches(className) && !isProxy(className)
-        ? Verdict.WHOLE
-        : Verdict.SYNC_ONLY;
+        includes.isEmpty() ? !FRAMEWORKS.matches(className) : includes.selects(className);
+    boolean excluded = excludes.selects(className);
+    return included && !excluded && !isProxy(className) ? Verdict.WHOLE : Verdict.SYNC_ONLY;
+  }
+
+  /** Returns a sentence for each of the user's patterns that has matched no class so far. */
+  public List<String> unmatchedPatterns() {
+    List<String> sentences = new ArrayList<>();
+    for (String pattern : includes.unmatched()) {
+      if (!pattern.equals("none")) { // the explicit request to check nothing
+        sentences.add(unmatched("includes", pattern));
+      }
+    }
+    for (String pattern : excludes.unmatched()) {
+      sentences.add(unmatched("excludes", pattern));
+    }
+    return sentences;
+  }
+
+  private static String unmatched(String option, String pattern) {
+    return "the pattern "
+        + Excerpt.quoted(pattern)
+        + " of option '"
+        + option
+        + "' matched no class outside the JDK.";
   }
 
   private static boolean isProxy(String className) {

@@ -134,8 +134,7 @@ class OwnRulesIT {
     Outcome outcome = run(jar("class programs.Shipped\n  send() :\n"), "stated", "rules=" + rules);
     assertThat(outcome.stderr())
         .startsWith(
-            "Redflag: The rules of this file are left out: "
-                + "shipped.jar!/META-INF/redflag/shipped.rules:2: ")
+            "Redflag: Ignoring a rule file: " + "shipped.jar!/META-INF/redflag/shipped.rules:2: ")
         .contains("Variable: programs.Stated.shipped");
   }
 
@@ -143,6 +142,10 @@ class OwnRulesIT {
   void aRowThatFitsNoMethodIsNamed() throws Exception {
     Files.writeString(rules, RULES + "  sent(int) : release this\n");
     assertThat(run(jar(SHIPPED_RULES), "stated", "rules=" + rules).stderr())
-        .isEqualTo("Redflag: " + rules + ":4: programs.Stated$Device has no method sent(int).\n");
+        .isEqualTo(
+            "Redflag: "
+                + rules
+                + ":4: programs.Stated$Device has no method sent(int) (did you mean"
+                + " 'send(int)'?).\n");
   }
 }

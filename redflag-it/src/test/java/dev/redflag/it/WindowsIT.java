@@ -52,7 +52,7 @@ class WindowsIT {
     String absent = OFFER.replace("Tsp.offer", "Absent.offer");
     List<String> lines =
         run(jdk, chase + none + "," + none, "", chase + absent + "," + absent, "", "", "", "");
-    assertThat(lines.get(0)).startsWith("redflag-window-refused 0: it does not take the pair: ");
+    assertThat(lines.get(0)).startsWith("redflag-window-refused 0: it cannot check the pair: ");
     assertThat(lines.get(1)).startsWith("redflag-window 2 ").endsWith(" 0 0 0 0");
     assertThat(lines).hasSize(1 + 2 + 3);
   }

@@ -10,13 +10,13 @@ import dev.redflag.pairs.code.FieldCode;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.flow.TypeFlow;
 import dev.redflag.runtime.site.SiteName;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -107,8 +107,7 @@ public final class StaticPairs {
       throw new IOException(
           "the class file of '"
               + main
-              + "' is damaged or newer than this version knows; compile it"
-              + " anew");
+              + "' is damaged or too new for this version of Redflag; compile it again");
     }
     if (begin == null || !begin.hasCode()) {
       return null;
@@ -118,11 +117,9 @@ public final class StaticPairs {
             table,
             steps ->
                 progress.accept(
-                    String.format(
-                        Locale.ROOT,
-                        "read %,d classes of the program, made %,d steps",
-                        table.programClasses(),
-                        steps)));
+                    Plural.format(
+                        "read %,d class{es} of the program, made %,d step{s}",
+                        table.programClasses(), steps)));
     flow.begin(name, begin);
     for (String service : source.services()) {
       flow.reflect(service, false);

@@ -31,7 +31,6 @@ import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.litehb.LiteHbDetector;
-import dev.redflag.detectors.litehb.NamedRoles;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.RuleSet;
@@ -222,7 +221,8 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
       PutOff.turnOff();
     }
     Stacks.aim(aims(options));
-    Detector chosen = detector(options);
+    PairSelection selection = selection(options);
+    Detector chosen = detector(options, selection);
     Recording recording = recording(chosen, options);
     Detector detector = recording == null ? chosen : recording.detector();
     Detectors.install(detector);
@@ -241,17 +241,15 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
       JdkStates states = new JdkStates(rules);
       CallTables tables = new CallTables(states, new JdkArrays(rules));
       IndirectCalls.table(new IndirectEffects(tables));
+      Scope scope =
+          Scope.of(options.includes(), options.excludes())
+              .withoutMethods(String.join(":", suppressions.unwatchedMethods()))
+              .knowing(hidden, UnmodelledMethods.of(rules));
+      UnusedPatterns.reportAtEnd(scope, instrumentation);
+      JvmEnd.beforeReport(new IneffectiveRules(rules, ofUser, ownRules, instrumentation));
       Instrumenter instrumenter =
-          new Instrumenter(
-                  Scope.of(options.includes(), options.excludes())
-                      .withoutMethods(String.join(":", suppressions.unwatchedMethods()))
-                      .knowing(hidden, UnmodelledMethods.of(rules)),
-                  detector.layout(),
-                  coverage,
-                  tables,
-                  options.pruning())
+          new Instrumenter(scope, detector.layout(), coverage, tables, options.pruning())
               .noting(annotated);
-      PairSelection selection = selection(options);
       if (selection != null) {
         instrumenter = instrumenter.selecting(selection);
       }
@@ -288,17 +286,23 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
     }
   }
 
-  private static Detector detector(Options options) {
+  private static Detector detector(Options options, PairSelection selection) {
     return options.pair() == null
         ? DetectorCatalog.create(options.detector())
-        : new LiteHbDetector(options.detector(), new NamedRoles(options.pair()));
+        : new LiteHbDetector(options.detector(), selection.roles());
   }
 
   /** The accesses that are checked; null where all are. */
   private static PairSelection selection(Options options) {
     return options.pair() == null
         ? null
-        : new PairSelection(options.pair(), options.detector(), StandardError::say);
+        : new PairSelection(options.pair(), options.detector(), Agent::nothingChecked);
+  }
+
+  private static void nothingChecked(String sentence) {
+    if (sentence != null) {
+      RunNotices.add(Notice.Kind.NOTHING_CHECKED, sentence);
+    }
   }
 
   private static void end(PairSelection selection, EndReport end) {
@@ -316,7 +320,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
         reporting(options, suppressions, HiddenState.ofTools(), coverage, instrumentation, null);
     Chase chase =
         Chase.begin(
-            options.chase(), detector.chaser(), coverage, instrumentation, StandardError::say);
+            options.chase(), detector.chaser(), coverage, instrumentation, Agent::nothingChecked);
     JvmEnd.register(
         new Guarded(
             () -> {
@@ -344,19 +348,22 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
     Coverage coverage = new Coverage(new Warnings(options.verbose()));
     HiddenState hidden = HiddenState.ofTools();
     EndReport end = reporting(options, suppressions, hidden, coverage, instrumentation, null);
+    Scope scope = Sampler.scope(options, suppressions, hidden);
+    UnusedPatterns.reportAtEnd(scope, instrumentation);
     Collide collide =
         Collide.begin(
             options.collide(),
             suspects(options),
             detector.collider(),
             coverage,
-            Sampler.scope(options, suppressions, hidden),
+            scope,
             instrumentation,
             StandardError::say);
     JvmEnd.register(
         new Guarded(
             () -> {
               collide.complain();
+              nothingChecked(collide.nothingSampled());
               end.run();
             }));
     OwnThread.start("Redflag reweaver", collide);

@@ -1,10 +1,14 @@
 package dev.redflag.agent.attach;
 
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.text.Plural;
+import java.util.ArrayList;
+import java.util.List;
 import jdk.internal.access.SharedSecrets;
 
 /**
  * Runs our last work in the JVM's shutdown sequence, after the program's own shutdown hooks, which
- * may race too, and in the thread that ends the JVM, so that there is no thread of ours.
+ * may race too, and for a limited time, so that it cannot keep the JVM alive.
  */
 final class JvmEnd {
   /** Slots of the sequence, last first; the JDK itself uses 0 to 2. */
@@ -12,10 +16,53 @@ final class JvmEnd {
 
   private static final int FIRST_SLOT = 3;
 
+  /** The system property that sets the time limit, in seconds. */
+  private static final String LIMIT_PROPERTY = "redflag.shutdownTimeout";
+
+  private static final int LIMIT_SECONDS = 20;
+  private static final long MESSAGE_MILLIS = 1_000;
+
+  /** Guarded by itself. */
+  private static final List<Runnable> CHECKS = new ArrayList<>();
+
   private JvmEnd() {}
 
+  /** Registers a check that may add notices to the final report. */
+  static void beforeReport(Runnable check) {
+    synchronized (CHECKS) {
+      CHECKS.add(check);
+    }
+  }
+
+  private static void runBounded(Runnable work) {
+    int seconds = Math.max(1, Integer.getInteger(LIMIT_PROPERTY, LIMIT_SECONDS));
+    Runnable all =
+        () -> {
+          List<Runnable> checks;
+          synchronized (CHECKS) {
+            checks = List.copyOf(CHECKS);
+            CHECKS.clear();
+          }
+          for (Runnable check : checks) {
+            new Guarded(check).run();
+          }
+          work.run();
+        };
+    if (!BoundedWork.run(new Guarded(all), seconds * 1_000L)) {
+      String message =
+          "the final report did not finish within "
+              + Plural.of(seconds, "second")
+              + " and may be incomplete. To wait longer, set -D"
+              + LIMIT_PROPERTY
+              + "=SECONDS.";
+      // Standard error may be what the report is blocked on.
+      BoundedWork.run(new Guarded(() -> StandardError.say(message)), MESSAGE_MILLIS);
+    }
+  }
+
   /** Registers the work. Where the JVM has no such sequence, it runs as a shutdown hook. */
-  static void register(Runnable work) {
+  static void register(Runnable report) {
+    Runnable work = new Guarded(() -> runBounded(report));
     for (int slot = LAST_SLOT; slot >= FIRST_SLOT; slot--) {
       try {
         SharedSecrets.getJavaLangAccess().registerShutdownHook(slot, false, work);

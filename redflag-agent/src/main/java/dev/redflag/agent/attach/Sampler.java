@@ -22,6 +22,7 @@ import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.sampling.SiteProbe;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
@@ -48,6 +49,9 @@ final class Sampler {
   /** Name of the file with the counters, a line each, where they are wanted. */
   private static final String STATISTICS = "statistics";
 
+  /** Name of the file that exists if nothing was checked. */
+  private static final String NOTHING_CHECKED = "nothing-checked";
+
   private static final String CHASER = "dev/redflag/detectors/racechaser/";
   private static final String COLLIDER = "dev/redflag/detectors/datacollider/";
 
@@ -62,6 +66,7 @@ final class Sampler {
   private SiteRun run;
 
   private EndReport report;
+  private Scope scope;
 
   /** What could not be sampled, in sentences. */
   private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
@@ -119,7 +124,7 @@ final class Sampler {
    */
   synchronized EndReport begin(Path in) throws OptionException, SuppressionException, IOException {
     if (folder != null) {
-      refuse(in, "is being sampled already");
+      refuse(in, "is already being sampled");
       return null;
     }
     Options options =
@@ -128,15 +133,15 @@ final class Sampler {
     if (detector != null && !detector.name().equals(options.detector())) {
       refuse(
           in,
-          "was sampled by the detector '"
+          "was already sampled with the detector '"
               + detector.name()
-              + "' before, and takes no other as long as it runs");
+              + "' and cannot switch detectors until it restarts");
       return null;
     }
     String problem =
         options.chase() == null ? null : Chase.problem(options.chase().pair(), instrumentation);
     if (problem != null) { // before a detector is installed, for good
-      refuse(in, "does not take the pair: " + problem);
+      refuse(in, "cannot check the pair: " + problem);
       return null;
     }
     Suppressions suppressions = Suppressions.read(options.suppressions());
@@ -147,10 +152,8 @@ final class Sampler {
     Values.leaveOut(!options.values());
     report =
         new EndReport(options, suppressions, hidden, coverage, instrumentation, null, null, null);
-    run =
-        options.chase() == null
-            ? collide(options, coverage, scope(options, suppressions, hidden))
-            : chase(options, coverage);
+    scope = scope(options, suppressions, hidden);
+    run = options.chase() == null ? collide(options, coverage, scope) : chase(options, coverage);
     folder = in;
     stats = options.stats();
     SiteRun begun = run;
@@ -203,15 +206,31 @@ final class Sampler {
       folder = null;
       run.end();
       run.complain();
+      reportIfNothingChecked(in);
       if (run.left() > 0) {
         notes.add(
-            run.left() + " classes keep hooks, since the JVM did not take their own code back.");
+            "the JVM did not restore the original code of " + Plural.of(run.left(), "class") + ".");
       }
       tell(in.resolve(NOTES), notes);
       if (stats) {
         tell(in.resolve(STATISTICS), statistics());
       }
       report.dump(in.resolve(ANSWER));
+    }
+  }
+
+  private void reportIfNothingChecked(Path in) {
+    boolean nothingChecked = !notes.isEmpty(); // the notes of a pair say why it was given up
+    if (run instanceof Collide collide) {
+      notes.addAll(UnusedPatterns.find(scope, instrumentation));
+      String sentence = collide.nothingSampled();
+      nothingChecked = sentence != null;
+      if (nothingChecked) {
+        notes.add(sentence);
+      }
+    }
+    if (nothingChecked) {
+      tell(in.resolve(NOTHING_CHECKED), List.of());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.redflag.agent.caper;
 
 import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.pairs.PairGroup;
 import dev.redflag.analysis.pairs.PairSite;
@@ -9,10 +10,12 @@ import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.analysis.pairs.SeenJournal;
 import dev.redflag.analysis.pairs.SeenSites;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.Coverage;
 import dev.redflag.runtime.escape.Escape;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.site.SiteName;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -22,7 +25,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -99,13 +101,13 @@ public final class Caper {
   private static void compare(Pairs pairs, String main, Path file) {
     if (main != null && !main.equals(pairs.main())) {
       StandardError.say(
-          "the pairs of '"
+          "the pairs in '"
               + file
-              + "' are those of "
+              + "' were computed for "
               + pairs.main()
               + ", but this JVM runs "
               + main
-              + ", so that some may be missing; make its own with redflag pairs.");
+              + ", so some may be missing; compute new ones with redflag pairs.");
     }
   }
 
@@ -122,7 +124,7 @@ public final class Caper {
           "what "
               + runs
               + (runs == 1 ? " run" : " runs")
-              + " had seen that did not come to an end was added to '"
+              + " had observed before being killed was added to '"
               + seen
               + "'.");
     }
@@ -159,7 +161,7 @@ public final class Caper {
         try {
           instrumentation.retransformClasses(c);
         } catch (UnmodifiableClassException | LinkageError | InternalError refused) {
-          transformer.giveUp(c.getName(), "the JVM refused the woven class: " + refused);
+          transformer.giveUp(c.getName(), "the JVM rejected the instrumented class: " + refused);
         }
       }
     }
@@ -167,6 +169,10 @@ public final class Caper {
 
   /** The program ends: keeps what was seen, and says it. */
   public void end() {
+    RunNotices.add(
+        Notice.Kind.WARNING,
+        "caper does not look for races; it only narrows down the candidate pairs. Use"
+            + " another detector to find races.");
     byte[] marks = Escape.sites();
     List<String> names = new ArrayList<>();
     for (int i = 0; i < marks.length; i++) {
@@ -176,11 +182,11 @@ public final class Caper {
     }
     if (transformer.lost() > 0) {
       StandardError.say(
-          transformer.lost()
-              + " accesses of '"
+          "the loaded classes lack "
+              + Plural.of(transformer.lost(), "access")
+              + " of '"
               + file
-              + "' are not in the classes that were loaded; if the program has changed, make the"
-              + " file anew with redflag pairs.");
+              + "'; if the program has changed, create the file again with redflag pairs.");
     }
     try {
       SeenSites seen = SeenSites.add(SeenSites.fileOf(file), names);
@@ -189,10 +195,9 @@ public final class Caper {
       }
       Pairs possible = seen.possible(pairs);
       StandardError.say(
-          String.format(
-              Locale.ROOT,
-              "%,d of %,d accesses met shared objects, %,d of them first in this run; %,d of %,d"
-                  + " pairs may have raced, in %,d runs.",
+          Plural.format(
+              "%,d of %,d access{es} met shared objects, %,d of them first in this run; %,d"
+                  + " of %,d pair{s} may have raced, in %,d run{s}.",
               pairs.sites() - sites.size() + names.size(),
               pairs.sites(),
               names.size(),
@@ -203,7 +208,8 @@ public final class Caper {
         StandardError.say(shares(possible));
       }
     } catch (IOException | PairsFileException e) {
-      StandardError.say("what this run has seen is lost: " + e.getMessage() + ".");
+      RunNotices.add(
+          Notice.Kind.INCOMPLETE, "cannot save what this run observed: " + e.getMessage() + ".");
     }
   }
 
@@ -222,13 +228,10 @@ public final class Caper {
       ofCode += count;
       ofRuns += left.contains(one.getKey()) ? count : 0;
     }
-    return String.format(
-        Locale.ROOT,
-        "of %,d accesses that ran, %.1f %% are in a pair of the code, and %.1f %% in one that may"
+    return Plural.format(
+        "of %,d access{es} that ran, %.1f %% are in a pair of the code, and %.1f %% in one that may"
             + " have raced.",
-        all,
-        PER_CENT * ofCode / Math.max(1, all),
-        PER_CENT * ofRuns / Math.max(1, all));
+        all, PER_CENT * ofCode / Math.max(1, all), PER_CENT * ofRuns / Math.max(1, all));
   }
 
   private static long count(int number) {

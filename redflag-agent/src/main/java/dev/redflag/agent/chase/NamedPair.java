@@ -4,24 +4,26 @@ import dev.redflag.agent.reweave.NamedAccesses;
 import dev.redflag.instrument.sites.AccessSite;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SitePair;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
  * The accesses that a pair names, found in the classes as they are loaded, and why the pair names
- * none, or several, or two that cannot race. Not for several threads at once.
+ * none, or none that can race. A name that fits several accesses, such as a line, stands for those
+ * that conflict with an access of the other name. Not for several threads at once.
  */
 final class NamedPair {
   /** Why an access of a class of the JDK is none that can be chased, as a clause. */
-  static final String OF_JDK = "it is the JDK's, whose code is not woven here";
+  static final String OF_JDK = "it belongs to the JDK, whose accesses are not instrumented";
 
   private final SitePair pair;
 
-  /** What the names stand for in the class that was loaded last; null before. */
-  private AccessSite first;
+  /** What the names stand for in the class that was loaded last; empty before. */
+  private List<AccessSite> first = List.of();
 
-  private AccessSite second;
+  private List<AccessSite> second = List.of();
   private String problem;
 
   NamedPair(SitePair pair) {
@@ -42,47 +44,85 @@ final class NamedPair {
         || pair.second().className().equals(className);
   }
 
-  /** The first access in a class; null where it is not there, or there is a problem. */
-  AccessSite first(String className, List<AccessSite> accesses) {
-    AccessSite found = find(pair.first(), className, accesses);
-    first = found == null ? first : found;
-    match();
-    return found;
-  }
-
-  /** The second access in a class; null where it is not there, or there is a problem. */
-  AccessSite second(String className, List<AccessSite> accesses) {
-    AccessSite found = find(pair.second(), className, accesses);
-    second = found == null ? second : found;
-    match();
-    return found;
-  }
-
-  private void match() {
-    String mismatch = mismatch(first, second);
-    if (mismatch != null) {
-      refuse(mismatch);
+  /** Looks for the pair among the accesses of a class. */
+  void find(String className, List<AccessSite> accesses) {
+    if (pair.first().className().equals(className)) {
+      first = named(pair.first(), accesses);
     }
+    if (pair.second().className().equals(className)) {
+      second = named(pair.second(), accesses);
+    }
+    if (first.isEmpty() || second.isEmpty()) {
+      return;
+    }
+    List<AccessSite> conflicting = conflicting(first, second);
+    if (conflicting.isEmpty()) {
+      refuse(
+          first.size() == 1 && second.size() == 1
+              ? mismatch(first.get(0), second.get(0))
+              : "the two sites have no variable in common that one of them writes");
+      return;
+    }
+    second = conflicting(second, first);
+    first = conflicting;
   }
 
-  boolean isFirst(AccessSite site) {
-    return site.equals(first);
+  private List<AccessSite> named(SiteName name, List<AccessSite> accesses) {
+    NamedAccesses named = NamedAccesses.of(name, accesses);
+    refuse(named.whyNone());
+    return named.free();
   }
 
-  boolean isSecond(AccessSite site) {
-    return site.equals(second);
+  private static List<AccessSite> conflicting(List<AccessSite> sites, List<AccessSite> others) {
+    List<AccessSite> conflicting = new ArrayList<>();
+    for (AccessSite site : sites) {
+      for (AccessSite other : others) {
+        if (mismatch(site, other) == null) {
+          conflicting.add(site);
+          break;
+        }
+      }
+    }
+    return conflicting;
+  }
+
+  /** The accesses that the first name stands for, as far as is known. */
+  List<AccessSite> first() {
+    return first;
+  }
+
+  /** The accesses that the second name stands for, as far as is known. */
+  List<AccessSite> second() {
+    return second;
+  }
+
+  /** The accesses of both names. */
+  List<AccessSite> both() {
+    List<AccessSite> both = new ArrayList<>(first);
+    both.addAll(second);
+    return both;
+  }
+
+  /** Whether a conflict remains between two accesses that are not among the excluded ones. */
+  boolean conflictsWithout(Set<AccessSite> excluded) {
+    List<AccessSite> firsts = new ArrayList<>(first);
+    List<AccessSite> seconds = new ArrayList<>(second);
+    firsts.removeAll(excluded);
+    seconds.removeAll(excluded);
+    if (first.isEmpty() || second.isEmpty()) {
+      return !firsts.isEmpty() || !seconds.isEmpty(); // the other class may still be loaded
+    }
+    return !conflicting(firsts, seconds).isEmpty();
   }
 
   /** Whether the pair accesses a field of that name and type, as far as is known. */
   boolean isOfField(String field, String descriptor) {
-    return isOfField(first, field, descriptor) || isOfField(second, field, descriptor);
-  }
-
-  private static boolean isOfField(AccessSite site, String field, String descriptor) {
-    return site != null
-        && !site.isElement()
-        && site.field().equals(field)
-        && site.type().equals(descriptor);
+    for (AccessSite site : both()) {
+      if (!site.isElement() && site.field().equals(field) && site.type().equals(descriptor)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Why there is no such pair, as a clause; null where nothing is wrong so far. */
@@ -96,32 +136,15 @@ final class NamedPair {
 
   /** What of the pair was never met, as a sentence; null where both accesses were. */
   String missing() {
-    if (first != null && second != null) {
+    if (!first.isEmpty() && !second.isEmpty()) {
       return null;
     }
-    SiteName absent = first == null ? pair.first() : pair.second();
-    return "the pair was not chased: no class " + absent.className() + " was loaded.";
-  }
-
-  /** The access of a class that has a name; null where the name is of another class. */
-  private AccessSite find(SiteName name, String className, List<AccessSite> accesses) {
-    if (!name.className().equals(className)) {
-      return null;
-    }
-    NamedAccesses named = NamedAccesses.of(name, accesses);
-    String reason = named.whyNotOne();
-    if (reason != null) {
-      refuse(reason);
-      return null;
-    }
-    return named.found().get(0);
+    SiteName absent = first.isEmpty() ? pair.first() : pair.second();
+    return "the pair was not checked: the class " + absent.className() + " was not loaded.";
   }
 
   /** Why two accesses cannot be to one location in a race, as a clause; else null. */
   private static String mismatch(AccessSite a, AccessSite b) {
-    if (a == null || b == null) {
-      return null;
-    }
     if (!a.isWrite() && !b.isWrite()) {
       return "both accesses are reads, which cannot race";
     }

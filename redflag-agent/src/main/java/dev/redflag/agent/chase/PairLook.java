@@ -45,8 +45,7 @@ final class PairLook implements SiteSelector {
 
   @Override
   public synchronized Map<AccessSite, Integer> armed(String className, List<AccessSite> accesses) {
-    named.first(className, accesses);
-    named.second(className, accesses);
+    named.find(className, accesses);
     return Map.of();
   }
 
@@ -58,7 +57,7 @@ final class PairLook implements SiteSelector {
   @Override
   public synchronized void refused(String className, String reason) {
     if (problem == null) {
-      problem = className + " has no hooks: " + reason;
+      problem = className + " cannot be instrumented: " + reason;
     }
   }
 }

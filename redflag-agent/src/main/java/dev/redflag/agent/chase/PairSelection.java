@@ -1,6 +1,10 @@
 package dev.redflag.agent.chase;
 
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.detectors.litehb.LiteHbDetector;
+import dev.redflag.detectors.litehb.NamedRoles;
+import dev.redflag.detectors.litehb.PairRoles;
 import dev.redflag.instrument.Selection;
 import dev.redflag.instrument.sites.AccessSite;
 import dev.redflag.runtime.site.ClassRecord;
@@ -26,7 +30,16 @@ public final class PairSelection implements Selection {
   private final NamedPair named;
 
   private final Set<AccessSite> selected = new HashSet<>();
+
+  /** The accesses that cannot race or were not checked. */
+  private final Set<AccessSite> excluded = new HashSet<>();
+
   private boolean over;
+
+  private final OneKindRoles roles;
+
+  /** Whether the writes of the first site are recorded, or its reads; null until it is loaded. */
+  private Boolean firstWrites;
 
   /**
    * @param detector the detector's name, with what stands behind it
@@ -37,6 +50,12 @@ public final class PairSelection implements Selection {
     this.detector = detector;
     this.says = says;
     this.named = new NamedPair(pair);
+    this.roles = new OneKindRoles(pair);
+  }
+
+  /** Returns the roles of the selected accesses, for the detector. */
+  public PairRoles roles() {
+    return pair.first().kind() == null ? roles : new NamedRoles(pair);
   }
 
   @Override
@@ -46,8 +65,7 @@ public final class PairSelection implements Selection {
 
   @Override
   public synchronized Set<AccessSite> of(String className, List<AccessSite> accesses) {
-    AccessSite first = named.first(className, accesses);
-    AccessSite second = named.second(className, accesses);
+    named.find(className, accesses);
     if (named.problem() != null) {
       giveUp(named.problem());
     }
@@ -56,11 +74,19 @@ public final class PairSelection implements Selection {
       return of;
     }
     boolean checks = !detector.endsWith(LiteHbDetector.TRACKING_ONLY);
-    if (first != null && (checks || detector.startsWith(LiteHbDetector.LITE))) {
-      of.add(first);
+    if (firstWrites == null && !named.first().isEmpty()) {
+      firstWrites = false;
+      for (AccessSite site : named.first()) {
+        firstWrites |= site.isWrite();
+      }
+      roles.chooseKind(firstWrites);
     }
-    if (second != null && checks) {
-      of.add(second);
+    for (AccessSite site : accesses) {
+      boolean isFirst = named.first().contains(site) && site.isWrite() == firstWrites;
+      if ((isFirst && (checks || detector.startsWith(LiteHbDetector.LITE)))
+          || (checks && named.second().contains(site))) {
+        of.add(site);
+      }
     }
     selected.addAll(of);
     return of;
@@ -74,20 +100,50 @@ public final class PairSelection implements Selection {
   private void giveUp(String reason) {
     if (!over) {
       over = true;
-      says.accept("the pair cannot be chased: " + reason + ".");
+      says.accept("the pair cannot be checked: " + reason + ".");
     }
   }
 
   /** The program ends: says what of the pair was never met, or cannot race. */
   public synchronized void end() {
+    excludeOtherKind();
     checkFields();
     SiteName ofJdk = isOfJdk(pair.first()) ? pair.first() : pair.second();
     if (!over && named.missing() != null && isOfJdk(ofJdk)) {
-      giveUp(ofJdk.className() + " has no hooks: " + NamedPair.OF_JDK);
+      giveUp(ofJdk.className() + " cannot be instrumented: " + NamedPair.OF_JDK);
     }
     if (!over && named.missing() != null) {
       says.accept(named.missing());
     }
+  }
+
+  /** Reports the reads of a first site of which only the writes were recorded. */
+  private void excludeOtherKind() {
+    for (AccessSite site : named.first()) {
+      if (firstWrites != null && site.isWrite() != firstWrites && !over) {
+        String advice = "use " + site.name() + " as the first site to check that access";
+        if (!named.second().contains(site)) {
+          excluded.add(site);
+        }
+        if (!named.conflictsWithout(excluded)) {
+          giveUp("the first site both reads and writes; " + advice);
+        } else if (!isAlsoWritten(site)) {
+          RunNotices.add(
+              Notice.Kind.WARNING,
+              "only the writes of the first site were checked; " + advice + ".");
+        }
+      }
+    }
+  }
+
+  /** In an update such as x++, the write conflicts with everything that the read conflicts with. */
+  private boolean isAlsoWritten(AccessSite read) {
+    for (AccessSite site : named.first()) {
+      if (site.isWrite() && !read.isElement() && read.field().equals(site.field())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isOfJdk(SiteName site) {
@@ -115,6 +171,10 @@ public final class PairSelection implements Selection {
     }
     Sites.Binding b = Sites.binding(number);
     if (b != null && b.field != null && (b.field.isVolatile() || b.field.isFinal())) {
+      excluded.add(access);
+      if (named.conflictsWithout(excluded)) {
+        return;
+      }
       giveUp(
           access.name()
               + " cannot race: "

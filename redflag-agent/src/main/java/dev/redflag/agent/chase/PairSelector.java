@@ -8,9 +8,9 @@ import dev.redflag.runtime.sampling.ArmedSite;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.runtime.site.Sites;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Finds the two accesses that a pair names in the classes as they are loaded, and has them armed. A
- * pair that names none, or several, or two that cannot race, is given up in a sentence.
+ * pair that names none, or none that can race, is given up in a sentence.
  */
 final class PairSelector implements SiteSelector {
   private final SitePair pair;
@@ -29,7 +29,7 @@ final class PairSelector implements SiteSelector {
   /** All that was armed once, with the numbers of the hooks. Guarded by this, as all below. */
   private final Map<AccessSite, Integer> numbers = new HashMap<>();
 
-  private final List<ArmedSite> sites = new ArrayList<>();
+  private final Map<AccessSite, ArmedSite> sites = new LinkedHashMap<>();
 
   /** Accesses that are known to the runtime: the classes of findings are told by all of a field. */
   private final Map<AccessSite, Integer> registered = new HashMap<>();
@@ -78,25 +78,23 @@ final class PairSelector implements SiteSelector {
     if (chaser.isOver()) {
       return armed;
     }
-    AccessSite one = named.first(className, accesses);
-    AccessSite other = named.second(className, accesses);
+    named.find(className, accesses);
     if (named.problem() != null) {
       giveUp(named.problem());
       return armed;
     }
-    arm(one, other, accesses, armed);
-    arm(other, one, accesses, armed);
+    for (AccessSite site : named.both()) {
+      if (site.className().equals(className)) {
+        arm(site, accesses, armed);
+      }
+    }
     if (!armed.isEmpty() && counted.add(className)) {
       coverage.woven(true);
     }
     return armed;
   }
 
-  private void arm(
-      AccessSite site, AccessSite other, List<AccessSite> accesses, Map<AccessSite, Integer> into) {
-    if (site == null) {
-      return;
-    }
+  private void arm(AccessSite site, List<AccessSite> accesses, Map<AccessSite, Integer> into) {
     Integer number = numbers.get(site);
     if (number == null) {
       for (AccessSite access : accesses) {
@@ -105,9 +103,9 @@ final class PairSelector implements SiteSelector {
         }
       }
       ArmedSite made = new ArmedSite(site.site(), register(site), site.isWrite());
-      number = chaser.arm(made, named.isFirst(site), named.isSecond(site));
+      number = chaser.arm(made, named.first().contains(site), named.second().contains(site));
       numbers.put(site, number);
-      sites.add(made);
+      sites.put(site, made);
     }
     if (number != 0 && !chaser.isHot(number)) {
       into.put(site, number);
@@ -125,7 +123,7 @@ final class PairSelector implements SiteSelector {
 
   @Override
   public void refused(String className, String reason) {
-    giveUp(className + " has no hooks: " + reason);
+    giveUp(className + " cannot be instrumented: " + reason);
   }
 
   /** Ends the chase with a sentence, unless it ended before. */
@@ -133,15 +131,20 @@ final class PairSelector implements SiteSelector {
     if (!over) {
       over = true;
       chaser.giveUp();
-      says.accept("the pair cannot be chased: " + reason + ".");
+      says.accept("the pair cannot be checked: " + reason + ".");
     }
   }
 
   /** Gives up where an access has turned out to be one that cannot race. */
   synchronized void checkFields() {
-    for (ArmedSite site : sites) {
+    Set<AccessSite> safe = new HashSet<>();
+    for (Map.Entry<AccessSite, ArmedSite> armed : sites.entrySet()) {
+      ArmedSite site = armed.getValue();
       if (site.safe() != null) {
-        giveUp(SiteName.of(site.site, site.write) + " cannot race: " + site.safe());
+        safe.add(armed.getKey());
+        if (!named.conflictsWithout(safe)) {
+          giveUp(SiteName.of(site.site, site.write) + " cannot race: " + site.safe());
+        }
       }
     }
   }

@@ -12,6 +12,7 @@ import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.Scope;
 import dev.redflag.instrument.sites.SiteWeaver;
+import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sampling.Chance;
 import dev.redflag.runtime.sampling.WaitBudget;
 import java.io.IOException;
@@ -201,7 +202,8 @@ public final class Collide implements SiteRun {
     } catch (InterruptedException e) {
       // nobody has reason to interrupt it
     } catch (Throwable error) {
-      says.accept("sampling has ended, by an error of its own: " + error + ".");
+      Faults.caught("sampling", error);
+      says.accept("sampling stopped because of an internal error: " + error + ".");
     }
     end();
   }
@@ -246,6 +248,19 @@ public final class Collide implements SiteRun {
     if (missing != null) {
       says.accept(missing);
     }
+  }
+
+  /** Returns a sentence if sampling was asked for but no access was sampled, and otherwise null. */
+  public String nothingSampled() {
+    List<String> counters = List.of(collider.statistics());
+    boolean sampled = !counters.get(counters.indexOf("waits") + 1).equals("0");
+    if (sampled || options.rate() == 0) {
+      return null;
+    }
+    return "datacollider sampled no access, so nothing was checked. "
+        + (options.sites().isEmpty()
+            ? "It needs a program that is busy for several seconds; use the default detector for short runs."
+            : "Check that the program reaches the sites that option 'sites' names.");
   }
 
   // ---- a period ---------------------------------------------------------------------------------

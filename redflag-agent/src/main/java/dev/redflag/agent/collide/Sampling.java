@@ -231,7 +231,7 @@ final class Sampling implements SiteSelector {
         (number, site) -> {
           String reason = collider.safe(number);
           if (reason != null && told.add(site)) {
-            says.accept(site + " was not sampled, since it cannot race: " + reason + ".");
+            says.accept(site + " was not sampled because it cannot race: " + reason + ".");
           }
         });
   }
@@ -377,7 +377,7 @@ final class Sampling implements SiteSelector {
   @Override
   public void ofJdk(String className) {
     if (named.containsKey(className)) {
-      refused(className, "it is the JDK's, whose code is not woven here");
+      refused(className, "it belongs to the JDK, whose accesses are not instrumented");
     }
   }
 
@@ -387,7 +387,7 @@ final class Sampling implements SiteSelector {
       coverage.untouched(className, reason);
       if (named.containsKey(className)) {
         told.addAll(named.get(className));
-        says.accept(className + " has no hooks: " + reason + ".");
+        says.accept(className + " cannot be instrumented: " + reason + ".");
       }
     }
   }

@@ -95,7 +95,7 @@ public final class AimFiles {
 
   private static Run run(Path file) throws IOException {
     if (Files.isRegularFile(file) && Files.size(file) == 0) {
-      throw new IOException("'" + file + "' is empty: it tells of no race to aim at");
+      throw new IOException("'" + file + "' is empty, so it has no race to aim at");
     }
     if (!SessionReader.isSession(file)) {
       return JsonInput.read(file);

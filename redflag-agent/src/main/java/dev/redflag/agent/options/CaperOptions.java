@@ -17,9 +17,7 @@ public record CaperOptions(Path pairs) {
     if (!detector.equals(CaperDetector.NAME)) {
       if (pairs != null) {
         throw new OptionException(
-            "option 'pairs' goes with detector 'caper', but the detector is '"
-                + detector
-                + "'; give both");
+            "option 'pairs' requires detector 'caper', but the detector is '" + detector + "'");
       }
       return null;
     }
@@ -30,7 +28,7 @@ public record CaperOptions(Path pairs) {
     Options.refuseRecord(detector, texts);
     Path file = Options.path(Option.PAIRS, pairs);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      throw new OptionException("cannot read the file of pairs '" + pairs + "'; check its path");
+      throw new OptionException("cannot read the pairs file '" + pairs + "'; check its path");
     }
     return new CaperOptions(file.toAbsolutePath());
   }

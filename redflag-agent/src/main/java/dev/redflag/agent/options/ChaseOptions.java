@@ -29,10 +29,10 @@ public record ChaseOptions(
     if (!detector.equals(RaceChaserDetector.NAME)) {
       if (pair != null && !LiteHbDetector.isSelection(detector)) {
         throw new OptionException(
-            "option 'pair' goes with the detectors 'racechaser', 'litehb' and 'fullhb', but the"
+            "option 'pair' requires detector 'racechaser', 'litehb' or 'fullhb', but the"
                 + " detector is '"
                 + detector
-                + "'; give one of them too");
+                + "'");
       }
       refuseWithoutSampling(detector, texts);
       return null;
@@ -56,7 +56,7 @@ public record ChaseOptions(
       throw new OptionException(
           "detector '"
               + detector
-              + "' needs the option 'pair', two sites as the line 'Pair:' of a finding names them");
+              + "' needs the option 'pair', two sites as in the 'Pair:' line of a finding");
     }
     Options.refuseRecord(detector, texts);
     return pair(pair);
@@ -78,9 +78,9 @@ public record ChaseOptions(
         throw new OptionException(
             "option '"
                 + option.key()
-                + "' goes with the detectors 'racechaser' and 'datacollider', but the detector is '"
+                + "' requires detector 'racechaser' or 'datacollider', but the detector is '"
                 + detector
-                + "'; give one of them too");
+                + "'");
       }
     }
   }
@@ -101,7 +101,7 @@ public record ChaseOptions(
     throw new OptionException(
         "option 'budget' is '"
             + Excerpt.of(text)
-            + "', but must be a share of 0 to 100 per cent, like 5%");
+            + "', but must be a percentage from 0 to 100, like 5%");
   }
 
   static int delay(String text, int byDefault) throws OptionException {

@@ -35,11 +35,10 @@ public record CollideOptions(
   /** Those of a run that samples; null for every other run. */
   static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
     if (!detector.equals(DataColliderDetector.NAME)) {
-      refuse(
-          List.of(Option.RATE, Option.SITES), "detector 'datacollider'", "both", detector, texts);
+      refuse(List.of(Option.RATE, Option.SITES), "detector 'datacollider'", detector, texts);
       if (!detector.equals(RaceChaserDetector.NAME)) {
-        String those = "the detectors 'racechaser' and 'datacollider'";
-        refuse(List.of(Option.FOR), those, "one of them too", detector, texts);
+        String those = "detector 'racechaser' or 'datacollider'";
+        refuse(List.of(Option.FOR), those, detector, texts);
       }
       return null;
     }
@@ -54,19 +53,18 @@ public record CollideOptions(
   }
 
   private static void refuse(
-      List<Option> options, String with, String give, String detector, Map<Option, String> texts)
+      List<Option> options, String with, String detector, Map<Option, String> texts)
       throws OptionException {
     for (Option option : options) {
       if (texts.containsKey(option)) {
         throw new OptionException(
             "option '"
                 + option.key()
-                + "' goes with "
+                + "' requires "
                 + with
                 + ", but the detector is '"
                 + detector
-                + "'; give "
-                + give);
+                + "'");
       }
     }
   }
@@ -86,7 +84,7 @@ public record CollideOptions(
     throw new OptionException(
         "option 'rate' is '"
             + Excerpt.of(text)
-            + "', but must be a number from 0 to 10000, of samples a second");
+            + "', but must be a number from 0 to 10000 (samples per second)");
   }
 
   static List<SiteName> sites(String text) throws OptionException {
@@ -97,7 +95,7 @@ public record CollideOptions(
         throw new OptionException(
             "option 'sites' is '"
                 + Excerpt.of(text)
-                + "', but must be names of accesses, as the line 'Pair:' of a finding has them");
+                + "', but must be names of accesses, as in the 'Pair:' line of a finding");
       }
       for (String site : names) {
         try {

@@ -220,7 +220,8 @@ public record Options(
                   + Excerpt.of(String.valueOf(c))
                   + "' in '"
                   + Excerpt.of(pattern)
-                  + "', but takes class names with * and ?, like com.acme.*, separated by colons or commas");
+                  + "', but takes class names with * and ?, like com.acme.*, separated by"
+                  + " colons or commas");
         }
       }
     }
@@ -232,7 +233,11 @@ public record Options(
       Path file = path(option, text.replace("%p", "0"));
       if (Files.isDirectory(file)) {
         throw new OptionException(
-            "option '" + option.key() + "' names a folder, '" + Excerpt.of(text) + "', not a file");
+            "option '"
+                + option.key()
+                + "' names a directory, '"
+                + Excerpt.of(text)
+                + "', not a file");
       }
     }
     return text;
@@ -242,7 +247,7 @@ public record Options(
     Path folder = path(Option.REPORT, text);
     if (folder != null && Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new OptionException(
-          "option 'report' names a file, '" + Excerpt.of(text) + "', not a folder");
+          "option 'report' names a file, '" + Excerpt.of(text) + "', not a directory");
     }
     return folder;
   }
@@ -254,7 +259,7 @@ public record Options(
         Path folder = path(Option.SOURCE_ROOT, name);
         if (!Files.isDirectory(folder)) {
           throw new OptionException(
-              "the source root '" + Excerpt.of(name) + "' is no folder; check its path");
+              "the source root '" + Excerpt.of(name) + "' is not a directory; check its path");
         }
         folders.add(folder);
       }
@@ -291,7 +296,7 @@ public record Options(
         throw new OptionException(
             "option 'prune' is '"
                 + Excerpt.of(text)
-                + "', but must be on or off, or some of these with colons between: "
+                + "', but must be on or off, or a colon-separated list of these: "
                 + String.join(", ", words.keySet())
                 + Spelling.hint(word, words.keySet()));
       }

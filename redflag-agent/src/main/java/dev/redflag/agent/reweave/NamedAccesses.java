@@ -39,21 +39,12 @@ public record NamedAccesses(SiteName name, List<AccessSite> found, List<AccessSi
   public String whyNone() {
     if (found.isEmpty()) {
       return name
-          + " is no access to a field or an array element"
+          + " is not an access to a field or an array element"
           + (inMethod.isEmpty()
-              ? "; its method has none, or is not in the class"
-              : "; those of its method are " + names(inMethod));
+              ? "; the method does not exist or has no accesses"
+              : "; the accesses of that method are " + names(inMethod));
     }
-    return free().isEmpty()
-        ? "no hook can stand at " + name + ", since " + found.get(0).bar()
-        : null;
-  }
-
-  /** Why it does not fit one access alone that can have a hook; null where it does. */
-  public String whyNotOne() {
-    return found.size() > 1
-        ? name + " is one of several accesses; choose of " + names(found)
-        : whyNone();
+    return free().isEmpty() ? "cannot instrument " + name + ", since " + found.get(0).bar() : null;
   }
 
   private static String names(List<AccessSite> accesses) {

@@ -100,9 +100,9 @@ final class JarRules {
       rules.add(
           RuleSet.empty().addOwn(name, RuleText.read(LineReader.of(name, in, SizeLimit.SETTINGS))));
     } catch (RuleSyntaxException e) {
-      warnings.accept("The rules of this file are left out: " + e.getMessage());
+      warnings.accept("Ignoring a rule file: " + e.getMessage());
     } catch (TextException e) {
-      warnings.accept("The rules of this file are left out: " + e.getMessage() + ".");
+      warnings.accept("Ignoring a rule file: " + e.getMessage() + ".");
     }
   }
 }

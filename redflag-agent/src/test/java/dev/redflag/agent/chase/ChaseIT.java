@@ -102,18 +102,17 @@ class ChaseIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "programs.Chased.readTwice(Chased.java:21)|readTwice(Chased.java:21) is one of several"
-            + " accesses; choose of programs.Chased.readTwice(Chased.java:21)#read@0,"
-            + " programs.Chased.readTwice(Chased.java:21)#read@3",
-        "programs.Chased.read(Chased.java:16)|those of its method are"
+        "programs.Chased.readTwice(Chased.java:21)|no variable in common that one of them writes",
+        "programs.Chased.read(Chased.java:16)|the accesses of that method are"
             + " programs.Chased.read(Chased.java:17)#read@0",
-        "programs.Chased.absent(Chased.java:17)|its method has none, or is not in the class",
+        "programs.Chased.absent(Chased.java:17)|the method does not exist or has no accesses",
         "programs.Chased.read(Chased.java)@0|both accesses are reads",
         "programs.Chased.writeFlag(Chased.java)@1|the first is an access to the static field"
             + " programs.Chased.flag, the second to the static field programs.Chased.count",
-        "java.lang.Thread.start(Thread.java:1)|java.lang.Thread has no hooks: it is the JDK's",
-        "programs.Absent.read(Absent.java:1)|Redflag: the pair was not chased: no class"
-            + " programs.Absent was loaded."
+        "java.lang.Thread.start(Thread.java:1)|java.lang.Thread cannot be instrumented: it"
+            + " belongs to the JDK",
+        "programs.Absent.read(Absent.java:1)|Redflag: the pair was not checked: the class"
+            + " programs.Absent was not loaded."
       })
   void whatCannotBeChasedIsSaid(String first, String sentence) {
     Outcome outcome = chase(first + "," + READ, "unlocked", ",delay=10");
@@ -128,7 +127,7 @@ class ChaseIT {
     Outcome outcome = chase(flag + "," + flag, "unlocked", ",delay=10");
     assertThat(outcome.stdout()).isEqualTo("read\n");
     assertThat(outcome.stderr())
-        .contains("the pair cannot be chased")
+        .contains("the pair cannot be checked")
         .contains("cannot race: programs.Chased.flag is volatile");
   }
 

@@ -96,15 +96,16 @@ class LiteHbIT {
       delimiter = '|',
       value = {
         "writeFlag#write@1|cannot race: programs.Ordered.flag is volatile",
-        "absent#write@1|is no access to a field or an array element",
+        "absent#write@1|is not an access to a field or an array element",
         "writeField#write@2|the first is an access to the field programs.Ordered.field, the second"
             + " to the static field programs.Ordered.wide",
-        "java.lang.Thread.start(Thread.java:1)|java.lang.Thread has no hooks: it is the JDK's"
+        "java.lang.Thread.start(Thread.java:1)|java.lang.Thread cannot be instrumented: it"
+            + " belongs to the JDK"
       })
   void whatCannotBeCheckedIsSaid(String first, String sentence) {
     String second = first.startsWith("writeFlag") ? first : "readStatic#read@0";
     Outcome outcome = run("litehb", first, second);
     assertThat(outcome.stdout()).isEqualTo("done\n");
-    assertThat(outcome.stderr()).contains("Redflag: the pair cannot be chased").contains(sentence);
+    assertThat(outcome.stderr()).contains("Redflag: the pair cannot be checked").contains(sentence);
   }
 }

@@ -68,18 +68,24 @@ class CollideIT {
         "programs.Absent.read(Absent.java:1)|programs.Absent.read(Absent.java:1) was not sampled:"
             + " no class of that name with such an access was loaded.",
         "programs.Chased.read(Chased.java:16)|a site was not sampled: programs.Chased.read("
-            + "Chased.java:16) is no access to a field or an array element; those of its method are"
+            + "Chased.java:16) is not an access to a field or an array element; the accesses"
+            + " of that method are"
             + " programs.Chased.read(Chased.java:17)#read@0.",
         "programs.Chased.absent(Chased.java:17)|a site was not sampled: programs.Chased.absent("
-            + "Chased.java:17) is no access to a field or an array element; its method has none, or"
-            + " is not in the class.",
+            + "Chased.java:17) is not an access to a field or an array element; the method"
+            + " does not exist or has no accesses.",
         "programs.Chased.writeFlag(Chased.java)@1|programs.Chased.writeFlag(Chased.java:25)#write@1"
-            + " was not sampled, since it cannot race: programs.Chased.flag is volatile."
+            + " was not sampled because it cannot race: programs.Chased.flag is volatile."
       })
   void whatCannotBeSampledIsSaid(String site, String sentence) {
     Outcome outcome = run(site, "delay=10", "programs.Chased", "unlocked");
     assertThat(outcome.stdout()).isEqualTo("read\n");
-    assertThat(outcome.stderr()).isEqualTo("Redflag: " + sentence + "\n");
+    assertThat(outcome.stderr())
+        .isEqualTo(
+            "Redflag: "
+                + sentence
+                + "\nRedflag: datacollider sampled no access, so nothing was checked. Check that the"
+                + " program reaches the sites that option 'sites' names.\n");
   }
 
   @Test

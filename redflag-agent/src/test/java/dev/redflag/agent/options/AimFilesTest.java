@@ -82,6 +82,6 @@ class AimFilesTest {
     Path empty = Files.createFile(folder.resolve("empty.json"));
     assertThatThrownBy(() -> AimFiles.read(List.of(empty)))
         .isInstanceOf(IOException.class)
-        .hasMessage("'" + empty + "' is empty: it tells of no race to aim at");
+        .hasMessage("'" + empty + "' is empty, so it has no race to aim at");
   }
 }

@@ -171,12 +171,12 @@ class OptionReaderTest {
         "detector=fast|option 'detector' is 'fast', but must be one of fasttrack",
         "detector=racechaser|detector 'racechaser' needs the option 'pair'",
         "detector=fullhb:tracking|detector 'fullhb:tracking' needs the option 'pair'",
-        "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),seed=1|option 'seed' goes with",
+        "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),seed=1|option 'seed' requires",
         "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),record=x|option 'record' needs",
         "detector=litehb:all|but must be one of",
-        "pair=a.C.m(C.java:1),a.C.m(C.java:1)|option 'pair' goes with the detectors 'racechaser',",
-        "budget=2%|option 'budget' goes with the detectors 'racechaser' and 'datacollider'",
-        "detector=djit,seed=3|option 'seed' goes with the detectors 'racechaser' and",
+        "pair=a.C.m(C.java:1),a.C.m(C.java:1)|option 'pair' requires detector 'racechaser',",
+        "budget=2%|option 'budget' requires detector 'racechaser' or 'datacollider'",
+        "detector=djit,seed=3|option 'seed' requires detector 'racechaser' or",
         "history=0|option 'history' is '0', but must be a number of accesses from 1 to 4096",
         "history=4097|option 'history' is '4097', but must be",
         "aim=/none/there|cannot read the session '/none/there'",
@@ -188,25 +188,25 @@ class OptionReaderTest {
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),budget=101|option 'budget' is",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),delay=0|option 'delay' is '0'",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),seed=1.5|option 'seed' is '1.5'",
-        "rate=5|option 'rate' goes with detector 'datacollider', but the detector is 'fasttrack'",
+        "rate=5|option 'rate' requires detector 'datacollider', but the detector is 'fasttrack'",
         "detector=datacollider,record=x|option 'record' needs",
         "detector=datacollider,rate=-1|option 'rate' is '-1', but must be a number from 0 to 10000",
-        "detector=datacollider,budget=200%|option 'budget' is '200%', but must be a share of 0 to 100"
-            + " per cent, like 5%",
+        "detector=datacollider,budget=200%|option 'budget' is '200%', but must be a"
+            + " percentage from 0 to 100, like 5%",
         "detector=datacollider,sites=a.C|option 'sites': site 'a.C' is not of the form",
-        "for=60s|option 'for' goes with the detectors 'racechaser' and 'datacollider', but the",
+        "for=60s|option 'for' requires detector 'racechaser' or 'datacollider', but the",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),for=1h|option 'for' is '1h'",
         "detector=datacollider,for=1h|option 'for' is '1h', but must be a time like 60s or 5m",
         "detector=caper|detector 'caper' needs the option 'pairs'",
-        "pairs=x|option 'pairs' goes with detector 'caper', but the detector is 'fasttrack'",
-        "detector=caper,pairs=/none/there|cannot read the file of pairs '/none/there'",
+        "pairs=x|option 'pairs' requires detector 'caper', but the detector is 'fasttrack'",
+        "detector=caper,pairs=/none/there|cannot read the pairs file '/none/there'",
         "detector=caper,pairs=x,record=y|option 'record' needs a detector that sees all events",
         "stats=maybe|option 'stats' is 'maybe', but must be true or false",
         "includes=a b|has ' ' in 'a b', but takes class names with * and ?",
         "excludes=a/b|has '/' in 'a/b', but takes class names with * and ?",
         "suppressions=/none/there|cannot read the suppression file '/none/there'",
         "config=/none/there|cannot read the options file '/none/there'",
-        "json=/|option 'json' names a folder, '/', not a file",
+        "json=/|option 'json' names a directory, '/', not a file",
         "json=a,session=./a|options 'json' and 'session' both name the file './a'",
         "json=|option 'json' is empty; give it a path",
         "exit-code=3|option 'exit-code' is only available with 'redflag run'",
@@ -260,7 +260,8 @@ class OptionReaderTest {
         .isInstanceOf(OptionException.class)
         .hasMessage(
             file
-                + ":1: the backslash in 'C:\\users\\x.json' starts an escape sequence; write '/' or '\\\\' instead");
+                + ":1: the backslash in 'C:\\users\\x.json' starts an escape sequence; write"
+                + " '/' or '\\\\' instead");
     Path binary = Files.write(folder.resolve("binary"), new byte[] {'a', (byte) 0xff, '\n'});
     assertThatThrownBy(() -> read("config=" + binary))
         .hasMessage(binary + ":1: the byte in column 2 is not valid UTF-8; save the file as UTF-8");

@@ -168,7 +168,7 @@ public final class PairsFile {
       String head = next();
       if (head == null || !head.startsWith(HEAD)) {
         throw new PairsFileException(
-            "'" + file + "' is no file of pairs; make it with redflag pairs");
+            "'" + file + "' is not a pairs file; create one with redflag pairs");
       }
       withLocks = head.equals(HEAD + WITH_LOCKS);
       if (!head.equals(HEAD + VERSION) && !withLocks) {
@@ -181,7 +181,7 @@ public final class PairsFile {
                 + VERSION
                 + " and "
                 + WITH_LOCKS
-                + "; make it anew with redflag pairs");
+                + "; create it again with redflag pairs");
       }
       String main = next();
       if (main == null || !main.startsWith(MAIN)) {
@@ -209,7 +209,7 @@ public final class PairsFile {
               + file
               + "' is cut off after line "
               + (number - 1)
-              + "; make it anew with redflag pairs");
+              + "; create it again with redflag pairs");
     }
 
     /** The next line; counted, unless it may be the last. */
@@ -258,7 +258,7 @@ public final class PairsFile {
 
     private PairsFileException damaged() {
       return new PairsFileException(
-          "'" + file + "' is damaged at line " + number + "; make it anew with redflag pairs");
+          "'" + file + "' is damaged at line " + number + "; create it again with redflag pairs");
     }
   }
 }

@@ -96,7 +96,7 @@ public record SeenSites(long runs, SortedSet<String> sites) {
 
   private static PairsFileException damaged(Path file) {
     return new PairsFileException(
-        "'" + file + "' is damaged; delete it, and what earlier runs have seen is to be seen anew");
+        "'" + file + "' is damaged; delete it, and later runs will collect its data again");
   }
 
   private static String endLine(List<String> lines) {

@@ -90,7 +90,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
 
   /** How a line of kind {@link Kind#RACE} names a finding: the same however lines shift. */
   static String raceName(Finding finding) {
-    return String.join(" ", raceNames(finding));
+    return String.join(" ", raceNames(finding).stream().map(SuppressionLine::withDots).toList());
   }
 
   /** Returns the variable and the two methods of a finding, the methods in alphabetical order. */

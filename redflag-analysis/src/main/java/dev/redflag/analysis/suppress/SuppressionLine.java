@@ -63,7 +63,7 @@ final class SuppressionLine {
   }
 
   /** Accepts {@code Class#member} and {@code Class::member} for {@code Class.member}. */
-  private static String withDots(String name) {
+  static String withDots(String name) {
     // A trace calls an unknown field Class.#3, and a method name with spaces may contain anything.
     return name.contains(".#") || name.contains(" ")
         ? name

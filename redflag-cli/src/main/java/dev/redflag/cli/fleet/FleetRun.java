@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -87,7 +88,7 @@ public final class FleetRun {
       if (given.containsKey(option)) {
         throw new CommandException(
             ExitStatus.WRONG_USE,
-            "option 'store' has the store decide what a run does, so that option '"
+            "with option 'store' the store decides what a run does, so option '"
                 + option.key()
                 + "' cannot be given as well");
       }
@@ -119,8 +120,7 @@ public final class FleetRun {
           Command.isJava(command.get(0))
               ? "no main class or jar was found in the java command; --program NAME names it in"
                   + " the store"
-              : "a command that is no direct java command needs a name in the store; give"
-                  + " --program");
+              : "a command other than java needs a name in the store; give" + " --program");
     }
     if (program == null) {
       program = java.program();
@@ -131,7 +131,8 @@ public final class FleetRun {
         Version.of(program, java == null ? Map.of() : ClassDigests.of(java.classPath()));
     Assignment assignment = ask(fleet, version);
     if (fleet.isDamaged()) { // in time to be mended
-      err.println("redflag: " + fleet.trouble() + ". The run goes on, and its report is kept.");
+      err.println(
+          "redflag: " + fleet.trouble() + ". The run continues, and its report is saved locally.");
     }
     Path loaded =
         java != null && mayNeedPairs(assignment)
@@ -166,8 +167,16 @@ public final class FleetRun {
       Map<Option, String> options = new EnumMap<>(given);
       options.put(Option.DETECTOR, "racechaser");
       options.put(Option.PAIR, chase.first() + "," + chase.second());
-      return new Launch(options, words)
-          .run(trial -> report.add(chased(chase, version, trial, millisSince(start))));
+      AtomicBoolean attached = new AtomicBoolean();
+      int status =
+          new Launch(options, words)
+              .run(
+                  trial -> {
+                    attached.set(!trial.jvms().isEmpty());
+                    report.add(chased(chase, version, trial, millisSince(start)));
+                  });
+      // The store chose the pair, so a run that does not reach it is no mistake of the user's.
+      return status == ExitStatus.NOT_ATTACHED && attached.get() ? report.get(0).status() : status;
     }
     if (assignment instanceof Assignment.Observe observe) {
       return observe(observe, version, start, report);
@@ -362,13 +371,13 @@ public final class FleetRun {
       if (java.isSource()) {
         addPairsOfSource(fleet, version, java, loaded);
       } else if (java.main() == null) {
-        noPairs(version, "which is no jar or module with a main class");
+        noPairs(version, "which is not a jar or module with a main class");
       } else {
         // the JVM passes over what else the class path names
         addPairs(fleet, version, java.main(), ClassDigests.readable(java.classPath()), loaded);
       }
     } catch (IOException e) {
-      err.println("redflag: cannot find the pairs of '" + version.program() + "' (" + e + ").");
+      err.println("redflag: cannot find the pairs in '" + version.program() + "' (" + e + ").");
     }
   }
 
@@ -383,7 +392,7 @@ public final class FleetRun {
       try {
         main = compiled.compile(command.get(0), java.compiling());
       } catch (IOException e) {
-        noPairs(version, "since its JDK has no javac to compile it by; compile it first");
+        noPairs(version, "because its JDK has no javac; compile it first");
         return;
       }
       if (main == null) {

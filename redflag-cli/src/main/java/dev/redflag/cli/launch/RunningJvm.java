@@ -35,7 +35,9 @@ public final class RunningJvm {
       if (jvm.getAgentProperties().getProperty(PROPERTY) == null) {
         throw new CommandException(
             ExitStatus.NOT_ATTACHED,
-            "the JVM " + pid + " runs without Redflag; start it by redflag run, or with the agent");
+            "the JVM "
+                + pid
+                + " runs without Redflag; start it with redflag run or with the agent");
       }
       jvm.loadAgent(AgentJar.find().toString(), "dump=" + file);
     } catch (AgentLoadException | AgentInitializationException | IOException e) {
@@ -65,11 +67,11 @@ public final class RunningJvm {
       if (jvm.getAgentProperties().getProperty(PROPERTY) == null) {
         throw new CommandException(
             ExitStatus.NOT_ATTACHED,
-            "the JVM " + pid + " did not take the agent; its standard error says why");
+            "the JVM " + pid + " did not load the agent; its standard error says why");
       }
     } catch (AgentLoadException | AgentInitializationException | IOException e) {
       throw new CommandException(
-          ExitStatus.NOT_ATTACHED, "the JVM " + pid + " takes no agent: " + e.getMessage());
+          ExitStatus.NOT_ATTACHED, "the JVM " + pid + " cannot load the agent: " + e.getMessage());
     } finally {
       detach(jvm);
     }
@@ -82,7 +84,8 @@ public final class RunningJvm {
       jvm.loadAgent(AgentJar.find().toString(), "unsample=");
     } catch (AgentLoadException | AgentInitializationException | IOException e) {
       throw new CommandException(
-          ExitStatus.NOT_ATTACHED, "the sampling of JVM " + pid + " goes on: " + e.getMessage());
+          ExitStatus.NOT_ATTACHED,
+          "the sampling of JVM " + pid + " could not be stopped: " + e.getMessage());
     } finally {
       detach(jvm);
     }
@@ -96,23 +99,29 @@ public final class RunningJvm {
   private VirtualMachine attach() throws CommandException {
     if (pid <= 0 || ProcessHandle.of(pid).isEmpty()) {
       throw new CommandException(
-          ExitStatus.WRONG_USE, "there is no process " + pid + "; jps lists the JVMs that run");
+          ExitStatus.WRONG_USE, "there is no process " + pid + "; jps lists the running JVMs");
     }
     if (pid == ProcessHandle.current().pid()) {
       throw new CommandException(ExitStatus.WRONG_USE, "process " + pid + " is redflag itself");
+    }
+    String obstacle = JvmProcess.obstacle(pid);
+    if (obstacle != null) {
+      throw new CommandException(ExitStatus.NOT_ATTACHED, "process " + pid + " " + obstacle);
     }
     try {
       return VirtualMachine.attach(Long.toString(pid));
     } catch (AttachNotSupportedException | IOException e) {
       throw new CommandException(
           ExitStatus.NOT_ATTACHED,
-          "process " + pid + " takes no attaching: it is no JVM, or one of another user");
+          "cannot attach to JVM "
+              + pid
+              + ": it belongs to another user or does not allow attaching");
     }
   }
 
   private CommandException refused(String why) {
     return new CommandException(
-        ExitStatus.NOT_ATTACHED, "the JVM " + pid + " did not tell its findings: " + why);
+        ExitStatus.NOT_ATTACHED, "the JVM " + pid + " did not report its findings: " + why);
   }
 
   private static void detach(VirtualMachine jvm) {

@@ -78,7 +78,8 @@ public final class Sampled implements AutoCloseable {
         throw new CommandException(
             ExitStatus.NOT_ATTACHED, "the JVM " + jvm.pid() + " " + Files.readString(refused));
       } catch (IOException e) {
-        throw new CommandException(ExitStatus.NOT_ATTACHED, "the JVM refused, and why is gone");
+        throw new CommandException(
+            ExitStatus.NOT_ATTACHED, "the JVM refused, and its reason cannot be read");
       }
     }
   }
@@ -104,7 +105,7 @@ public final class Sampled implements AutoCloseable {
         jvm.unsample();
       } else if (lasted > millis + 2 * PATIENCE_MILLIS) {
         throw new CommandException(
-            ExitStatus.NOT_ATTACHED, "the JVM " + jvm.pid() + " did not tell its findings");
+            ExitStatus.NOT_ATTACHED, "the JVM " + jvm.pid() + " did not report its findings");
       }
       try {
         Thread.sleep(LOOK_MILLIS);
@@ -121,6 +122,11 @@ public final class Sampled implements AutoCloseable {
     return lines(NOTES);
   }
 
+  /** Returns true if the JVM checked nothing, for a reason that the notes give; once it is over. */
+  public boolean checkedNothing() {
+    return Files.exists(folder.resolve("nothing-checked"));
+  }
+
   /** The counters, a line each, where they were asked for; once it is over. */
   public List<String> statistics() {
     return lines(STATISTICS);
@@ -131,7 +137,7 @@ public final class Sampled implements AutoCloseable {
       Path file = folder.resolve(name);
       return Files.exists(file) ? Files.readAllLines(file) : List.of();
     } catch (IOException e) {
-      return List.of("what the JVM said besides cannot be read (" + e + ").");
+      return List.of("cannot read the JVM's messages (" + e + ").");
     }
   }
 

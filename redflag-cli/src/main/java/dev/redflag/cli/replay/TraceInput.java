@@ -46,13 +46,13 @@ final class TraceInput {
     if (Files.isRegularFile(file) && Files.size(file) == 0) {
       throw new CommandException(
           ExitStatus.CORRUPT,
-          "'" + file + "' is empty: its run was killed before it wrote an event; record it anew");
+          "'" + file + "' is empty: its run was killed before it wrote an event; record it again");
     }
     boolean binary = BinaryTraceReader.isBinary(file);
     if (!binary && !isText()) {
       throw new CommandException(
           ExitStatus.CORRUPT,
-          "'" + file + "' is no trace; name a file that redflag run --record wrote");
+          "'" + file + "' is not a trace; name a file that redflag run --record wrote");
     }
     try (InputStream in = Files.newInputStream(file)) {
       if (binary) {

@@ -117,7 +117,7 @@ public final class TraceReplay {
     }
     ExitStatus.check(settings.exitCode());
     if (settings.json() != null && Files.isDirectory(settings.json())) {
-      throw wrongUse("option '--json' names a folder, '" + settings.json() + "', not a file");
+      throw wrongUse("option '--json' names a directory, '" + settings.json() + "', not a file");
     }
     try {
       suppressions = Suppressions.read(settings.suppressions());
@@ -127,7 +127,14 @@ public final class TraceReplay {
     if (settings.stats()) {
       RuntimeStatistics.request();
     }
-    roles = pair == null ? null : new TracedRoles(pair, names);
+    try {
+      roles =
+          pair == null
+              ? null
+              : new TracedRoles(TracedRoles.withOneKind(pair, new TraceInput(file), err), names);
+    } catch (IOException e) {
+      throw wrongUse("cannot read the trace '" + file + "' (" + e.getMessage() + ")");
+    }
     detector =
         roles == null
             ? DetectorCatalog.create(settings.detector())
@@ -141,13 +148,10 @@ public final class TraceReplay {
       throw wrongUse(
           "detector '"
               + settings.detector()
-              + "' needs the option '--pair', two sites as the line 'Pair:' of a finding names"
-              + " them");
+              + "' needs the option '--pair', two sites as in the 'Pair:' line of a finding");
     }
     if (!ofPair && settings.pair() != null) {
-      throw wrongUse(
-          "option '--pair' goes with the detectors 'litehb' and 'fullhb' only; add one of them, or"
-              + " drop it");
+      throw wrongUse("option '--pair' requires detector 'litehb' or 'fullhb'");
     }
     try {
       return ofPair ? SitePair.parse(settings.pair()) : null;

@@ -32,6 +32,7 @@ public final class OwnRules {
   private static final byte[] MARK = "Ldev/redflag/api/".getBytes(StandardCharsets.US_ASCII);
 
   private final Map<String, List<Row>> rows = new HashMap<>();
+  private final Set<String> seen = new HashSet<>();
   private final Consumer<String> warnings;
 
   /**
@@ -76,8 +77,11 @@ public final class OwnRules {
     Methods methods = new Methods();
     reader.accept(methods, ClassReader.SKIP_CODE);
     List<Row> all = new ArrayList<>(found);
-    for (Row row : found) {
-      warnOfStrangers(row, methods.names);
+    if (!found.isEmpty()) {
+      markSeen(internalName);
+      for (RuleTargets.Missing missing : RuleTargets.missing(found, bytes)) {
+        warnings.accept(missing.sentence());
+      }
     }
     if (annotated && methods.rules.length() > 0) {
       all.addAll(stated(internalName.replace('/', '.'), methods.rules.toString()));
@@ -105,13 +109,13 @@ public final class OwnRules {
     }
   }
 
-  private void warnOfStrangers(Row row, Set<String> declared) {
-    for (MethodPattern m : row.methods()) {
-      boolean fits = m.isRest() || declared.contains(m.isExact() ? m.toString() : m.name());
-      if (!fits) {
-        warnings.accept(row.place() + ": " + row.className() + " has no method " + m + ".");
-      }
-    }
+  private synchronized void markSeen(String internalName) {
+    seen.add(internalName);
+  }
+
+  /** Returns true if a class that has rules was loaded at some time. */
+  public synchronized boolean hasSeen(String internalName) {
+    return seen.contains(internalName);
   }
 
   private static boolean isMarked(byte[] bytes) {
@@ -129,9 +133,6 @@ public final class OwnRules {
 
   /** Reads the methods of a class, and the rows that annotations on them state. */
   private static final class Methods extends ClassVisitor {
-    /** Names, alone and with parameters. */
-    private final Set<String> names = new HashSet<>();
-
     private final StringBuilder rules = new StringBuilder();
 
     Methods() {
@@ -142,8 +143,6 @@ public final class OwnRules {
     public MethodVisitor visitMethod(
         int access, String name, String descriptor, String signature, String[] exceptions) {
       String method = name + "(" + MethodPattern.parametersOf(descriptor) + ")";
-      names.add(name);
-      names.add(method);
       return new MethodVisitor(Opcodes.ASM9) {
         private final StringBuilder actions = new StringBuilder();
 

@@ -50,7 +50,7 @@ class SessionFileTest {
         .isEqualTo(
             "The session is cut off at offset "
                 + bytes.size()
-                + ": its run was killed, or the file shortened.");
+                + ": its run was killed, or the file was truncated.");
     assertThat(outcome.run().findings())
         .extracting(Finding::variable)
         .containsExactly("com.acme.Account.balance");

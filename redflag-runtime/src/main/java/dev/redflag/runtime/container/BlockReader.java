@@ -46,10 +46,13 @@ public final class BlockReader {
     if (version != ContainerFormat.VERSION) {
       throw damaged(
           ContainerFormat.HEADER - 2,
-          "its version is " + version + ", and this one reads " + ContainerFormat.VERSION);
+          "its version is "
+              + version
+              + ", but this Redflag reads version "
+              + ContainerFormat.VERSION);
     }
     if (head[ContainerFormat.HEADER - 1] != content) {
-      throw damaged(ContainerFormat.HEADER - 1, "it is of another content than a " + name);
+      throw damaged(ContainerFormat.HEADER - 1, "it is a Redflag file, but not a " + name);
     }
     offset = ContainerFormat.HEADER;
   }
@@ -80,7 +83,7 @@ public final class BlockReader {
     int length = toInt(four);
     if (length == 0) {
       if (read(four, 1) > 0) {
-        throw damaged(offset + LENGTH_BYTES, "something follows the end");
+        throw damaged(offset + LENGTH_BYTES, "data follows the end marker");
       }
       return false;
     }
@@ -96,7 +99,7 @@ public final class BlockReader {
     int got = headed < LENGTH_BYTES ? 0 : read(block, length);
     if (got < length) {
       throw hasEnd(got)
-          ? damaged(offset, "the block there is longer than what is left, and the file has its end")
+          ? damaged(offset, "the block there extends past the end marker")
           : cutOff(offset);
     }
     if (ContainerFormat.crc(block, 0, length) != crc) {
@@ -205,6 +208,6 @@ public final class BlockReader {
             + name
             + " is cut off at offset "
             + where
-            + ": its run was killed, or the file shortened.");
+            + ": its run was killed, or the file was truncated.");
   }
 }

@@ -42,8 +42,8 @@ public record SiteName(
 
   private static final String UNKNOWN_SOURCE = "Unknown Source";
   private static final String FORM =
-      "com.acme.C.m(C.java:12), with #read or #write and @17, the bytecode index, behind it where"
-          + " the line has several accesses";
+      "com.acme.C.m(C.java:12), with #read or #write and @17, the bytecode index, appended"
+          + " to select one access of the line";
 
   /**
    * The whole name of an access to a field or an array element; null where the site is that of a
@@ -88,7 +88,7 @@ public record SiteName(
               + shown(text)
               + "' names no line; write "
               + FORM
-              + ", one of line and index at least");
+              + "; a line or an index is required");
     }
     return new SiteName(
         trimmed.substring(slash + 1, dot),

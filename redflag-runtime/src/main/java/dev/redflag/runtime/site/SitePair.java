@@ -17,7 +17,7 @@ public record SitePair(SiteName first, SiteName second) {
       throw new SiteNameException(
           "pair '"
               + SiteName.shown(text)
-              + "' is not two sites with a comma between them, each as reports print");
+              + "' is not two sites separated by a comma, as in the 'Pair:' line of a finding");
     }
     SitePair pair =
         new SitePair(

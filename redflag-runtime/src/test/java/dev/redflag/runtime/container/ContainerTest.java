@@ -109,7 +109,8 @@ class ContainerTest {
       assertThatThrownBy(() -> texts(cut, read))
           .isInstanceOf(ContainerException.class)
           .hasMessageMatching(
-              "The session is cut off at offset \\d+: its run was killed, or the file shortened\\.");
+              "The session is cut off at offset \\d+: its run was killed, or the file was"
+                  + " truncated\\.");
       assertThat(read).isEqualTo(all.subList(0, read.size())).hasSizeGreaterThanOrEqualTo(most);
       most = read.size();
     }
@@ -141,7 +142,7 @@ class ContainerTest {
     w.finish();
 
     assertThatThrownBy(() -> reader(out.toByteArray()))
-        .hasMessage("The session is damaged at offset 9: it is of another content than a session.");
+        .hasMessage("The session is damaged at offset 9: it is a Redflag file, but not a session.");
   }
 
   @Test
@@ -188,8 +189,7 @@ class ContainerTest {
 
     assertThatThrownBy(() -> texts(whole, new ArrayList<>()))
         .hasMessage(
-            "The session is damaged at offset 10: the block there is longer than what is left, and"
-                + " the file has its end.");
+            "The session is damaged at offset 10: the block there extends past the end marker.");
     assertThatThrownBy(() -> texts(Arrays.copyOf(whole, whole.length - 1), new ArrayList<>()))
         .hasMessageStartingWith("The session is cut off at offset 10:");
   }

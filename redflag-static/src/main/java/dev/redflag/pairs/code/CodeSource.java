@@ -52,7 +52,8 @@ public final class CodeSource implements Closeable {
         places.add(name -> inJar(jar, name));
       } catch (IOException e) {
         close();
-        throw new IOException("'" + entry + "' on the class path is neither a folder nor a jar", e);
+        throw new IOException(
+            "'" + entry + "' on the class path is neither a directory nor a jar", e);
       }
     }
   }

@@ -120,7 +120,8 @@ class BinaryTraceTest {
       assertThatThrownBy(() -> read(cut))
           .isInstanceOf(TraceException.class)
           .hasMessageMatching(
-              "The trace is cut off at offset \\d+: its run was killed, or the file shortened\\.");
+              "The trace is cut off at offset \\d+: its run was killed, or the file was"
+                  + " truncated\\.");
       assertThat(events).isEqualTo(trace.events().subList(0, events.size()));
       assertThat(events.size()).isGreaterThanOrEqualTo(before);
       before = events.size();
@@ -160,14 +161,16 @@ class BinaryTraceTest {
     assertThatThrownBy(() -> read("T0|w(V)|1\n".getBytes()))
         .hasMessage("The trace is damaged at offset 0: it does not begin as a trace does.");
     assertThatThrownBy(() -> read(otherVersion))
-        .hasMessage("The trace is damaged at offset 8: its version is 9, and this one reads 1.");
+        .hasMessage(
+            "The trace is damaged at offset 8: its version is 9, but this Redflag reads"
+                + " version 1.");
     assertThatThrownBy(() -> read(otherContent))
-        .hasMessage("The trace is damaged at offset 9: it is of another content than a trace.");
+        .hasMessage("The trace is damaged at offset 9: it is a Redflag file, but not a trace.");
     assertThatThrownBy(() -> read(badBlock))
         .hasMessage("The trace is damaged at offset 10: the checksum of the block there is wrong.");
     assertThatThrownBy(() -> read(tail))
         .hasMessage(
-            "The trace is damaged at offset " + whole.length + ": something follows the end.");
+            "The trace is damaged at offset " + whole.length + ": data follows the end marker.");
   }
 
   /** A block with a right checksum and a wrong content. */

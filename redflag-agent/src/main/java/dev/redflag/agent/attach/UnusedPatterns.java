@@ -1,0 +1,44 @@
+package dev.redflag.agent.attach;
+
+import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.instrument.Scope;
+import java.lang.instrument.Instrumentation;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Reports the include and exclude patterns that matched no class. */
+@NullMarked
+final class UnusedPatterns {
+  private UnusedPatterns() {}
+
+  /** Adds a notice for each such pattern when the JVM shuts down. */
+  static void reportAtEnd(Scope scope, Instrumentation instrumentation) {
+    if (!scope.unmatchedPatterns().isEmpty()) {
+      JvmEnd.beforeReport(
+          () -> {
+            for (String sentence : find(scope, instrumentation)) {
+              RunNotices.add(Notice.Kind.UNUSED, sentence);
+            }
+          });
+    }
+  }
+
+  /** Returns a sentence for each pattern that has matched no class so far. */
+  static List<String> find(Scope scope, Instrumentation instrumentation) {
+    if (!scope.unmatchedPatterns().isEmpty()) {
+      // A sampling detector has not asked the scope about every class.
+      for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+        ClassLoader loader = c.getClassLoader();
+        if (!c.isArray()
+            && !(loader instanceof AgentLoader)
+            && !CodeOrigin.isJdk(c.getName().replace('.', '/'), c.getModule(), loader)) {
+          scope.of(c.getName());
+        }
+      }
+    }
+    return scope.unmatchedPatterns();
+  }
+}

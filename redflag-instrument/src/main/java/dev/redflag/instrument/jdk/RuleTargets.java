@@ -1,0 +1,148 @@
+package dev.redflag.instrument.jdk;
+
+import dev.redflag.happensbefore.MethodPattern;
+import dev.redflag.happensbefore.Point;
+import dev.redflag.happensbefore.Row;
+import dev.redflag.happensbefore.Verb;
+import dev.redflag.text.Excerpt;
+import dev.redflag.text.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Finds the classes, methods and points that rules name but a class file does not have. */
+@NullMarked
+public final class RuleTargets {
+  /**
+   * Something that a rule names in vain.
+   *
+   * @param method null if the whole class is missing
+   * @param cause a clause that says what is missing
+   */
+  public record Missing(Row row, @Nullable MethodPattern method, String cause) {
+    /** Returns the name under which {@code jdk.versions} lists it. */
+    public String target() {
+      if (method == null) {
+        return row.className();
+      }
+      return row.className() + "." + method + (row.point() == null ? "" : " " + name(row.point()));
+    }
+
+    /** Returns the rule's file and line, and the cause. */
+    public String sentence() {
+      return row.place() + ": " + cause + ".";
+    }
+  }
+
+  private RuleTargets() {}
+
+  /**
+   * Checks the rules of one class.
+   *
+   * @param classFile null if the class does not exist
+   */
+  public static List<Missing> missing(List<Row> rows, byte @Nullable [] classFile) {
+    if (classFile == null) {
+      Row first = rows.get(0);
+      return List.of(new Missing(first, null, "there is no class " + first.className()));
+    }
+    int skipped = ClassReader.SKIP_CODE;
+    for (Row row : rows) {
+      skipped = row.point() == null ? skipped : ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES;
+    }
+    ClassNode node = new ClassNode();
+    new ClassReader(classFile).accept(node, skipped);
+    List<Missing> missing = new ArrayList<>();
+    for (Row row : rows) {
+      for (MethodPattern method : row.methods()) {
+        String cause = row.has(Verb.CALLBACK) ? null : cause(row, method, node.methods);
+        if (cause != null) {
+          missing.add(new Missing(row, method, cause));
+        }
+      }
+    }
+    return missing;
+  }
+
+  private static @Nullable String cause(Row row, MethodPattern pattern, List<MethodNode> methods) {
+    if (pattern.isRest() && row.point() == null) {
+      return null;
+    }
+    boolean declared = false;
+    boolean hasBody = false;
+    for (MethodNode method : methods) {
+      if (isNamed(pattern, method)) {
+        declared = true;
+        hasBody |= (method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0;
+        if (hasBody && (row.point() == null || contains(method, row.point()))) {
+          return null;
+        }
+      }
+    }
+    String shown = Excerpt.of(pattern.toString());
+    if (!declared) {
+      return row.className() + " has no method " + shown + hint(pattern, methods);
+    }
+    return row.className()
+        + "."
+        + shown
+        + (hasBody
+            ? " contains no '" + Excerpt.of(name(row.point())) + "'"
+            : " is abstract or native; write the rule for a method that has a body");
+  }
+
+  private static boolean isNamed(MethodPattern pattern, MethodNode method) {
+    return pattern.isRest()
+        || (pattern.name().equals(method.name)
+            && (!pattern.isExact()
+                || pattern.parameters().equals(MethodPattern.parametersOf(method.desc))));
+  }
+
+  /** Suggests an overload of the same name or, failing that, a method with a similar name. */
+  private static String hint(MethodPattern pattern, List<MethodNode> methods) {
+    List<String> names = new ArrayList<>();
+    for (MethodNode method : methods) {
+      names.add(method.name);
+    }
+    String name = Spelling.closest(pattern.name(), names);
+    if (name == null) {
+      return "";
+    }
+    String parameters = MethodPattern.parametersOf(methods.get(names.indexOf(name)).desc);
+    return " (did you mean '" + name + "(" + parameters + ")'?)";
+  }
+
+  private static String name(Point point) {
+    return point.kind().name().toLowerCase(Locale.ROOT) + " " + point.name();
+  }
+
+  private static boolean contains(MethodNode method, Point point) {
+    int parenthesis = point.name().indexOf('(');
+    String qualified = parenthesis < 0 ? point.name() : point.name().substring(0, parenthesis);
+    String member = qualified.substring(qualified.lastIndexOf('.') + 1);
+    boolean ofField = point.kind() == Point.Kind.GET || point.kind() == Point.Kind.PUT;
+    for (AbstractInsnNode instruction : method.instructions) {
+      if (ofField && instruction instanceof FieldInsnNode field && field.name.equals(member)) {
+        boolean reads =
+            field.getOpcode() == Opcodes.GETFIELD || field.getOpcode() == Opcodes.GETSTATIC;
+        if (reads == (point.kind() == Point.Kind.GET)) {
+          return true;
+        }
+      } else if (!ofField
+          && instruction instanceof MethodInsnNode call
+          && (member.equals("*") || member.equals(call.name))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
