@@ -49,6 +49,7 @@ public class Approximate {
     racyWeakKeys();
     suspectedOpaqueKeys();
     racyOpaqueKey();
+    suspectedParts();
     suspectedPutAll();
     racyPutAll();
     suspectedAccessOrder();
@@ -98,6 +99,13 @@ public class Approximate {
   static void racyOpaqueKey() throws Exception {
     Map<List<Integer>, Integer> map = new HashMap<>(Map.of(List.of(1), 0, List.of(2), 0));
     inTurn(() -> map.put(List.of(1), 1), () -> map.get(List.of(1)));
+  }
+
+  static void suspectedParts() throws Exception {
+    TreeMap<String, Integer> map = new TreeMap<>(Map.of("a", 0, "b", 0));
+    Map<String, Integer> head = map.headMap("b");
+    Map<String, Integer> tail = map.tailMap("b");
+    inTurn(() -> head.replaceAll((key, value) -> 1), () -> tail.replaceAll((key, value) -> 2));
   }
 
   static void suspectedPutAll() throws Exception {

@@ -3,8 +3,12 @@ package programs.model;
 import static programs.model.Scenario.inTurn;
 import static programs.model.Scenario.use;
 
+import java.awt.image.ImageConsumer;
+import java.awt.image.ImageProducer;
+import java.awt.image.PixelGrabber;
 import java.beans.PropertyChangeSupport;
 import java.lang.invoke.SwitchPoint;
+import java.lang.reflect.Proxy;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.StandardProtocolFamily;
@@ -35,6 +39,7 @@ public class Unmodelled {
   static int listener;
   static int switchPoint;
   static int relayed;
+  static int notified;
 
   static int racyOtherSelector;
   static int racyAfterTheCall;
@@ -46,6 +51,7 @@ public class Unmodelled {
     channels();
     files();
     others();
+    waitInTheJdk();
     try (Selector one = Selector.open();
         Selector other = Selector.open()) {
       selectors(one, other);
@@ -134,6 +140,29 @@ public class Unmodelled {
           SwitchPoint.invalidateAll(new SwitchPoint[] {point});
         },
         () -> use(point.hasBeenInvalidated() ? switchPoint : 0));
+  }
+
+  /** A PixelGrabber waits on its own monitor until its image is complete. */
+  static void waitInTheJdk() throws Exception {
+    ImageProducer idle =
+        (ImageProducer)
+            Proxy.newProxyInstance(
+                null, new Class<?>[] {ImageProducer.class}, (self, method, arguments) -> null);
+    PixelGrabber grabber = new PixelGrabber(idle, 0, 0, 1, 1, new int[1], 0, 1);
+    Thread waiter = Thread.currentThread();
+    Thread notifier =
+        new Thread(
+            () -> {
+              while (waiter.getState() != Thread.State.WAITING) {
+                Thread.yield();
+              }
+              notified = 1;
+              grabber.imageComplete(ImageConsumer.STATICIMAGEDONE);
+            });
+    notifier.start();
+    grabber.grabPixels();
+    use(notified);
+    notifier.join();
   }
 
   static void selectors(Selector one, Selector other) throws Exception {

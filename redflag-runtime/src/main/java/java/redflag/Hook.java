@@ -1319,6 +1319,12 @@ public final class Hook {
     JdkWaits.met();
   }
 
+  /** After code of the JDK has waited on a monitor. */
+  @Hidden
+  public static void jdkWaited(Object monitor) {
+    JdkWaits.waited(monitor);
+  }
+
   /** Before a JDK class with rules parks or unparks. */
   @Hidden
   public static void coveredWait() {

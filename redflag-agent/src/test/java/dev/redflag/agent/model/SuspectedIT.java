@@ -38,6 +38,7 @@ class SuspectedIT {
             "fileLock",
             "selector",
             "relayed",
+            "notified",
             "listener",
             "switchPoint");
     assertThat(run.variables("proved"))
@@ -60,6 +61,7 @@ class SuspectedIT {
             "suspectedWords",
             "suspectedWeakValues",
             "suspectedOpaqueKeys",
+            "suspectedParts",
             "suspectedPutAll",
             "suspectedAccessOrder",
             "suspectedFinalArray",

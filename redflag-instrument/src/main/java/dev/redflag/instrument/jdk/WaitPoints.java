@@ -102,10 +102,34 @@ final class WaitPoints {
         @Override
         public void visitMethodInsn(
             int opcode, String owner, String called, String type, boolean isInterface) {
-          if (isWait(opcode, owner, called, type)) {
+          boolean waits = isWait(opcode, owner, called, type);
+          boolean keepsMonitor = waits && !type.equals("(JI)V");
+          if (waits) {
             hook();
+          } else if (isNotify(opcode, owner, called)) { //        monitor
+            mv.visitInsn(Opcodes.DUP);
+            mv.visitInsn(Opcodes.ACONST_NULL); //                 monitor monitor null
+            HookCalls.hook(mv, "possibleEdge", "(Ljava/lang/Object;Ljava/lang/String;)V");
+          }
+          if (keepsMonitor) {
+            copyMonitor(type.equals("(J)V"));
           }
           super.visitMethodInsn(opcode, owner, called, type, isInterface);
+          if (keepsMonitor) { //                                  monitor
+            HookCalls.hook(mv, "jdkWaited", "(Ljava/lang/Object;)V");
+          }
+        }
+
+        private void copyMonitor(boolean belowTimeout) {
+          if (belowTimeout) { //                monitor millis
+            mv.visitInsn(Opcodes.DUP2_X1);
+            mv.visitInsn(Opcodes.POP2); //      millis monitor
+            mv.visitInsn(Opcodes.DUP_X2);
+            mv.visitInsn(Opcodes.DUP_X2);
+            mv.visitInsn(Opcodes.POP); //       monitor monitor millis
+          } else {
+            mv.visitInsn(Opcodes.DUP);
+          }
         }
 
         private void hook() {
@@ -121,6 +145,12 @@ final class WaitPoints {
         && called.equals("wait")
         && owner.equals("java/lang/Object")
         && (type.equals("()V") || type.equals("(J)V") || type.equals("(JI)V"));
+  }
+
+  private static boolean isNotify(int opcode, String owner, String called) {
+    return opcode == Opcodes.INVOKEVIRTUAL
+        && owner.equals("java/lang/Object")
+        && (called.equals("notify") || called.equals("notifyAll"));
   }
 
   private static int unsigned(byte[] bytes, int at) {

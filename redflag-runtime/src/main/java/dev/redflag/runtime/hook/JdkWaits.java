@@ -59,12 +59,13 @@ public final class JdkWaits {
     ThreadState t = Threads.current();
     boolean covered = t.waitIsCovered;
     t.waitIsCovered = false;
+    t.unmodelledWait = null;
     if (covered || t.inRuntime || t.muted > 0) {
       return;
     }
     t.inRuntime = true;
     try {
-      count(new CallChain().frames());
+      count(t, new CallChain().frames());
     } catch (Throwable error) {
       Faults.caught("wait without a rule", error);
     } finally {
@@ -72,7 +73,15 @@ public final class JdkWaits {
     }
   }
 
-  private static void count(StackTraceElement[] frames) {
+  /** After a wait on a monitor: if no rule covers it, a notify may have ordered this thread. */
+  public static void waited(Object monitor) {
+    String call = DETECTOR == null ? null : Threads.current().unmodelledWait;
+    if (call != null) {
+      UnmodelledHooks.record(monitor, call);
+    }
+  }
+
+  private static void count(ThreadState t, StackTraceElement[] frames) {
     int call = call(frames);
     if (call >= 0) {
       StackTraceElement site = frames[call + 1];
@@ -80,6 +89,11 @@ public final class JdkWaits {
           UnmodelledCalls.place(
               site.getClassName(), site.getMethodName(), site.getFileName(), site.getLineNumber());
       UnmodelledCalls.found(frames[call].getClassName(), frames[call].getMethodName(), place);
+      t.unmodelledWait =
+          "a call of "
+              .concat(frames[call].getClassName())
+              .concat(".")
+              .concat(frames[call].getMethodName());
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.redflag.runtime.state;
 
+import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.doubt.CoarseCalls;
 import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,10 @@ final class CoarseStates {
   private static final Class<?> WEAK_MAP = Memory.jdkClass("java.util.WeakHashMap");
   private static final Class<?> HASH_MAP = Memory.jdkClass("java.util.HashMap");
   private static final Class<?> TREE_MAP = Memory.jdkClass("java.util.TreeMap");
+  private static final Class<?> TREE_PART = Memory.jdkClass("java.util.TreeMap$NavigableSubMap");
+
+  /** Sites that have gone through all values of a part of a TreeMap. Guarded by itself. */
+  private static final Map<Integer, Boolean> WALKS_OF_PARTS = new HashMap<>();
 
   private static final long LIST_CHANGES =
       Memory.offset(Memory.jdkClass("java.util.AbstractList"), "modCount");
@@ -32,11 +39,18 @@ final class CoarseStates {
    * @param index the call's first argument, or -1
    */
   static void before(ThreadState t, Object receiver, int index, int number, int site) {
-    if (offsetOfStructure(receiver) < 0) {
+    boolean isPart = TREE_PART.isInstance(receiver);
+    if (!isPart && offsetOfStructure(receiver) < 0) {
       return;
     }
     String method = StateTable.method(number & ~StateCalls.EXACT).name();
-    if (LINKED_LIST.isInstance(receiver)) {
+    if (isPart) {
+      if (method.equals("forEach") || method.equals("replaceAll")) {
+        synchronized (WALKS_OF_PARTS) {
+          WALKS_OF_PARTS.put(site, true);
+        }
+      }
+    } else if (LINKED_LIST.isInstance(receiver)) {
       if (index >= 0 && (method.equals("set") || method.equals("get"))) {
         record(t, receiver, index, site);
       }
@@ -87,6 +101,18 @@ final class CoarseStates {
     }
     return "Redflag counts the previous call as a write to the whole map, but that call does not"
         + " seem to have changed the map's structure.";
+  }
+
+  /** Returns the doubt about the race that the thread has just found on a map's value, or null. */
+  static @Nullable String doubtOfValue(ThreadState t, int site) {
+    synchronized (WALKS_OF_PARTS) {
+      if (!WALKS_OF_PARTS.containsKey(site)
+          && !WALKS_OF_PARTS.containsKey(Epoch.site(t.prior.word))) {
+        return null;
+      }
+    }
+    return "Redflag counts a call that goes through a part of a TreeMap as an access to all values"
+        + " of the whole map, so the two calls may access different values.";
   }
 
   private static int structure(Object owner) {

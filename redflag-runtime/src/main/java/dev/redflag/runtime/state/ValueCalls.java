@@ -463,6 +463,9 @@ public final class ValueCalls {
       if (opaque) {
         t.prior.doubt = OpaqueKeys.doubt(t, map, key);
       }
+      if (t.prior.doubt == null) {
+        t.prior.doubt = CoarseStates.doubtOfValue(t, site);
+      }
       Races.state(t, map, shown(map).reported(), site, write);
     }
   }

@@ -117,6 +117,9 @@ public final class ThreadState {
   /** Whether the park or unpark that the thread is about to call is one of a class with rules. */
   public boolean waitIsCovered;
 
+  /** Describes the JDK call of the thread's last wait if no rule covers it; else null. */
+  public String unmodelledWait;
+
   /** Whether the runtime itself is at work in this thread: all hooks pass. */
   public boolean inRuntime;
 
