@@ -6,7 +6,6 @@ import dev.redflag.runtime.lockfree.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.Cells;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.AtomicCall;
@@ -117,12 +116,11 @@ public final class AtomicValueHooks {
   }
 
   private static void check(
-      ThreadState t, Object receiver, int index, int call, boolean write, boolean atomic) {
+      ThreadState t, Object receiver, int index, int site, boolean write, boolean atomic) {
     int type = typeOf(receiver, index < 0 ? SCALARS : ARRAYS);
     if (type < 0) {
       return;
     }
-    int site = atomic ? Sites.atomic(call) : call;
     if (index < 0) {
       TableShadow shadow = t.arrays.stateOf(receiver);
       String name = SCALARS[type].getName();

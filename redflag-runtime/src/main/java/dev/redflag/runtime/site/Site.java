@@ -94,6 +94,9 @@ public record Site(
     if (!isCall()) {
       return false;
     }
+    if (fieldOwner.startsWith("java.util.concurrent.atomic.")) {
+      return !field.equals("getPlain") && !field.equals("setPlain");
+    }
     return switch (fieldOwner) {
       case "java.lang.invoke.VarHandle" -> !field.equals("get") && !field.equals("set");
       case "sun.misc.Unsafe", "jdk.internal.misc.Unsafe" -> !isPlainUnsafe();
