@@ -43,6 +43,16 @@ public final class ClockMap {
     stamp = other.stamp;
   }
 
+  /**
+   * A copy with the entry of a thread that is being started. Unlike a merge into an empty map, it
+   * keeps the order in which the entries were updated, which decides what a full map drops.
+   */
+  public ClockMap forChild(int id, int clock) {
+    ClockMap child = copy();
+    child.raise(id, clock, id);
+    return child;
+  }
+
   private void allocate(int length) {
     ids = new int[length];
     clocks = new int[length];

@@ -111,7 +111,7 @@ abstract class ConcurrencyDetector extends Detector {
 
   @Override
   public void fork(ThreadState parent, ThreadState child) {
-    of(child).merge(of(parent).publish());
+    of(child).inherit(of(parent).publish());
   }
 
   @Override

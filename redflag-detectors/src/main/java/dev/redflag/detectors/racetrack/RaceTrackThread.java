@@ -147,6 +147,11 @@ final class RaceTrackThread {
     }
   }
 
+  /** Begins with what the starting thread published. */
+  void inherit(ClockMap parent) {
+    clock = parent.forChild(id, now());
+  }
+
   /** The locks held have changed. */
   void locksChanged() {
     held = -1;

@@ -66,4 +66,17 @@ class ClockMapTest {
     assertThat(map.dropped()).isEqualTo(3);
     assertThat(map.size()).isEqualTo(6);
   }
+
+  @Test
+  void aThreadThatInheritsAFullClockKeepsItsRecentEntries() {
+    ClockMap parent = new ClockMap(64);
+    for (int id = 1; id <= 64; id++) {
+      parent.raise(id, 1, 1);
+    }
+    ClockMap child = parent.forChild(65, 1);
+    for (int id = 33; id <= 65; id++) {
+      assertThat(child.get(id)).as("thread %d", id).isEqualTo(1);
+    }
+    assertThat(child.get(2)).isZero();
+  }
 }
