@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.redflag</groupId>
@@ -11,6 +12,7 @@
 
   <name>Redflag</name>
   <description>A precise data-race detector for the stock JVM.</description>
+  <url>${site.url}</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -18,6 +20,19 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The Redflag maintainers</name>
+      <url>${site.url}</url>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false"
+       child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${repository.url}</connection>
+    <developerConnection>scm:git:${repository.url}</developerConnection>
+    <url>${repository.url}</url>
+  </scm>
 
   <modules>
     <module>redflag-api</module>
@@ -33,10 +48,16 @@
     <module>redflag-fleet</module>
     <module>redflag-agent</module>
     <module>redflag-cli</module>
+    <module>redflag-build</module>
+    <module>redflag-junit</module>
+    <module>redflag-maven-plugin</module>
+    <module>redflag-gradle-plugin</module>
+    <module>redflag-gradle-marker</module>
     <module>redflag-testkit</module>
     <module>redflag-corpus</module>
     <module>redflag-benchmarks</module>
     <module>redflag-it</module>
+    <module>redflag-dist</module>
   </modules>
 
   <properties>
@@ -44,6 +65,11 @@
     <!-- The runtime needs JDK internals, which the release flag would hide: source and target instead. -->
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>
+    <!-- The addresses in published POMs. They follow from the group id. -->
+    <site.url>https://redflag.dev</site.url>
+    <repository.url>${site.url}/redflag.git</repository.url>
+    <!-- Only modules with the profile "published" are deployed. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
     <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
     <htmlunit.version>4.10.0</htmlunit.version>
@@ -304,6 +330,154 @@
   </build>
 
   <profiles>
+    <!-- What a module needs for Maven Central: a POM without a parent, sources and Javadoc. -->
+    <profile>
+      <id>published</id>
+      <activation>
+        <file><exists>${basedir}/.published</exists></file>
+      </activation>
+      <properties>
+        <maven.deploy.skip>false</maven.deploy.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>flattened-pom.xml</flattenedPomFilename>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals><goal>flatten</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <goals><goal>jar-no-fork</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+              <legacyMode>true</legacyMode>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions>
+              <execution>
+                <goals><goal>jar</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A plugin's jar contains its dependencies, so that they cannot clash with other plugins'. -->
+    <profile>
+      <id>self-contained</id>
+      <activation>
+        <file><exists>${basedir}/.self-contained</exists></file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <configuration>
+              <pomElements>
+                <dependencies>remove</dependencies>
+              </pomElements>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <!-- Otherwise a second build would shade the shaded jar, and keep its old classes. -->
+              <forceCreation>true</forceCreation>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals><goal>shade</goal></goals>
+                <configuration>
+                  <createDependencyReducedPom>false</createDependencyReducedPom>
+                  <artifactSet>
+                    <includes>
+                      <include>dev.redflag:*</include>
+                      <include>com.google.code.gson:gson</include>
+                    </includes>
+                  </artifactSet>
+                  <filters>
+                    <filter>
+                      <artifact>*:*</artifact>
+                      <excludes>
+                        <exclude>META-INF/MANIFEST.MF</exclude>
+                        <exclude>META-INF/proguard/**</exclude>
+                        <exclude>META-INF/versions/**</exclude>
+                        <exclude>java/redflag/**</exclude>
+                      </excludes>
+                    </filter>
+                  </filters>
+                  <relocations>
+                    <relocation>
+                      <pattern>com.google.gson</pattern>
+                      <shadedPattern>dev.redflag.shaded.gson</shadedPattern>
+                    </relocation>
+                  </relocations>
+                  <transformers>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                      <resource>META-INF/LICENSE</resource>
+                      <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+                    </transformer>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                      <resource>META-INF/NOTICE</resource>
+                      <file>${maven.multiModuleProjectDirectory}/NOTICE</file>
+                    </transformer>
+                  </transformers>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Signs what is deployed. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals><goal>sign</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Error Prone and NullAway on the files that .ci/lint-exempt.txt does not list. Run .ci/lint. -->
     <profile>
       <id>lint</id>

@@ -10,7 +10,8 @@
   </parent>
 
   <artifactId>redflag-api</artifactId>
-  <description>By which code tells Redflag of an order that it cannot see; does nothing without it.</description>
+  <name>Redflag API</name>
+  <description>Declares happens-before edges that Redflag cannot see. It does nothing without the agent.</description>
 
   <build>
     <plugins>

@@ -52,7 +52,7 @@ public final class Main {
    */
   private static CommandLine commandLine(String name) {
     Map<String, Supplier<CommandLine>> all = subcommands();
-    Supplier<CommandLine> one = all.get(name);
+    Supplier<CommandLine> one = name.equals("help") || name.equals("completion") ? null : all.get(name);
     IParameterExceptionHandler wrongUse = Main::wrongUse;
     IExecutionExceptionHandler failure = Main::failure;
     CommandLine line = new CommandLine(new RedflagCommand());
@@ -76,6 +76,8 @@ public final class Main {
     all.put("dump", () -> new CommandLine(new DumpCommand()));
     all.put("attach", AttachCommand::commandLine);
     all.put("doctor", () -> new CommandLine(new DoctorCommand()));
+    all.put("completion", () -> new CommandLine(new CompletionCommand()));
+    all.put("help", () -> new CommandLine(new HelpCommand()));
     return all;
   }
 

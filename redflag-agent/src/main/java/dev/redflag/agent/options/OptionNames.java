@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds options by their names as people type them. */
 @NullMarked
-final class OptionNames {
+public final class OptionNames {
   private OptionNames() {}
 
   /** Returns the option with this name, ignoring case, hyphens and underscores, or null. */
-  static @Nullable Option find(String name) {
+  public static @Nullable Option find(String name) {
     String joined = Blanks.strip(name).replace("-", "").replace("_", "");
     for (Option option : Option.values()) {
       if (option.agentKey().equalsIgnoreCase(joined)) {
@@ -25,7 +25,7 @@ final class OptionNames {
   }
 
   /** Returns the message for a name that {@link #find} does not know. */
-  static String unknown(String name) {
+  public static String unknown(String name) {
     List<String> names = new ArrayList<>();
     for (Option option : Option.values()) {
       if (option.place() == Option.Place.BOTH) {

@@ -1,0 +1,156 @@
+package dev.redflag.build;
+
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.OptionNames;
+import dev.redflag.agent.options.OptionReader;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.options.RuleFiles;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.suppress.SuppressionException;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.happensbefore.RuleSet;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The options of one module, checked, with the defaults of the build plugins: only the project's
+ * findings fail the build, the racing test fails, and the plugin does the printing.
+ */
+public final class BuildOptions {
+  /** The baseline that is used without being configured, if it exists. */
+  public static final String DEFAULT_BASELINE = "redflag-baseline.txt";
+
+  private static final List<Option> INPUT_FILES =
+      List.of(Option.SUPPRESSIONS, Option.RULES, Option.BASELINE, Option.AIM, Option.PAIRS, Option.PROJECT_CODE);
+
+  private final Map<Option, String> texts;
+  private final Options options;
+  private final Suppressions suppressions;
+  private final Path baseline;
+
+  private BuildOptions(Map<Option, String> texts, Path baseline) throws OptionException, SuppressionException {
+    this.texts = texts;
+    this.options = Options.of(texts);
+    this.suppressions = Suppressions.read(options.suppressions());
+    this.baseline = baseline;
+    if (!options.rules().isEmpty()) {
+      RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
+    }
+  }
+
+  /**
+   * Checks options.
+   *
+   * @param given values by the names of agent options
+   * @param directories where relative paths are looked for: the module first, the root project last
+   * @param writingBaseline whether this build writes the baseline; then no test fails
+   */
+  public static BuildOptions of(Map<String, String> given, List<Path> directories, boolean writingBaseline)
+      throws BuildException {
+    try {
+      Map<Option, String> named = byOption(given);
+      named.computeIfPresent(Option.CONFIG, (option, path) -> resolve(path, directories));
+      Map<Option, String> texts = OptionReader.read(named, name -> null);
+      for (Option option : INPUT_FILES) {
+        texts.computeIfPresent(option, (key, paths) -> resolve(paths, directories));
+      }
+      boolean configured = texts.containsKey(Option.BASELINE);
+      Path baseline = Path.of(configured ? texts.getOrDefault(Option.BASELINE, "") : resolve(DEFAULT_BASELINE, directories));
+      if (Files.exists(baseline)) {
+        texts.put(Option.BASELINE, baseline.toString());
+      } else if (writingBaseline) {
+        texts.remove(Option.BASELINE);
+      }
+      texts.putIfAbsent(Option.FAIL_ON, "project");
+      texts.putIfAbsent(Option.FAIL_TESTS, "true");
+      texts.putIfAbsent(Option.QUIET, texts.containsKey(Option.VERBOSE) ? "false" : "true");
+      if (writingBaseline) {
+        texts.put(Option.FAIL_TESTS, "false");
+      }
+      return new BuildOptions(texts, baseline);
+    } catch (OptionException | SuppressionException e) {
+      throw new BuildException("Redflag: " + e.getMessage() + ".");
+    }
+  }
+
+  private static Map<Option, String> byOption(Map<String, String> given) throws OptionException {
+    Map<Option, String> named = new EnumMap<>(Option.class);
+    for (Map.Entry<String, String> entry : given.entrySet()) {
+      Option option = OptionNames.find(entry.getKey());
+      if (option == null) {
+        throw new OptionException(OptionNames.unknown(entry.getKey()));
+      }
+      if (option.place() != Option.Place.BOTH || option == Option.JSON) {
+        throw new OptionException("option '" + entry.getKey() + "' is not available in a build plugin");
+      }
+      named.put(option, entry.getValue());
+    }
+    return named;
+  }
+
+  /** Returns true if a name is that of an option. */
+  public static boolean isOption(String name) {
+    return OptionNames.find(name) != null;
+  }
+
+  /** Resolves each path against the first directory that has it, or else against the last. */
+  private static String resolve(String paths, List<Path> directories) {
+    return Stream.of(paths.split(File.pathSeparator, -1))
+        .map(
+            path ->
+                directories.stream()
+                    .map(directory -> directory.resolve(path))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .orElse(directories.get(directories.size() - 1).resolve(path)))
+        .map(path -> path.toAbsolutePath().normalize().toString())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Returns the baseline file, which need not exist. */
+  public Path baseline() {
+    return baseline;
+  }
+
+  /** Returns the existing files whose content affects the result of a test run. */
+  public List<Path> inputFiles() {
+    List<Path> files = new ArrayList<>();
+    for (Option option : Option.values()) {
+      String paths = texts.get(option);
+      if (paths != null && option != Option.PROJECT_CODE && (option == Option.CONFIG || INPUT_FILES.contains(option))) {
+        Stream.of(paths.split(File.pathSeparator, -1)).map(Path::of).forEach(files::add);
+      }
+    }
+    return files;
+  }
+
+  FailurePolicy policy() {
+    return options.reporting().policy();
+  }
+
+  boolean verbose() {
+    return options.verbose();
+  }
+
+  String detector() {
+    return options.detector();
+  }
+
+  Suppressions suppressions() {
+    return suppressions;
+  }
+
+  /** Writes the options into the directory from which the test JVMs read them. */
+  void writeTo(Path directory) throws IOException {
+    OptionReader.writeSession(texts, directory);
+  }
+}

@@ -1,0 +1,149 @@
+package dev.redflag.build;
+
+import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Verdict;
+import dev.redflag.analysis.suppress.Baseline;
+import dev.redflag.report.Version;
+import dev.redflag.report.folder.ReportFolder;
+import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.Plural;
+import dev.redflag.report.text.RunText;
+import dev.redflag.report.text.UseReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The merged findings of some test runs, and what a build does with them. */
+public final class BuildResult {
+  private final BuildOptions options;
+  private final Run run;
+  private final RunText text;
+  private final int jvms;
+  private final boolean empty;
+
+  private BuildResult(BuildOptions options, Run run, int jvms, boolean empty) {
+    this.options = options;
+    this.run = run;
+    this.text = new RunText(run, options.policy());
+    this.jvms = jvms;
+    this.empty = empty;
+  }
+
+  /** Reads and merges test runs, and applies today's suppressions and baseline to them. */
+  public static BuildResult of(List<TestRun> testRuns, BuildOptions options) throws BuildException {
+    Tool tool = new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version"));
+    List<Run> runs = new ArrayList<>();
+    int jvms = 0;
+    for (TestRun testRun : testRuns) {
+      try {
+        TestRun.Result result = testRun.read(tool);
+        if (result != null) {
+          runs.add(result.run());
+          jvms += result.jvms();
+        }
+      } catch (IOException e) {
+        throw new BuildException("Redflag cannot read the results in '" + testRun.directory() + "'", e);
+      }
+    }
+    Run merged = Run.merge(runs, tool);
+    Run run = merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
+    return new BuildResult(options, run, jvms, runs.isEmpty());
+  }
+
+  /** Returns true if no test ran. */
+  public boolean isEmpty() {
+    return empty;
+  }
+
+  /** Returns true if the result does not fail the build. */
+  public boolean passes() {
+    return verdict() == Verdict.CLEAN;
+  }
+
+  private Verdict verdict() {
+    return Verdict.of(run, options.policy());
+  }
+
+  /** Returns true if the console has a finding to show. */
+  public boolean hasFindings() {
+    return !text.shown().isEmpty();
+  }
+
+  /** Returns the findings in full, one block per variable. */
+  public String findings() {
+    return text.blocks();
+  }
+
+  /** Returns the findings with one line per variable. */
+  public String list() {
+    return text.list();
+  }
+
+  /** Returns one line per dependency, the notices and the summary line. */
+  public String summary() {
+    return text.dependencies()
+        + text.notices()
+        + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())
+        + text.summary(Plural.of(jvms, "JVM"))
+        + "\n";
+  }
+
+  /**
+   * Fails if a finding fails the build, or if the tests were not checked.
+   *
+   * @param races whether findings count; they do not while a baseline is being written
+   * @param moduleOnly whether this is one module of several, which need not have a checked class
+   */
+  public void check(boolean races, boolean moduleOnly) throws BuildException {
+    Verdict verdict = Verdict.of(races ? run : run.withFindings(List.of()), options.policy());
+    if (verdict == Verdict.RACE) {
+      Run failing = run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
+      int count = RaceGroup.of(failing.findings()).size();
+      throw new BuildException(
+          "Redflag found " + Plural.of(count, "data race") + ":\n" + new RunText(failing, options.policy()).list().stripTrailing());
+    }
+    if (verdict == Verdict.INCOMPLETE || (verdict == Verdict.NOTHING_CHECKED && !moduleOnly)) {
+      throw new BuildException("Redflag could not check the tests:\n" + text.notices().stripTrailing());
+    }
+  }
+
+  /**
+   * Writes the HTML report, JSON, SARIF and JUnit XML, and returns the path of the first page.
+   *
+   * @param sourceRoots the directories of the sources; those that do not exist are ignored
+   * @param project the root project's directory
+   */
+  public Path writeReport(Path directory, List<Path> sourceRoots, Path project) throws BuildException {
+    try {
+      List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
+      ReportFolder.write(run, options.policy(), SourceRoots.of(roots, project), directory);
+      return directory.resolve("index.html");
+    } catch (IOException e) {
+      throw new BuildException("Redflag cannot write the report to '" + directory + "'", e);
+    }
+  }
+
+  /** Adds the new findings to the baseline, and returns a sentence that says so. */
+  public String extendBaseline() throws BuildException {
+    if (empty) {
+      throw new BuildException("Redflag has no results for a baseline. Run the tests in the same build.");
+    }
+    check(false, false);
+    Path file = options.baseline();
+    List<Finding> added = run.findings().stream().filter(f -> !f.suppressed()).toList();
+    try {
+      String content = Files.exists(file) ? Baseline.extend(Files.readString(file), added) : Baseline.of(added);
+      Files.createDirectories(file.resolveSibling("."));
+      WholeFile.write(file, out -> out.write(content));
+    } catch (IOException e) {
+      throw new BuildException("Redflag cannot update the baseline '" + file + "'", e);
+    }
+    return "Redflag: added " + Plural.of(added.size(), "finding") + " to the baseline " + file;
+  }
+}

@@ -1,0 +1,121 @@
+package dev.redflag.gradle;
+
+import dev.redflag.build.BuildException;
+import dev.redflag.build.TestRun;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.gradle.api.Action;
+import org.gradle.api.Named;
+import org.gradle.api.Task;
+import org.gradle.api.file.Directory;
+import org.gradle.api.provider.Provider;
+import org.gradle.api.tasks.Input;
+import org.gradle.api.tasks.InputFiles;
+import org.gradle.api.tasks.Internal;
+import org.gradle.api.tasks.OutputDirectory;
+import org.gradle.api.tasks.PathSensitive;
+import org.gradle.api.tasks.PathSensitivity;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.api.tasks.testing.TestDescriptor;
+import org.gradle.api.tasks.testing.TestListener;
+import org.gradle.api.tasks.testing.TestResult;
+import org.gradle.process.CommandLineArgumentProvider;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the agent to a test task. The options are inputs of the task and the findings are an output,
+ * so a task that is up to date, or comes from the build cache, still has its findings.
+ */
+final class AgentArguments implements CommandLineArgumentProvider, Named {
+  private final Provider<ProjectSettings> settings;
+  private final Provider<Directory> results;
+
+  /** Set by the task's first action. */
+  private transient @Nullable String flag;
+
+  AgentArguments(Provider<ProjectSettings> settings, Provider<Directory> results) {
+    this.settings = settings;
+    this.results = results;
+  }
+
+  @Internal
+  @Override
+  public String getName() {
+    return "redflag";
+  }
+
+  @Input
+  public String getOptions() {
+    return settings.get().fingerprint();
+  }
+
+  @InputFiles
+  @PathSensitive(PathSensitivity.NONE)
+  public List<File> getOptionFiles() {
+    ProjectSettings chosen = settings.get();
+    return chosen.skip() ? List.of() : chosen.options().inputFiles().stream().map(Path::toFile).toList();
+  }
+
+  @OutputDirectory
+  public Provider<Directory> getResults() {
+    return results;
+  }
+
+  @Override
+  public Iterable<String> asArguments() {
+    return flag == null ? List.of() : List.of(flag);
+  }
+
+  /** The first action of the test task. It is a class, because Gradle cannot track a lambda. */
+  static final class Prepare implements Action<Task> {
+    private final AgentArguments arguments;
+
+    Prepare(AgentArguments arguments) {
+      this.arguments = arguments;
+    }
+
+    @Override
+    public void execute(Task task) {
+      TestRun run = new TestRun(arguments.results.get().getAsFile().toPath());
+      ProjectSettings chosen = arguments.settings.get();
+      try {
+        if (chosen.skip()) {
+          run.clear();
+          return;
+        }
+        arguments.flag = run.prepare(chosen.options(), task.getTemporaryDir().toPath());
+      } catch (BuildException e) {
+        throw ProjectSettings.failure(e);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      ((Test) task).addTestListener(new TestsRan(run, "task " + task.getPath()));
+    }
+  }
+
+  /** Records that the task has run tests. */
+  private record TestsRan(TestRun run, String where) implements TestListener {
+    @Override
+    public void afterSuite(TestDescriptor suite, TestResult result) {
+      try {
+        if (suite.getParent() == null && result.getTestCount() > 0) {
+          run.markTestsRan(where);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public void beforeSuite(TestDescriptor suite) {}
+
+    @Override
+    public void beforeTest(TestDescriptor test) {}
+
+    @Override
+    public void afterTest(TestDescriptor test, TestResult result) {}
+  }
+}

@@ -1,0 +1,17 @@
+package dev.redflag.gradle;
+
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildResult;
+import org.gradle.api.tasks.UntrackedTask;
+
+/** Adds the races of this build to the baseline, so that only new races fail later builds. */
+@UntrackedTask(because = "It changes a file in the sources")
+public abstract class BaselineTask extends ResultsTask {
+  /** Creates the task. */
+  public BaselineTask() {}
+
+  @Override
+  void run(BuildResult result, ProjectSettings settings) throws BuildException {
+    getLogger().lifecycle("{}", result.extendBaseline());
+  }
+}

@@ -1,0 +1,27 @@
+package dev.redflag.gradle;
+
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildResult;
+import java.io.File;
+import org.gradle.api.provider.ListProperty;
+import org.gradle.api.tasks.Internal;
+import org.gradle.api.tasks.UntrackedTask;
+
+/** Fails the build on a new race, and if the project's tests ran without being checked. */
+@UntrackedTask(because = "It has no outputs")
+public abstract class CheckTask extends ResultsTask {
+  /** Creates the task. */
+  public CheckTask() {}
+
+  /** Returns the result directories of all projects. One of them must have a checked class. */
+  @Internal
+  public abstract ListProperty<File> getAllResults();
+
+  @Override
+  void run(BuildResult result, ProjectSettings settings) throws BuildException {
+    result.check(!settings.writingBaseline(), true);
+    if (!result.passes()) {
+      resultOf(getAllResults().get()).check(false, false);
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package dev.redflag.gradle;
+
+import org.gradle.api.file.ConfigurableFileCollection;
+import org.gradle.api.file.RegularFileProperty;
+import org.gradle.api.provider.ListProperty;
+import org.gradle.api.provider.MapProperty;
+import org.gradle.api.provider.Property;
+
+/**
+ * The {@code redflag} block of a build script. A subproject inherits the values of its parent, and
+ * a Gradle property such as {@code -Predflag.failOn=all} overrides both.
+ */
+public interface RedflagExtension {
+  /** Returns whether Redflag is turned off. */
+  Property<Boolean> getSkip();
+
+  /** Returns the race detection algorithm. The default is {@code fasttrack}. */
+  Property<String> getDetector();
+
+  /** Returns which findings fail the build: {@code project} (the default) or {@code all}. */
+  Property<String> getFailOn();
+
+  /** Returns whether findings fail the build that are only suspected. */
+  Property<Boolean> getFailOnSuspected();
+
+  /** Returns whether the test that causes a race fails. The default is {@code true}. */
+  Property<Boolean> getFailTests();
+
+  /** Returns the packages or class name patterns to check. */
+  ListProperty<String> getIncludes();
+
+  /** Returns the packages or class name patterns not to check. */
+  ListProperty<String> getExcludes();
+
+  /** Returns the suppression files. */
+  ConfigurableFileCollection getSuppressions();
+
+  /** Returns the files of custom rules. */
+  ConfigurableFileCollection getRules();
+
+  /** Returns the baseline. The default is {@code redflag-baseline.txt} in the root project. */
+  RegularFileProperty getBaseline();
+
+  /** Returns any other options of the agent, by name. */
+  MapProperty<String, String> getOptions();
+}

@@ -1,0 +1,46 @@
+package dev.redflag.gradle;
+
+import org.gradle.api.Plugin;
+import org.gradle.api.Project;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the test tasks of a project and its subprojects for data races. The outermost project that
+ * applies the plugin has the report of all of them.
+ */
+public final class RedflagPlugin implements Plugin<Project> {
+  private @Nullable CheckedProjects projects;
+
+  /** Creates the plugin. */
+  public RedflagPlugin() {}
+
+  @Override
+  public void apply(Project project) {
+    RedflagExtension extension = project.getExtensions().create("redflag", RedflagExtension.class);
+    Project parent = project.getParent();
+    RedflagPlugin ofParent = parent == null ? null : parent.getPlugins().findPlugin(RedflagPlugin.class);
+    CheckedProjects group = ofParent == null ? null : ofParent.projects;
+    if (parent != null && group != null) {
+      inherit(extension, parent.getExtensions().getByType(RedflagExtension.class));
+    } else {
+      group = new CheckedProjects(project);
+    }
+    projects = group;
+    group.add(project, extension);
+    project.getChildProjects().values().forEach(child -> child.getPluginManager().apply(RedflagPlugin.class));
+  }
+
+  private static void inherit(RedflagExtension child, RedflagExtension parent) {
+    child.getSkip().convention(parent.getSkip());
+    child.getDetector().convention(parent.getDetector());
+    child.getFailOn().convention(parent.getFailOn());
+    child.getFailOnSuspected().convention(parent.getFailOnSuspected());
+    child.getFailTests().convention(parent.getFailTests());
+    child.getBaseline().convention(parent.getBaseline());
+    child.getIncludes().addAll(parent.getIncludes());
+    child.getExcludes().addAll(parent.getExcludes());
+    child.getOptions().putAll(parent.getOptions());
+    child.getSuppressions().from(parent.getSuppressions());
+    child.getRules().from(parent.getRules());
+  }
+}

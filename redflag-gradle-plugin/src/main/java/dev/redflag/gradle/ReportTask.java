@@ -1,0 +1,43 @@
+package dev.redflag.gradle;
+
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildResult;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import org.gradle.api.file.DirectoryProperty;
+import org.gradle.api.provider.ListProperty;
+import org.gradle.api.tasks.Internal;
+import org.gradle.api.tasks.UntrackedTask;
+
+/** Prints the findings of all projects and writes their report. It runs after every test task. */
+@UntrackedTask(because = "It prints the findings")
+public abstract class ReportTask extends ResultsTask {
+  /** Creates the task. */
+  public ReportTask() {}
+
+  /** Returns the directory of the report. The default is {@code build/reports/redflag}. */
+  @Internal
+  public abstract DirectoryProperty getOutputDirectory();
+
+  /** Returns the directories of the sources. */
+  @Internal
+  public abstract ListProperty<File> getSourceRoots();
+
+  @Override
+  void run(BuildResult result, ProjectSettings settings) throws BuildException {
+    List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();
+    Path root = settings.directories().get(settings.directories().size() - 1).toPath();
+    Path page = result.writeReport(getOutputDirectory().get().getAsFile().toPath(), roots, root);
+    if (result.isEmpty()) {
+      getLogger().lifecycle("Redflag: no test ran, so nothing was checked.");
+      return;
+    }
+    String text = (settings.writingBaseline() ? result.list() : result.findings()) + result.summary() + "Redflag report: " + page.toUri();
+    if (result.passes()) {
+      getLogger().lifecycle("{}", text);
+    } else {
+      getLogger().error("{}", text);
+    }
+  }
+}

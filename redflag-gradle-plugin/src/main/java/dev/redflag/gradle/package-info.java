@@ -1,0 +1,5 @@
+/** The Gradle plugin, with the id {@code dev.redflag}. */
+@NullMarked
+package dev.redflag.gradle;
+
+import org.jspecify.annotations.NullMarked;

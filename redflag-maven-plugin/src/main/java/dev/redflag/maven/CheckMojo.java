@@ -1,0 +1,45 @@
+package dev.redflag.maven;
+
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildOptions;
+import dev.redflag.build.BuildResult;
+import dev.redflag.build.TestRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+
+/** Fails the build on a new race, and if the module's tests ran without being checked. */
+@Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
+public final class CheckMojo extends RedflagMojo {
+  /** Creates the goal. */
+  public CheckMojo() {}
+
+  @Override
+  void run(Reactor reactor, BuildOptions checked) throws BuildException {
+    reactor.reportWith(checked);
+    if (Reactor.runsOf(project).isEmpty()) {
+      markUncheckedTests();
+    }
+    List<TestRun> runs = Reactor.runsOf(project);
+    BuildResult.of(runs, checked).check(!reactor.writesBaseline(), true);
+    if (reactor.isLastToCheck(project)) {
+      reactor.result(checked).check(false, false);
+    }
+  }
+
+  /** Without the goal {@code prepare-agent}, only the test reports show that tests ran. */
+  private void markUncheckedTests() throws BuildException {
+    for (String name : List.of("surefire-reports", "failsafe-reports")) {
+      Path directory = Path.of(project.getBuild().getDirectory(), name);
+      try {
+        if (!TestReports.in(directory).files().isEmpty()) {
+          Reactor.runOf(project, "unchecked").markTestsRan(name + " of " + project.getArtifactId());
+        }
+      } catch (IOException e) {
+        throw new BuildException("Redflag cannot read '" + directory + "'", e);
+      }
+    }
+  }
+}

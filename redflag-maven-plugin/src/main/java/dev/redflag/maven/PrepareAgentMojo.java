@@ -1,0 +1,28 @@
+package dev.redflag.maven;
+
+import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildOptions;
+import dev.redflag.maven.TestExecutions.Runner;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+
+/**
+ * Adds the agent to the JVMs that Surefire and Failsafe start. For other plugins that start a JVM,
+ * it sets the property {@code redflag.argLine} to the agent's flag.
+ */
+@Mojo(name = "prepare-agent", defaultPhase = LifecyclePhase.INITIALIZE, threadSafe = true)
+public final class PrepareAgentMojo extends RedflagMojo {
+  /** Creates the goal. */
+  public PrepareAgentMojo() {}
+
+  @Override
+  void run(Reactor reactor, BuildOptions checked) throws BuildException {
+    reactor.prepare(project);
+    reactor.reportWith(checked);
+    reactor.executions().watch(project, Runner.SUREFIRE, checked);
+    reactor.executions().watch(project, Runner.FAILSAFE, checked);
+    String flag = Reactor.runOf(project, "other").prepare(checked, Reactor.outputOf(project));
+    project.getProperties().setProperty("redflag.argLine", AgentFlag.quoted(flag));
+  }
+}

@@ -1,0 +1,167 @@
+package dev.redflag.maven;
+
+import org.apache.maven.model.Plugin;
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildOptions;
+import dev.redflag.build.BuildResult;
+import dev.redflag.build.TestRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.logging.Log;
+import org.apache.maven.project.MavenProject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of all modules of one Maven build. The report is written when the build ends, because
+ * a failing test ends the build before any later goal runs. Safe for use by several threads.
+ */
+final class Reactor {
+  private final MavenSession session;
+  private final Log log;
+  private final TestExecutions executions;
+
+  /** The build directories whose results of earlier builds were removed. */
+  private final Set<String> prepared = new HashSet<>();
+
+  private final Set<String> checked = new HashSet<>();
+  private @Nullable BuildOptions options;
+
+  private Reactor(MavenSession session, Log log) {
+    this.session = session;
+    this.log = log;
+    this.executions = new TestExecutions(log);
+  }
+
+  /** Returns the state of a build, and starts to listen to the build on the first call. */
+  static synchronized Reactor of(MavenSession session, Log log) {
+    if (session.getRepositorySession().getData().get(Reactor.class) instanceof Reactor known) {
+      return known;
+    }
+    Reactor reactor = new Reactor(session, log);
+    session.getRepositorySession().getData().set(Reactor.class, reactor);
+    BuildEvents.listen(session, reactor.executions, reactor::finish);
+    return reactor;
+  }
+
+  TestExecutions executions() {
+    return executions;
+  }
+
+  /** Returns true if the command line asks for the goal {@code baseline}. */
+  boolean writesBaseline() {
+    return session.getGoals().stream().anyMatch(goal -> goal.matches(".*redflag.*:baseline(@.*)?"));
+  }
+
+  /**
+   * Records that a module has been checked, and returns true if no other module is left that will
+   * be. Only then is it known whether any class of the build was checked.
+   */
+  synchronized boolean isLastToCheck(MavenProject module) {
+    checked.add(module.getId());
+    boolean fromPom = hasCheckGoal(module);
+    return session.getProjects().stream().filter(other -> !fromPom || hasCheckGoal(other)).allMatch(other -> checked.contains(other.getId()));
+  }
+
+  private static boolean hasCheckGoal(MavenProject module) {
+    Plugin plugin = module.getPlugin("dev.redflag:redflag-maven-plugin");
+    return plugin != null && plugin.getExecutions().stream().anyMatch(execution -> execution.getGoals().contains("check"));
+  }
+
+  /** Makes the build end with a report. The options of the first caller apply to the report. */
+  synchronized void reportWith(BuildOptions chosen) {
+    if (options == null) {
+      options = chosen;
+    }
+  }
+
+  /** Removes a module's results of earlier builds. Only the first call for a module does that. */
+  synchronized void prepare(MavenProject module) throws BuildException {
+    if (prepared.add(module.getBuild().getDirectory())) {
+      for (TestRun run : runsOf(module)) {
+        try {
+          run.clear();
+        } catch (IOException e) {
+          throw new BuildException("Redflag cannot delete '" + run.directory() + "'", e);
+        }
+      }
+    }
+  }
+
+  /** Returns a module's directory for Redflag, {@code target/redflag}. */
+  static Path outputOf(MavenProject module) {
+    return Path.of(module.getBuild().getDirectory(), "redflag");
+  }
+
+  static TestRun runOf(MavenProject module, String name) {
+    return new TestRun(outputOf(module).resolve("runs").resolve(name));
+  }
+
+  static List<TestRun> runsOf(MavenProject module) throws BuildException {
+    try {
+      return TestRun.in(outputOf(module).resolve("runs"));
+    } catch (IOException e) {
+      throw new BuildException("Redflag cannot read '" + outputOf(module) + "'", e);
+    }
+  }
+
+  /**
+   * Returns the results of all modules. If this build runs tests, then modules that it has not
+   * reached are left out, because their results are from an earlier build.
+   */
+  synchronized BuildResult result(BuildOptions chosen) throws BuildException {
+    List<TestRun> runs = new ArrayList<>();
+    for (MavenProject module : session.getProjects()) {
+      if (prepared.isEmpty() || prepared.contains(module.getBuild().getDirectory())) {
+        runs.addAll(runsOf(module));
+      }
+    }
+    return BuildResult.of(runs, chosen);
+  }
+
+  /** Writes the report of all modules into the top-level project, and returns its first page. */
+  synchronized Path writeReport(BuildResult result) throws BuildException {
+    List<Path> roots = new ArrayList<>();
+    for (MavenProject module : session.getProjects()) {
+      module.getCompileSourceRoots().forEach(root -> roots.add(Path.of(root)));
+      module.getTestCompileSourceRoots().forEach(root -> roots.add(Path.of(root)));
+    }
+    // The Kotlin, Groovy and Scala plugins do not always register their directories.
+    session.getProjects().forEach(module -> roots.add(module.getBasedir().toPath().resolve("src")));
+    MavenProject top = session.getTopLevelProject();
+    top = top == null ? session.getProjects().get(0) : top;
+    List<Path> enclosing = Settings.directories(top);
+    roots.add(top.getBasedir().toPath());
+    return result.writeReport(outputOf(top), roots, enclosing.get(enclosing.size() - 1));
+  }
+
+  private synchronized void finish() {
+    if (options == null) {
+      return;
+    }
+    try {
+      BuildResult result = result(options);
+      Path page = writeReport(result);
+      if (result.isEmpty()) {
+        log.info("Redflag: no test ran, so nothing was checked.");
+        return;
+      }
+      // A test that failed has already shown its finding.
+      String findings = (executions.sawFailedTest() || writesBaseline()) ? result.list() : result.findings();
+      log.info("");
+      findings.lines().forEach(log::warn);
+      boolean quiet = result.passes() && !result.hasFindings();
+      result.summary().lines().forEach(quiet ? log::info : log::warn);
+      log.info("Redflag report: " + page);
+      if (!result.passes() && !writesBaseline() && !session.getResult().hasExceptions()) {
+        log.warn("The build passed only because it did not reach the goal redflag:check. Run mvn verify.");
+      }
+    } catch (BuildException e) {
+      log.error(String.valueOf(e.getMessage()));
+    }
+  }
+}

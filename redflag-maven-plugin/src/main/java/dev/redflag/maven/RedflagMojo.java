@@ -1,0 +1,122 @@
+package dev.redflag.maven;
+
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildOptions;
+import java.io.File;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters that all goals share. A property on the command line overrides the POM. */
+@SuppressWarnings("NullAway.Init") // Maven injects the fields
+public abstract class RedflagMojo extends AbstractMojo {
+  @Parameter(defaultValue = "${session}", readonly = true, required = true)
+  MavenSession session;
+
+  @Parameter(defaultValue = "${project}", readonly = true, required = true)
+  MavenProject project;
+
+  @Parameter(defaultValue = "${mojoExecution}", readonly = true, required = true)
+  MojoExecution execution;
+
+  /** Turns Redflag off. */
+  @Parameter(property = "redflag.skip", defaultValue = "false")
+  boolean skip;
+
+  /** The race detection algorithm. The default is {@code fasttrack}. */
+  @Parameter(property = "redflag.detector")
+  @Nullable String detector;
+
+  /** Which findings fail the build: {@code project} (the default) or {@code all}. */
+  @Parameter(property = "redflag.failOn")
+  @Nullable String failOn;
+
+  /** Whether findings fail the build that are only suspected because the JDK model is approximate. */
+  @Parameter(property = "redflag.failOnSuspected")
+  @Nullable String failOnSuspected;
+
+  /** Whether the test that causes a race fails. The default is {@code true}. */
+  @Parameter(property = "redflag.failTests")
+  @Nullable String failTests;
+
+  /** Packages or class name patterns to check. By default all classes outside the JDK are checked. */
+  @Parameter(property = "redflag.includes")
+  @Nullable List<String> includes;
+
+  /** Packages or class name patterns not to check. Their synchronization is still tracked. */
+  @Parameter(property = "redflag.excludes")
+  @Nullable List<String> excludes;
+
+  /** Suppression files. A relative path is looked for in the module, and then in its parents. */
+  @Parameter(property = "redflag.suppressions")
+  @Nullable List<String> suppressions;
+
+  /** Files of custom rules. */
+  @Parameter(property = "redflag.rules")
+  @Nullable List<String> rules;
+
+  /** The baseline. The default is {@code redflag-baseline.txt} in the root project, if it exists. */
+  @Parameter(property = "redflag.baseline")
+  @Nullable String baseline;
+
+  /** Any other options of the agent, by name. */
+  @Parameter @Nullable Map<String, String> options;
+
+  /** Creates a goal. */
+  protected RedflagMojo() {}
+
+  @Override
+  public final void execute() throws MojoFailureException {
+    if (skip || Boolean.parseBoolean(session.getUserProperties().getProperty("redflag.skip"))) {
+      getLog().info("Redflag is skipped.");
+      project.getProperties().setProperty("redflag.argLine", "");
+      if (execution.getGoal().equals("check")) {
+        Reactor.of(session, getLog()).isLastToCheck(project);
+      }
+      return;
+    }
+    try {
+      Reactor reactor = Reactor.of(session, getLog());
+      Map<String, String> given = Settings.merge(configured(), session, project, execution);
+      run(reactor, BuildOptions.of(given, Settings.directories(project), reactor.writesBaseline()));
+    } catch (BuildException e) {
+      throw new MojoFailureException(e.getMessage(), e.getCause());
+    }
+  }
+
+  abstract void run(Reactor reactor, BuildOptions checked) throws BuildException;
+
+  private Map<String, String> configured() {
+    Map<String, String> given = new LinkedHashMap<>();
+    if (options != null) {
+      options.forEach((name, value) -> given.put(name, value == null ? "" : value));
+    }
+    put(given, "detector", detector);
+    put(given, "failOn", failOn);
+    put(given, "failOnSuspected", failOnSuspected);
+    put(given, "failTests", failTests);
+    put(given, "baseline", baseline);
+    put(given, "includes", joined(includes, ":"));
+    put(given, "excludes", joined(excludes, ":"));
+    put(given, "suppressions", joined(suppressions, File.pathSeparator));
+    put(given, "rules", joined(rules, File.pathSeparator));
+    return given;
+  }
+
+  private static @Nullable String joined(@Nullable List<String> items, String separator) {
+    return (items == null || items.isEmpty()) ? null : String.join(separator, items);
+  }
+
+  private static void put(Map<String, String> given, String name, @Nullable String value) {
+    if (value != null) {
+      given.put(name, value);
+    }
+  }
+}
