@@ -431,6 +431,7 @@
                       <artifact>*:*</artifact>
                       <excludes>
                         <exclude>META-INF/MANIFEST.MF</exclude>
+                        <exclude>META-INF/jpms.args</exclude>
                         <exclude>META-INF/proguard/**</exclude>
                         <exclude>META-INF/versions/**</exclude>
                         <exclude>java/redflag/**</exclude>

@@ -13,8 +13,8 @@
   <description>The archives that users install, and the tests that use them with real builds.</description>
 
   <properties>
-    <!-- These tests need Gradle; the profile "full" runs them. -->
-    <excluded>gradle</excluded>
+    <!-- These tests take long or need Gradle; the profile "full" runs them. -->
+    <excluded>full</excluded>
   </properties>
 
   <dependencies>
