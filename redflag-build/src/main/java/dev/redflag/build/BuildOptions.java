@@ -30,14 +30,21 @@ public final class BuildOptions {
   public static final String DEFAULT_BASELINE = "redflag-baseline.txt";
 
   private static final List<Option> INPUT_FILES =
-      List.of(Option.SUPPRESSIONS, Option.RULES, Option.BASELINE, Option.AIM, Option.PAIRS, Option.PROJECT_CODE);
+      List.of(
+          Option.SUPPRESSIONS,
+          Option.RULES,
+          Option.BASELINE,
+          Option.AIM,
+          Option.PAIRS,
+          Option.PROJECT_CODE);
 
   private final Map<Option, String> texts;
   private final Options options;
   private final Suppressions suppressions;
   private final Path baseline;
 
-  private BuildOptions(Map<Option, String> texts, Path baseline) throws OptionException, SuppressionException {
+  private BuildOptions(Map<Option, String> texts, Path baseline)
+      throws OptionException, SuppressionException {
     this.texts = texts;
     this.options = Options.of(texts);
     this.suppressions = Suppressions.read(options.suppressions());
@@ -54,7 +61,8 @@ public final class BuildOptions {
    * @param directories where relative paths are looked for: the module first, the root project last
    * @param writingBaseline whether this build writes the baseline; then no test fails
    */
-  public static BuildOptions of(Map<String, String> given, List<Path> directories, boolean writingBaseline)
+  public static BuildOptions of(
+      Map<String, String> given, List<Path> directories, boolean writingBaseline)
       throws BuildException {
     try {
       Map<Option, String> named = byOption(given);
@@ -64,7 +72,11 @@ public final class BuildOptions {
         texts.computeIfPresent(option, (key, paths) -> resolve(paths, directories));
       }
       boolean configured = texts.containsKey(Option.BASELINE);
-      Path baseline = Path.of(configured ? texts.getOrDefault(Option.BASELINE, "") : resolve(DEFAULT_BASELINE, directories));
+      Path baseline =
+          Path.of(
+              configured
+                  ? texts.getOrDefault(Option.BASELINE, "")
+                  : resolve(DEFAULT_BASELINE, directories));
       if (Files.exists(baseline)) {
         texts.put(Option.BASELINE, baseline.toString());
       } else if (writingBaseline) {
@@ -90,7 +102,8 @@ public final class BuildOptions {
         throw new OptionException(OptionNames.unknown(entry.getKey()));
       }
       if (option.place() != Option.Place.BOTH || option == Option.JSON) {
-        throw new OptionException("option '" + entry.getKey() + "' is not available in a build plugin");
+        throw new OptionException(
+            "option '" + entry.getKey() + "' is not available in a build plugin");
       }
       named.put(option, entry.getValue());
     }
@@ -126,7 +139,9 @@ public final class BuildOptions {
     List<Path> files = new ArrayList<>();
     for (Option option : Option.values()) {
       String paths = texts.get(option);
-      if (paths != null && option != Option.PROJECT_CODE && (option == Option.CONFIG || INPUT_FILES.contains(option))) {
+      if (paths != null
+          && option != Option.PROJECT_CODE
+          && (option == Option.CONFIG || INPUT_FILES.contains(option))) {
         Stream.of(paths.split(File.pathSeparator, -1)).map(Path::of).forEach(files::add);
       }
     }

@@ -48,11 +48,13 @@ public final class BuildResult {
           jvms += result.jvms();
         }
       } catch (IOException e) {
-        throw new BuildException("Redflag cannot read the results in '" + testRun.directory() + "'", e);
+        throw new BuildException(
+            "Redflag cannot read the results in '" + testRun.directory() + "'", e);
       }
     }
     Run merged = Run.merge(runs, tool);
-    Run run = merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
+    Run run =
+        merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
     return new BuildResult(options, run, jvms, runs.isEmpty());
   }
 
@@ -103,13 +105,18 @@ public final class BuildResult {
   public void check(boolean races, boolean moduleOnly) throws BuildException {
     Verdict verdict = Verdict.of(races ? run : run.withFindings(List.of()), options.policy());
     if (verdict == Verdict.RACE) {
-      Run failing = run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
+      Run failing =
+          run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
       int count = RaceGroup.of(failing.findings()).size();
       throw new BuildException(
-          "Redflag found " + Plural.of(count, "data race") + ":\n" + new RunText(failing, options.policy()).list().stripTrailing());
+          "Redflag found "
+              + Plural.of(count, "data race")
+              + ":\n"
+              + new RunText(failing, options.policy()).list().stripTrailing());
     }
     if (verdict == Verdict.INCOMPLETE || (verdict == Verdict.NOTHING_CHECKED && !moduleOnly)) {
-      throw new BuildException("Redflag could not check the tests:\n" + text.notices().stripTrailing());
+      throw new BuildException(
+          "Redflag could not check the tests:\n" + text.notices().stripTrailing());
     }
   }
 
@@ -119,7 +126,8 @@ public final class BuildResult {
    * @param sourceRoots the directories of the sources; those that do not exist are ignored
    * @param project the root project's directory
    */
-  public Path writeReport(Path directory, List<Path> sourceRoots, Path project) throws BuildException {
+  public Path writeReport(Path directory, List<Path> sourceRoots, Path project)
+      throws BuildException {
     try {
       List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
       ReportFolder.write(run, options.policy(), SourceRoots.of(roots, project), directory);
@@ -132,13 +140,15 @@ public final class BuildResult {
   /** Adds the new findings to the baseline, and returns a sentence that says so. */
   public String extendBaseline() throws BuildException {
     if (empty) {
-      throw new BuildException("Redflag has no results for a baseline. Run the tests in the same build.");
+      throw new BuildException(
+          "Redflag has no results for a baseline. Run the tests in the same build.");
     }
     check(false, false);
     Path file = options.baseline();
     List<Finding> added = run.findings().stream().filter(f -> !f.suppressed()).toList();
     try {
-      String content = Files.exists(file) ? Baseline.extend(Files.readString(file), added) : Baseline.of(added);
+      String content =
+          Files.exists(file) ? Baseline.extend(Files.readString(file), added) : Baseline.of(added);
       Files.createDirectories(file.resolveSibling("."));
       WholeFile.write(file, out -> out.write(content));
     } catch (IOException e) {

@@ -104,7 +104,9 @@ public record TestRun(Path directory) {
     }
     // Not NOTHING_CHECKED, which the JVMs of another module would outweigh.
     String text =
-        "tests ran (" + Files.readString(directory.resolve(TESTS_RAN)) + "), but no JVM was checked."
+        "tests ran ("
+            + Files.readString(directory.resolve(TESTS_RAN))
+            + "), but no JVM was checked."
             + " The tests must run in a JVM of their own (in Maven, a forkCount above 0), on JDK 17 or"
             + " newer, and with the agent's flag (in Maven, the goal prepare-agent adds it).";
     return new Result(run.withNotice(Notice.Kind.INCOMPLETE, text), 0);

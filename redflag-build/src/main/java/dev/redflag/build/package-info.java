@@ -1,4 +1,7 @@
-/** What the Maven and Gradle plugins share: options, the directories of test runs, and the report of a build. */
+/**
+ * What the Maven and Gradle plugins share: options, the directories of test runs, and the report of
+ * a build.
+ */
 @NullMarked
 package dev.redflag.build;
 

@@ -17,18 +17,17 @@ import picocli.CommandLine.Spec;
 /** {@code redflag baseline}: notes the races that are known, so that new ones stand out. */
 @Command(
     name = "baseline",
-    header = "Notes the races that are known, so that new ones stand out.",
+    header = "Writes a baseline, so that only new races fail later runs.",
     description = {
-      "The file goes to --baseline of redflag run and redflag report. A race of the same variable"
-          + " between the same two methods is known then, whatever its lines; each other is new.",
+      "Pass the file to --baseline of redflag run or redflag report. It covers every race on the same variables and objects, and inside the same dependencies.",
       ""
     },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:the baseline was written",
-      "64:wrong use",
-      "65:a session is damaged; the rest was noted"
+      "64:usage error",
+      "65:a file is damaged; the baseline has its readable part"
     })
 final class BaselineCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -46,7 +45,7 @@ final class BaselineCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "FILE",
-      description = "Session files, or files of findings in JSON.")
+      description = "Session files or JSON reports.")
   private List<Path> files;
 
   @Override

@@ -20,7 +20,10 @@ import picocli.CommandLine.Spec;
 final class CompletionCommand implements Callable<Integer> {
   @Spec CommandSpec spec;
 
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help and exit.")
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
   boolean help;
 
   @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
@@ -33,7 +36,9 @@ final class CompletionCommand implements Callable<Integer> {
     switch (shell) {
       case "bash" -> out.print(AutoComplete.bash("redflag", root));
       case "zsh" -> out.print("#compdef redflag\n\n" + zsh("_redflag", root) + "_redflag \"$@\"\n");
-      default -> throw new CommandException(ExitStatus.WRONG_USE, "the shell is '" + shell + "', but must be bash or zsh");
+      default ->
+          throw new CommandException(
+              ExitStatus.WRONG_USE, "the shell is '" + shell + "', but must be bash or zsh");
     }
     out.flush();
     return ExitStatus.FINE;
@@ -44,14 +49,25 @@ final class CompletionCommand implements Callable<Integer> {
     StringBuilder functions = new StringBuilder();
     StringBuilder body = new StringBuilder(function + "() {\n  _arguments -S");
     for (OptionSpec option : command.getCommandSpec().options()) {
-      String value = option.arity().max() == 0 ? "" : ":" + escaped(option.paramLabel()) + ":_files";
-      body.append(" \\\n    '*" + option.longestName() + "[" + escaped(first(option.description())) + "]" + value + "'");
+      String value =
+          option.arity().max() == 0 ? "" : ":" + escaped(option.paramLabel()) + ":_files";
+      body.append(
+          " \\\n    '*"
+              + option.longestName()
+              + "["
+              + escaped(first(option.description()))
+              + "]"
+              + value
+              + "'");
     }
     Map<String, CommandLine> subcommands = command.getSubcommands();
     if (subcommands.isEmpty()) {
       return body + " \\\n    '*:file:_files'\n}\n\n";
     }
-    body.append(" \\\n    '1:command:(" + String.join(" ", subcommands.keySet()) + ")' '*::argument:->rest' && return\n");
+    body.append(
+        " \\\n    '1:command:("
+            + String.join(" ", subcommands.keySet())
+            + ")' '*::argument:->rest' && return\n");
     body.append("  case $words[1] in\n");
     subcommands.forEach(
         (name, subcommand) -> {

@@ -15,20 +15,18 @@ import picocli.CommandLine.Spec;
 /** {@code redflag doctor}: whether Redflag works here, and what to do where it does not. */
 @Command(
     name = "doctor",
-    header = "Tells whether Redflag works here, and in the JVMs of a command.",
+    header = "Checks the installation, and diagnoses a command.",
     description = {
-      "Looks at the agent's jar, the JVMs at hand and the environment. Runs the command, if one is"
-          + " given, and tells which JVMs were attached to, what was checked, what was not and why,"
-          + " what costs most, and what to do.",
+      "Checks the agent, the installed JVMs and the environment. If you give a command, runs it and shows which JVMs and classes were checked, which were not and why, and which checks cost the most.",
       ""
     },
     customSynopsis = "redflag doctor [-- COMMAND [ARG...]]",
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " 0:the agent was taken everywhere",
-      "64:wrong use",
-      "69:a JVM did not take the agent, or the command started none that did"
+      " 0:every JVM loaded the agent",
+      "64:usage error",
+      "69:a JVM did not load the agent, or the command started no JVM"
     })
 final class DoctorCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -17,11 +17,14 @@ import picocli.CommandLine.Spec;
 /** {@code redflag explain}: what a finding or a class of findings means. */
 @Command(
     name = "explain",
-    header = "Explains a finding, or a class of findings.",
-    description = {"Why nothing ordered the accesses, what kind of mistake it is, the repair.", ""},
+    header = "Explains a finding or a race pattern.",
+    description = {
+      "Shows why nothing ordered the two accesses, which pattern the race has, and how to fix it.",
+      ""
+    },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
-    exitCodeList = {" 0:it was explained", "64:wrong use, or no such finding"})
+    exitCodeList = {" 0:the explanation was printed", "64:usage error, or no such finding"})
 final class ExplainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
@@ -34,14 +37,14 @@ final class ExplainCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "ID",
-      description = "A finding's id or its beginning, or a class such as lost-update.")
+      description = "A finding's id or a prefix of it, or a pattern such as lost-update.")
   private String id;
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "FILE",
-      description = "Session files, or files of findings in JSON, that have the finding.")
+      description = "Session files or JSON reports that contain the finding.")
   private List<Path> files = new ArrayList<>();
 
   @Override
@@ -60,7 +63,7 @@ final class ExplainCommand implements Callable<Integer> {
     if (files.isEmpty()) {
       throw new CommandException(
           ExitStatus.WRONG_USE,
-          "'" + id + "' is no class; for a finding, name the file that has it after its id");
+          "'" + id + "' is not a pattern; to explain a finding, add the file that contains it");
     }
     Run run = new SessionInput(spec.commandLine().getErr()).read(files);
     return FindingExplanation.of(run, id);

@@ -18,7 +18,10 @@ import picocli.CommandLine.Spec;
 final class HelpCommand implements Callable<Integer> {
   @Spec CommandSpec spec;
 
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help and exit.")
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
   boolean help;
 
   @Parameters(paramLabel = "COMMAND", description = "A command, such as run or fleet status.")
@@ -30,7 +33,11 @@ final class HelpCommand implements Callable<Integer> {
     for (String name : names) {
       CommandLine next = command.getSubcommands().get(name);
       if (next == null) {
-        throw new CommandException(ExitStatus.WRONG_USE, "there is no command '" + String.join(" ", names) + "'; 'redflag help' lists the commands");
+        throw new CommandException(
+            ExitStatus.WRONG_USE,
+            "there is no command '"
+                + String.join(" ", names)
+                + "'; 'redflag help' lists the commands");
       }
       command = next;
     }

@@ -52,7 +52,8 @@ public final class Main {
    */
   private static CommandLine commandLine(String name) {
     Map<String, Supplier<CommandLine>> all = subcommands();
-    Supplier<CommandLine> one = name.equals("help") || name.equals("completion") ? null : all.get(name);
+    Supplier<CommandLine> one =
+        name.equals("help") || name.equals("completion") ? null : all.get(name);
     IParameterExceptionHandler wrongUse = Main::wrongUse;
     IExecutionExceptionHandler failure = Main::failure;
     CommandLine line = new CommandLine(new RedflagCommand());

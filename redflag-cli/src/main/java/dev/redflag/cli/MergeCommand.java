@@ -18,14 +18,14 @@ import picocli.CommandLine.Spec;
 /** {@code redflag merge}: one session file of many. */
 @Command(
     name = "merge",
-    header = "Makes one session file of many.",
-    description = {"A race that several of them have is one finding, and its counts add up.", ""},
+    header = "Merges session files into one.",
+    description = {"A race that occurs in several files becomes one finding, and its counts are added.", ""},
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " 0:all were merged; of one that a kill cut off, what it holds",
-      "64:wrong use",
-      "65:a session is damaged; its intact beginning was merged"
+      " 0:all files were merged; of a killed JVM's file, the complete records",
+      "64:usage error",
+      "65:a file is damaged; its readable part was merged"
     })
 final class MergeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -43,7 +43,7 @@ final class MergeCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "SESSION",
-      description = "Session files, or files of findings in JSON.")
+      description = "Session files or JSON reports.")
   private List<Path> sessions;
 
   @Override

@@ -21,14 +21,17 @@ import picocli.CommandLine.Spec;
 /** {@code redflag report}: what session files hold, in other forms. */
 @Command(
     name = "report",
-    header = "Reports what sessions hold.",
-    description = {"All of them make one report, as text where no other form is asked for.", ""},
+    header = "Prints or converts the findings of session and JSON files.",
+    description = {
+      "All files are merged into one report. It is printed as text unless you ask for another format.",
+      ""
+    },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " 0:the report was made (see --exit-code)",
-      "64:wrong use",
-      "65:a session is damaged; what could be read is in the report"
+      " 0:the report was written (see --exit-code)",
+      "64:usage error",
+      "65:a file is damaged; the report has its readable part"
     })
 final class ReportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -36,7 +39,8 @@ final class ReportCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Write a page (index.html), SARIF, JSON and JUnit XML into this folder.")
+      description =
+          "Write an HTML report (index.html), SARIF, JSON and JUnit XML to this directory.")
   private Path folder;
 
   @Option(names = "--json", paramLabel = "FILE", description = "Write JSON to this file.")
@@ -52,10 +56,14 @@ final class ReportCommand implements Callable<Integer> {
       names = "--source-root",
       paramLabel = "DIR",
       description = {
-        "Folder of the program's sources, or of its repository: for the source lines on the page,"
-            + " and for the paths in SARIF, which are relative to it. May be given more than once."
+        "Directory with the program's sources, or its repository, for source lines and paths in the report. May be repeated."
       })
   private List<Path> sourceRoots = new ArrayList<>();
+
+  @Option(
+      names = "--verbose",
+      description = "Print every finding with its full stack traces, instead of one per variable.")
+  private boolean verbose;
 
   @Mixin private SuppressionOptions suppressions;
 
@@ -79,7 +87,7 @@ final class ReportCommand implements Callable<Integer> {
       names = "--exit-code",
       paramLabel = "N",
       description = {
-        "Exit status where a finding is neither suppressed nor known.",
+        "Exit status if a finding fails the run. With a status other than 0, a run that was not checked ends with 69 or 70.",
         "Default: ${DEFAULT-VALUE}"
       },
       defaultValue = "0")
@@ -94,7 +102,7 @@ final class ReportCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "SESSION",
-      description = "Session files, or files of findings in JSON.")
+      description = "Session files or JSON reports.")
   private List<Path> sessions;
 
   @Override
@@ -111,6 +119,7 @@ final class ReportCommand implements Callable<Integer> {
             suppressions.sources(),
             exitCode)
         .failingOn(policy())
+        .verbose(verbose)
         .run(spec.commandLine().getOut(), spec.commandLine().getErr());
   }
 

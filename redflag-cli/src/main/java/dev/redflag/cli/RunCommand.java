@@ -22,20 +22,21 @@ import picocli.CommandLine.Spec;
     name = "run",
     header = "Runs a command with Redflag in every JVM that it starts.",
     description = {
-      "A direct java command gets the -javaagent flag; everything else gets it through"
-          + " JAVA_TOOL_OPTIONS. Findings go to standard error as they are made, a summary at the"
-          + " end.",
+      "A java command gets the -javaagent flag directly; any other command gets it through JAVA_TOOL_OPTIONS. Findings go to standard error as they occur, followed by a summary.",
       ""
     },
     customSynopsis = "redflag run [OPTIONS] -- COMMAND [ARG...]",
     sortOptions = false,
+    footer = RunHelp.FOOTER,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      " *:the program's own",
+      " 0:the program was checked, and no finding fails the run",
+      " *:the program's own status, if that is not 0",
       "66:a race was found and the program itself ended with 0 (see --exit-code)",
-      "64:wrong use",
-      "65:a damaged session",
-      "69:no JVM was attached to"
+      "64:usage error",
+      "65:an input file is damaged",
+      "69:nothing was checked",
+      "70:an internal error may have lost a finding"
     })
 final class RunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -61,6 +62,7 @@ final class RunCommand implements Callable<Integer> {
                 .usageHelp(true)
                 .description("Show this help and exit.")
                 .build());
+    RunHelp.groupOptions(line);
     return line.setStopAtPositional(true);
   }
 
@@ -96,8 +98,7 @@ final class RunCommand implements Callable<Integer> {
     Map<Option, String> all = read(given);
     if (!all.containsKey(Option.STORE)) {
       if (given.containsKey(Option.PROGRAM)) {
-        throw new CommandException(
-            ExitStatus.WRONG_USE, "option 'program' goes with option 'store'; give both");
+        throw new CommandException(ExitStatus.WRONG_USE, "option 'program' needs option 'store'");
       }
       return new Launch(given, command).run();
     }

@@ -11,18 +11,18 @@ final class SuppressionOptions {
   @Option(
       names = "--suppressions",
       paramLabel = "FILE",
-      description = "File of races that are known; may be given more than once.")
+      description = "Suppression file. May be repeated.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
       names = "--baseline",
       paramLabel = "FILE",
-      description = "File of redflag baseline: the races in it are known.")
+      description = "Baseline file. Only races that are not in it are reported.")
   private Path baseline;
 
   @Option(
       names = "--no-shipped-suppressions",
-      description = "Show also the races that the authors of widely used libraries mean.")
+      description = "Also report the intended races of widely used libraries.")
   private boolean unshipped;
 
   Suppressions.Sources sources() {

@@ -33,7 +33,7 @@ class MainTest {
       boolean shown = option.place() != Option.Place.INTERNAL;
       assertThat(out.toString().contains("--" + option.key())).isEqualTo(shown);
     }
-    assertThat(out.toString()).contains("%p stands").contains("64   wrong use");
+    assertThat(out.toString()).contains("%p stands").contains("64   usage error");
   }
 
   @ParameterizedTest

@@ -238,7 +238,7 @@ class SessionCommandsTest {
     assertThat(redflag("explain", "cccc", one)).isEqualTo(64);
     assertThat(err.toString()).contains("no finding has an id that begins with 'cccc'");
     assertThat(redflag("explain", "cccc")).isEqualTo(64);
-    assertThat(err.toString()).contains("'cccc' is no class");
+    assertThat(err.toString()).contains("'cccc' is not a pattern");
   }
 
   @Test

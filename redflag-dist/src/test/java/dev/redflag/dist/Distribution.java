@@ -40,7 +40,8 @@ final class Distribution {
   private static Path unpack() {
     try {
       Path directory = Files.createDirectory(SCRATCH.resolve("my tools"));
-      Execution tar = Execution.of(directory, Map.of(), List.of("tar", "xzf", archive(".tar.gz").toString()));
+      Execution tar =
+          Execution.of(directory, Map.of(), List.of("tar", "xzf", archive(".tar.gz").toString()));
       assertThat(tar.status()).as(tar.log()).isZero();
       return directory.resolve("redflag-" + VERSION);
     } catch (IOException e) {

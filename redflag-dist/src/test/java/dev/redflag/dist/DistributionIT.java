@@ -17,8 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The archives, and the start script in unusual surroundings. */
 class DistributionIT {
-  private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-  private static final String EXAMPLE = Distribution.HOME.resolve("examples/LostUpdate.java").toString();
+  private static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  private static final String EXAMPLE =
+      Distribution.HOME.resolve("examples/LostUpdate.java").toString();
 
   @TempDir Path directory;
 
@@ -27,11 +29,23 @@ class DistributionIT {
     String top = "redflag-" + Distribution.VERSION + "/";
     try (ZipFile zip = new ZipFile(Distribution.archive(".zip").toFile());
         Stream<Path> unpacked = Files.walk(Distribution.HOME)) {
-      List<String> files = unpacked.filter(Files::isRegularFile).map(file -> Distribution.HOME.relativize(file).toString()).toList();
+      List<String> files =
+          unpacked
+              .filter(Files::isRegularFile)
+              .map(file -> Distribution.HOME.relativize(file).toString())
+              .toList();
       assertThat(files)
           .contains(
-              "bin/redflag", "bin/redflag.cmd", "lib/redflag.jar", "lib/redflag-cli.jar", "completion/redflag.bash",
-              "completion/_redflag", "LICENSE", "NOTICE", "licenses/postgresql-jdbc/LICENSE", "docs/patterns/flag.md");
+              "bin/redflag",
+              "bin/redflag.cmd",
+              "lib/redflag.jar",
+              "lib/redflag-cli.jar",
+              "completion/redflag.bash",
+              "completion/_redflag",
+              "LICENSE",
+              "NOTICE",
+              "licenses/postgresql-jdbc/LICENSE",
+              "docs/patterns/flag.md");
       assertThat(zip.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName))
           .containsExactlyInAnyOrderElementsOf(files.stream().map(file -> top + file).toList());
     }
@@ -39,21 +53,35 @@ class DistributionIT {
 
   @Test
   void thePublishedArtifactsHaveWhatMavenCentralRequires() throws IOException {
-    for (String artifact : List.of("redflag-api", "redflag-junit", "redflag-maven-plugin", "redflag-gradle-plugin")) {
-      String base = "repository/dev/redflag/" + artifact + "/" + Distribution.VERSION + "/" + artifact + "-" + Distribution.VERSION;
+    for (String artifact :
+        List.of("redflag-api", "redflag-junit", "redflag-maven-plugin", "redflag-gradle-plugin")) {
+      String base =
+          "repository/dev/redflag/"
+              + artifact
+              + "/"
+              + Distribution.VERSION
+              + "/"
+              + artifact
+              + "-"
+              + Distribution.VERSION;
       for (String file : List.of(".jar", ".jar.sha1", "-sources.jar", "-javadoc.jar")) {
         assertThat(Distribution.HOME.resolve(base + file)).isNotEmptyFile();
       }
       assertThat(Files.readString(Distribution.HOME.resolve(base + ".pom")))
-          .contains("<name>Redflag", "<description>", "<url>", "<licenses>", "<developers>", "<scm>")
+          .contains(
+              "<name>Redflag", "<description>", "<url>", "<licenses>", "<developers>", "</scm>")
           .doesNotContain("<parent>", "${", "<scope>compile</scope>");
     }
   }
 
   @Test
   void runsThroughALinkFromAnyDirectory() throws IOException {
-    Path link = Files.createSymbolicLink(directory.resolve("rf"), directory.toRealPath().relativize(Path.of(Distribution.command())));
-    Execution run = Execution.of(Path.of("/"), Map.of(), List.of(link.toString(), "run", "--", JAVA, EXAMPLE));
+    Path link =
+        Files.createSymbolicLink(
+            directory.resolve("rf"),
+            directory.toRealPath().relativize(Path.of(Distribution.command())));
+    Execution run =
+        Execution.of(Path.of("/"), Map.of(), List.of(link.toString(), "run", "--", JAVA, EXAMPLE));
     assertThat(run.endedWith(66)).startsWith("Redflag: ");
     assertThat(run.log()).contains("Variable: LostUpdate.visitors");
   }
@@ -63,11 +91,17 @@ class DistributionIT {
     for (String name : List.of("it's \"here\"", "a=b")) {
       Path home = Files.createDirectories(directory.resolve(name));
       for (String part : List.of("bin", "lib")) {
-        Execution.of(directory, Map.of(), List.of("cp", "-R", Distribution.HOME.resolve(part).toString(), home.toString())).passed();
+        Execution.of(
+                directory,
+                Map.of(),
+                List.of("cp", "-R", Distribution.HOME.resolve(part).toString(), home.toString()))
+            .passed();
       }
       Path temporary = Files.createDirectories(directory.resolve("a,b%2C"));
-      Map<String, String> environment = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
-      List<String> command = List.of(home.resolve("bin/redflag").toString(), "run", "--", "env", JAVA, EXAMPLE);
+      Map<String, String> environment =
+          Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary);
+      List<String> command =
+          List.of(home.resolve("bin/redflag").toString(), "run", "--", "env", JAVA, EXAMPLE);
       Execution run = Execution.of(directory, environment, command);
       assertThat(run.endedWith(66)).startsWith("Redflag: ");
       assertThat(run.log()).contains("a%2Cb%252C");
@@ -82,9 +116,13 @@ class DistributionIT {
     }
     Map<String, String> environment =
         Map.of(
-            "JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Dgreeting='a b'",
-            "JDK_JAVA_OPTIONS", "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port);
-    Execution run = Execution.of(directory, environment, List.of(Distribution.command(), "run", "--", JAVA, EXAMPLE));
+            "JAVA_TOOL_OPTIONS",
+            "-XX:+UseG1GC -Dgreeting='a b'",
+            "JDK_JAVA_OPTIONS",
+            "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port);
+    Execution run =
+        Execution.of(
+            directory, environment, List.of(Distribution.command(), "run", "--", JAVA, EXAMPLE));
     assertThat(run.endedWith(66)).startsWith("Redflag: ");
     assertThat(run.log())
         .containsOnlyOnce("Picked up JAVA_TOOL_OPTIONS: -XX:+UseG1GC -Dgreeting='a b'")
@@ -102,7 +140,8 @@ class DistributionIT {
         try redflag run --supp
         """;
     String file = Distribution.HOME.resolve("completion/redflag.bash").toString();
-    assertThat(Execution.of(directory, Map.of(), List.of("bash", "-c", script, file)).passed().lines())
+    assertThat(
+            Execution.of(directory, Map.of(), List.of("bash", "-c", script, file)).passed().lines())
         .contains("doctor", "--suppressions");
   }
 }

@@ -12,10 +12,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A finished command, with its standard output and standard error in one log. */
 record Execution(int status, String log) {
-  static Execution of(Path directory, Map<String, String> environment, List<String> command) throws IOException {
+  static Execution of(Path directory, Map<String, String> environment, List<String> command)
+      throws IOException {
     Path log = Files.createTempFile("redflag", ".log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-    builder.environment().keySet().removeIf(name -> name.startsWith("REDFLAG_") || name.startsWith("MAVEN_"));
+    builder
+        .environment()
+        .keySet()
+        .removeIf(name -> name.startsWith("REDFLAG_") || name.startsWith("MAVEN_"));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("LC_ALL", "C.UTF-8");
     builder.environment().putAll(environment);

@@ -43,15 +43,24 @@ class GradlePluginIT {
   private static Sample withPlugin(String name) throws IOException {
     Sample sample = Sample.copy(name);
     String settings = Manual.block("docs/getting-started.md", "groovy", "pluginManagement");
-    String repository = "maven { url = uri('" + Distribution.HOME.resolve("repository").toUri() + "') }";
-    sample.replace("settings.gradle", "// REDFLAG", settings.replace("mavenLocal()", repository) + "buildCache { local { directory = file('../cache') } }");
+    String repository =
+        "maven { url = uri('" + Distribution.HOME.resolve("repository").toUri() + "') }";
+    sample.replace(
+        "settings.gradle",
+        "// REDFLAG",
+        settings.replace("mavenLocal()", repository)
+            + "buildCache { local { directory = file('../cache') } }");
     String plugins = Manual.block("docs/getting-started.md", "groovy", "id 'dev.redflag'");
-    sample.replace("build.gradle", "// REDFLAG", plugins.lines().filter(line -> line.contains("dev.redflag")).findFirst().orElseThrow());
+    sample.replace(
+        "build.gradle",
+        "// REDFLAG",
+        plugins.lines().filter(line -> line.contains("dev.redflag")).findFirst().orElseThrow());
     return sample;
   }
 
   private List<String> command(String... arguments) {
-    List<String> command = new ArrayList<>(List.of(gradle, "--console=plain", "--warning-mode=fail"));
+    List<String> command =
+        new ArrayList<>(List.of(gradle, "--console=plain", "--warning-mode=fail"));
     command.add("-Dorg.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m");
     command.addAll(List.of(arguments));
     return command;
@@ -68,13 +77,14 @@ class GradlePluginIT {
     assertThat(shop.failedTests()).containsExactly("addsConcurrently");
     assertThat(log)
         .containsOnlyOnce("WARNING: DATA RACE")
-        .containsOnlyOnce("Redflag: dependency h2-2.3.232.jar has ")
+        .containsOnlyOnce("Redflag: dependency logback-classic-1.5.18.jar has ")
         .doesNotContain("startsThePool");
     assertThat(shop.namedTests(REPORT)).containsExactly("com.acme.app.CartTest#addsConcurrently");
     assertThat(shop.read("build/reports/redflag/redflag.sarif"))
         .contains("\"uri\": \"core/src/main/java/com/acme/Cart.java\"");
 
-    shop.replace("core/src/main/java/com/acme/Cart.java", "public void add", "public synchronized void add");
+    shop.replace(
+        "core/src/main/java/com/acme/Cart.java", "public void add", "public synchronized void add");
     assertThat(run(shop, "check", "--continue", "--parallel", "--configuration-cache").passed())
         .contains("Reusing configuration cache", "in dependencies");
   }
@@ -84,9 +94,11 @@ class GradlePluginIT {
     Sample sample = withPlugin("late");
     String[] check = {"check", "--build-cache", "--configuration-cache"};
     assertThat(run(sample, check).failed()).contains("Redflag found 1 data race");
-    assertThat(run(sample, check).failed()).contains(":test UP-TO-DATE", "Redflag found 1 data race");
+    assertThat(run(sample, check).failed())
+        .contains(":test UP-TO-DATE", "Redflag found 1 data race");
     Distribution.delete(sample.file("build"));
-    assertThat(run(sample, check).failed()).contains(":test FROM-CACHE", "Redflag found 1 data race");
+    assertThat(run(sample, check).failed())
+        .contains(":test FROM-CACHE", "Redflag found 1 data race");
 
     sample.write("redflag-baseline.txt", "Field com.acme.Counter.count\n");
     assertThat(run(sample, check).passed()).contains("> Task :test\n", "Redflag: 0 findings (");
@@ -99,24 +111,30 @@ class GradlePluginIT {
     Sample sample = withPlugin("junit5");
     run(sample, "redflagBaseline", "--configuration-cache").passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
-    assertThat(run(sample, "redflagCheck", "redflagReport").passed()).contains("Redflag: 0 findings (");
+    assertThat(run(sample, "redflagCheck", "redflagReport").passed())
+        .contains("Redflag: 0 findings (");
   }
 
   @Test
   void optionsComeFromTheBlockAndFromProperties() throws Exception {
     Sample sample = withPlugin("junit5");
-    assertThat(run(sample, "check", "-Predflag.exludes=a").failed()).contains("did you mean 'excludes'?");
-    assertThat(run(sample, "check", "-Predflag.includes=org.absent").failed()).contains("no class was checked");
+    assertThat(run(sample, "check", "-Predflag.exludes=a").failed())
+        .contains("did you mean 'excludes'?");
+    assertThat(run(sample, "check", "-Predflag.includes=org.absent").failed())
+        .contains("no class was checked");
     run(sample, "check", "-Predflag.skip=true").passed();
     sample.write("races.txt", "Field com.acme.Counter.count\n");
-    sample.write("build.gradle", sample.read("build.gradle") + Manual.block("docs/running.md", "groovy", "redflag {"));
+    sample.write(
+        "build.gradle",
+        sample.read("build.gradle") + Manual.block("docs/running.md", "groovy", "redflag {"));
     assertThat(run(sample, "check").passed()).contains("Redflag: 0 findings (");
   }
 
   @Test
   void testsThatRanUncheckedFailTheBuild() throws Exception {
     Sample sample = withPlugin("junit5");
-    sample.write("build.gradle", sample.read("build.gradle") + "test { jvmArgumentProviders.clear() }\n");
+    sample.write(
+        "build.gradle", sample.read("build.gradle") + "test { jvmArgumentProviders.clear() }\n");
     assertThat(run(sample, "check").failed()).contains("but no JVM was checked");
   }
 
@@ -134,12 +152,19 @@ class GradlePluginIT {
     Sample sample = Sample.copy("junit5");
     run(sample, "test").passed();
     // The JVM option makes Gradle start a new daemon, which gets the agent.
-    List<String> command = command("test", "--daemon", "-Dorg.gradle.jvmargs=-XX:TieredStopAtLevel=1 -Dlaunched=" + sample.directory().hashCode());
+    List<String> command =
+        command(
+            "test",
+            "--daemon",
+            "-Dorg.gradle.jvmargs=-XX:TieredStopAtLevel=1 -Dlaunched="
+                + sample.directory().hashCode());
     assertThat(Launcher.run(sample, ENVIRONMENT, command).endedWith(66))
         .endsWith(" in 1 JVM; exit status 66 because a data race was found");
     assertThat(sample.namedTests(Launcher.REPORT)).containsExactly(RACES);
-    assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
+    assertThat(
+            ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
         .noneMatch(line -> line.contains("-Dlaunched=" + sample.directory().hashCode()));
-    assertThat(Launcher.run(sample, ENVIRONMENT, command("classes")).endedWith(69)).contains("no test JVM was checked");
+    assertThat(Launcher.run(sample, ENVIRONMENT, command("classes")).endedWith(69))
+        .contains("no test JVM was checked");
   }
 }

@@ -11,8 +11,10 @@ final class Launcher {
 
   private Launcher() {}
 
-  static Execution run(Sample sample, Map<String, String> environment, List<String> command) throws IOException {
-    List<String> words = new ArrayList<>(List.of(Distribution.command(), "run", "--json", REPORT, "--"));
+  static Execution run(Sample sample, Map<String, String> environment, List<String> command)
+      throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of(Distribution.command(), "run", "--json", REPORT, "--"));
     words.addAll(command);
     return Execution.of(sample.directory(), environment, words);
   }

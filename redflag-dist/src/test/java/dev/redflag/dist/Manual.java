@@ -15,7 +15,8 @@ final class Manual {
 
   /** Returns the code blocks of a page that are in one language. */
   static List<String> blocks(String name, String language) throws IOException {
-    Pattern block = Pattern.compile("^```" + language + "\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+    Pattern block =
+        Pattern.compile("^```" + language + "\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
     return block.matcher(page(name)).results().map(match -> match.group(1)).toList();
   }
 

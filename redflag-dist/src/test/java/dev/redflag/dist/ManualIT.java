@@ -23,28 +23,38 @@ class ManualIT {
   @Test
   @Tag("full")
   void theStepsOfGettingStartedHaveTheDescribedResults() throws Exception {
-    assertThat(Manual.block(START, "xml", "redflag-maven-plugin")).isEqualTo(Manual.block("README.md", "xml", "redflag-maven-plugin"));
+    assertThat(Manual.block(START, "xml", "redflag-maven-plugin"))
+        .isEqualTo(Manual.block("README.md", "xml", "redflag-maven-plugin"));
     Sample sample = Maven.withPlugin("junit5");
     Distribution.delete(sample.file("src"));
     String cart = "src/main/java/com/acme/Cart.java";
     String racy = Manual.block(START, "java", "class Cart {");
     sample.write(cart, racy);
-    sample.write("src/test/java/com/acme/CartTest.java", Manual.block(START, "java", "class CartTest"));
+    sample.write(
+        "src/test/java/com/acme/CartTest.java", Manual.block(START, "java", "class CartTest"));
     List<String> commands = Manual.blocks(START, "sh");
 
     String log = run(sample, commands.get(1)).failed();
     for (String page : List.of("README.md", START)) {
       // The other lines depend on which thread came first.
-      List<String> lines = Manual.block(page, "text", "DATA RACE").lines().filter(line -> line.matches("(WARNING|Variable|Test|Fix|Finding).*|.*\\(Cart.java.*")).toList();
+      List<String> lines =
+          Manual.block(page, "text", "DATA RACE")
+              .lines()
+              .filter(
+                  line -> line.matches("(WARNING|Variable|Test|Fix|Finding).*|.*\\(Cart.java.*"))
+              .toList();
       assertThat(lines).hasSizeGreaterThan(4);
       assertThat(log).contains(lines);
     }
 
     sample.write("races.txt", Manual.block(START, "text", "[cart-total]"));
-    assertThat(run(sample, commands.get(3)).passed()).contains("Redflag: 0 findings (1 suppressed)");
+    assertThat(run(sample, commands.get(3)).passed())
+        .contains("Redflag: 0 findings (1 suppressed)");
 
-    sample.replace(cart, "  public void add(int price) {\n", Manual.block(START, "java", "synchronized"));
-    assertThat(run(sample, commands.get(1)).passed()).contains("Redflag: 0 findings (0 suppressed) in 1 JVM");
+    sample.replace(
+        cart, "  public void add(int price) {\n", Manual.block(START, "java", "synchronized"));
+    assertThat(run(sample, commands.get(1)).passed())
+        .contains("Redflag: 0 findings (0 suppressed) in 1 JVM");
 
     sample.write(cart, racy);
     run(sample, commands.get(2)).passed();
@@ -59,13 +69,16 @@ class ManualIT {
   @Test
   void theReadmesCommandFindsTheRace() throws IOException {
     String command = matches("`(\\./redflag run [^`]+)`", Manual.page("README.md")).get(0);
-    assertThat(Execution.of(ROOT, Map.of(), List.of("bash", "-c", command)).endedWith(66)).startsWith("Redflag: ");
+    assertThat(Execution.of(ROOT, Map.of(), List.of("bash", "-c", command)).endedWith(66))
+        .startsWith("Redflag: ");
   }
 
   @Test
   void thePagesNameThisVersion() throws IOException {
     for (String page : List.of("README.md", START, "docs/running.md")) {
-      assertThat(matches("\\b(0\\.\\d+\\.\\d+)\\b", Manual.page(page))).isNotEmpty().containsOnly(Distribution.VERSION);
+      assertThat(matches("\\b(0\\.\\d+\\.\\d+)\\b", Manual.page(page)))
+          .isNotEmpty()
+          .containsOnly(Distribution.VERSION);
     }
   }
 
@@ -73,9 +86,12 @@ class ManualIT {
   void allLinksResolve() throws IOException {
     List<String> broken = new ArrayList<>();
     List<Path> pages = new ArrayList<>(files(ROOT.resolve("docs"), ".md"));
-    Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md").map(ROOT::resolve).forEach(pages::add);
+    Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md")
+        .map(ROOT::resolve)
+        .forEach(pages::add);
     for (Path page : pages) {
-      String prose = Files.readString(page).replaceAll("(?ms)^```.*?^```$", "").replaceAll("`[^`\n]*`", "");
+      String prose =
+          Files.readString(page).replaceAll("(?ms)^```.*?^```$", "").replaceAll("`[^`\n]*`", "");
       for (String link : matches("\\]\\((?!https?:)([^) ]+)\\)", prose)) {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
@@ -92,7 +108,8 @@ class ManualIT {
   void thePagesThatTheSourcesNameExist() throws IOException {
     List<String> named = new ArrayList<>();
     try (Stream<Path> modules = Files.list(ROOT)) {
-      for (Path sources : modules.map(module -> module.resolve("src/main")).filter(Files::isDirectory).toList()) {
+      for (Path sources :
+          modules.map(module -> module.resolve("src/main")).filter(Files::isDirectory).toList()) {
         for (Path file : files(sources, ".java")) {
           named.addAll(matches("(docs/[\\w/-]+\\.md)", Files.readString(file)));
         }
@@ -103,12 +120,18 @@ class ManualIT {
 
   private static List<String> anchors(Path page) throws IOException {
     return matches("(?m)^#+ (.*)$", Files.readString(page)).stream()
-        .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+        .map(
+            heading ->
+                heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
         .toList();
   }
 
   private static List<String> matches(String pattern, String text) {
-    return Pattern.compile(pattern).matcher(text).results().map((MatchResult match) -> match.group(1)).toList();
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map((MatchResult match) -> match.group(1))
+        .toList();
   }
 
   private static List<Path> files(Path directory, String extension) throws IOException {

@@ -15,7 +15,8 @@ import java.util.Map;
 final class Maven {
   static final String PLUGIN = "dev.redflag:redflag-maven-plugin:" + Distribution.VERSION;
   static final String REPORT = "target/redflag/redflag.json";
-  static final Map<String, String> ENVIRONMENT = Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+  static final Map<String, String> ENVIRONMENT =
+      Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
 
   private static final Path REPOSITORY = Path.of("target/sample-repository").toAbsolutePath();
   private static final Path SETTINGS = settings();
@@ -42,16 +43,19 @@ final class Maven {
   static List<String> command(String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("dist.maven"), "bin", "mvn").toString());
-    command.addAll(List.of("-B", "-ntp", "-gs", SETTINGS.toString(), "-Dmaven.repo.local=" + REPOSITORY));
+    command.addAll(
+        List.of("-B", "-ntp", "-gs", SETTINGS.toString(), "-Dmaven.repo.local=" + REPOSITORY));
     command.addAll(List.of(arguments));
     return command;
   }
 
   private static Path settings() {
     Distribution.delete(REPOSITORY.resolve("dev/redflag"));
-    String redflag = "<id>redflag</id><url>" + Distribution.HOME.resolve("repository").toUri() + "</url>";
+    String redflag =
+        "<id>redflag</id><url>" + Distribution.HOME.resolve("repository").toUri() + "</url>";
     String cache =
-        "<id>cache</id><url>" + Path.of(System.getProperty("dist.cache")).toUri()
+        "<id>cache</id><url>"
+            + Path.of(System.getProperty("dist.cache")).toUri()
             + "</url><releases><checksumPolicy>ignore</checksumPolicy></releases>";
     String settings =
         """
@@ -69,7 +73,9 @@ final class Maven {
         </settings>
         """;
     try {
-      return Files.writeString(Distribution.SCRATCH.resolve("settings.xml"), settings.replace("REDFLAG", redflag).replace("CACHE", cache));
+      return Files.writeString(
+          Distribution.SCRATCH.resolve("settings.xml"),
+          settings.replace("REDFLAG", redflag).replace("CACHE", cache));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -19,20 +19,29 @@ class MavenPluginIT {
     String finding = log.substring(log.indexOf("WARNING: DATA RACE"), log.indexOf("Pair: "));
     assertThat(finding.lines()).hasSizeLessThan(35);
     assertThat(finding)
-        .contains("Variable: com.acme.Cart.total", "Test: com.acme.app.CartTest#addsConcurrently", "was submitted at:")
+        .contains(
+            "Variable: com.acme.Cart.total",
+            "Test: com.acme.app.CartTest#addsConcurrently",
+            "was submitted at:")
         .doesNotContain("startsThePool");
-    assertThat(log).containsOnlyOnce("Redflag: dependency h2-2.3.232.jar has ").doesNotContain("Variable: org.h2");
-    assertThat(shop.namedTests(Maven.REPORT)).containsExactly("com.acme.app.CartTest#addsConcurrently");
+    assertThat(log)
+        .containsOnlyOnce("Redflag: dependency logback-classic-1.5.18.jar has ")
+        .doesNotContain("Variable: org.h2");
+    assertThat(shop.namedTests(Maven.REPORT))
+        .containsExactly("com.acme.app.CartTest#addsConcurrently");
     assertThat(shop.findings(Maven.REPORT, "dependency")).isNotEmpty();
     for (String report : List.of("index.html", "redflag.sarif", "redflag-junit.xml")) {
       assertThat(shop.read("target/redflag/" + report)).contains("CartTest#addsConcurrently");
     }
     assertThat(shop.read("target/redflag/redflag.sarif"))
-        .contains("\"uri\": \"core/src/main/java/com/acme/Cart.java\"", "\"uri\": \"core/pom.xml\"");
+        .contains("\"uri\": \"core/src/main/java/com/acme/Cart.java\"", "\"uri\": \"pom.xml\"");
     assertThat(shop.file("core/target/jacoco.exec")).isNotEmptyFile();
 
-    shop.replace("core/src/main/java/com/acme/Cart.java", "public void add", "public synchronized void add");
-    assertThat(Maven.run(shop, "verify").passed()).contains("in dependencies").doesNotContain("WARNING: DATA RACE");
+    shop.replace(
+        "core/src/main/java/com/acme/Cart.java", "public void add", "public synchronized void add");
+    assertThat(Maven.run(shop, "verify").passed())
+        .contains("in dependencies")
+        .doesNotContain("WARNING: DATA RACE");
     assertThat(shop.findings(Maven.REPORT, "project")).isEmpty();
   }
 
@@ -41,7 +50,9 @@ class MavenPluginIT {
     Sample sample = Maven.withPlugin("parallel");
     Maven.run(sample, "test").failed();
     assertThat(sample.failedTests()).hasSize(6).allMatch(name -> name.startsWith("races"));
-    assertThat(sample.namedTests(Maven.REPORT)).hasSize(6).noneMatch(name -> name.contains("innocent"));
+    assertThat(sample.namedTests(Maven.REPORT))
+        .hasSize(6)
+        .noneMatch(name -> name.contains("innocent"));
   }
 
   @Test
@@ -53,7 +64,10 @@ class MavenPluginIT {
     assertThat(log.lines().filter(line -> line.contains("WARNING: DATA RACE"))).hasSize(6);
     assertThat(sample.findings(Maven.REPORT, "dependency")).isEmpty();
     List<JsonObject> findings = sample.findings(Maven.REPORT, "project");
-    assertThat(findings.stream().map(f -> f.getAsJsonObject("object").get("holder").getAsString()).distinct())
+    assertThat(
+            findings.stream()
+                .map(f -> f.getAsJsonObject("object").get("holder").getAsString())
+                .distinct())
         .map(holder -> holder.replace("com.acme.build.Registry.", ""))
         .containsExactlyInAnyOrder("names", "aliases", "recent", "tags", "format", "slots");
     assertThat(sample.read("target/redflag/redflag.sarif"))
@@ -72,7 +86,9 @@ class MavenPluginIT {
     assertThat(Maven.run(sample, "verify").passed()).contains("Redflag: 0 findings (");
     sample.replace(counter, "int count;", "int count, calls;");
     sample.replace(counter, "count++;", "count++;\n    calls++;");
-    assertThat(Maven.run(sample, "verify").failed()).contains("Variable: com.acme.Counter.calls").doesNotContain("Variable: com.acme.Counter.count");
+    assertThat(Maven.run(sample, "verify").failed())
+        .contains("Variable: com.acme.Counter.calls")
+        .doesNotContain("Variable: com.acme.Counter.count");
   }
 
   @Test
@@ -91,7 +107,8 @@ class MavenPluginIT {
   @Tag("full")
   void checksFailsafeWithSeveralForksAndItsOwnArgLine() throws Exception {
     Sample sample = Maven.withPlugin("failsafe");
-    sample.replace("pom.xml", "<goal>prepare-agent</goal>", "<goal>prepare-agent-integration</goal>");
+    sample.replace(
+        "pom.xml", "<goal>prepare-agent</goal>", "<goal>prepare-agent-integration</goal>");
     assertThat(Maven.run(sample, "verify").failed()).contains("in 2 JVMs");
     assertThat(sample.failedTests()).containsExactly("races");
   }
@@ -109,7 +126,8 @@ class MavenPluginIT {
   @Tag("full")
   void aTestNgTestIsNamedAndTheCheckFails() throws Exception {
     Sample sample = Maven.withPlugin("testng");
-    assertThat(Maven.run(sample, "verify").failed()).contains("Redflag found 1 data race", "Test: " + RACES);
+    assertThat(Maven.run(sample, "verify").failed())
+        .contains("Redflag found 1 data race", "Test: " + RACES);
     assertThat(sample.namedTests(Maven.REPORT)).containsExactly(RACES);
   }
 
@@ -118,15 +136,18 @@ class MavenPluginIT {
   void aRaceAfterTheLastTestFailsTheCheck() throws Exception {
     Sample sample = Maven.withPlugin("late");
     assertThat(Maven.run(sample, "verify").failed()).contains("Redflag found 1 data race");
-    assertThat(sample.namedTests(Maven.REPORT)).containsExactly("com.acme.LateTest#leavesThreadsThatRaceWhenTheJvmEnds");
+    assertThat(sample.namedTests(Maven.REPORT))
+        .containsExactly("com.acme.LateTest#leavesThreadsThatRaceWhenTheJvmEnds");
   }
 
   @Test
   @Tag("full")
   void testsThatRanUncheckedFailTheBuild() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
-    assertThat(Maven.run(sample, "verify", "-DforkCount=0").failed()).contains("but no JVM was checked");
-    assertThat(Maven.run(sample, "verify", "-Dredflag.includes=org.absent").failed()).contains("no class was checked");
+    assertThat(Maven.run(sample, "verify", "-DforkCount=0").failed())
+        .contains("but no JVM was checked");
+    assertThat(Maven.run(sample, "verify", "-Dredflag.includes=org.absent").failed())
+        .contains("no class was checked");
     assertThat(Maven.run(sample, "verify", "-DskipTests").passed()).contains("no test ran");
     Distribution.delete(sample.file("target/redflag"));
     assertThat(Maven.run(sample, "redflag:check").failed()).contains("but no JVM was checked");
@@ -137,9 +158,14 @@ class MavenPluginIT {
   @Tag("full")
   void aWrongOptionFailsTheBuild() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
-    assertThat(Maven.run(sample, "verify", "-Dredflag.detector=fasttrak").failed()).contains("option 'detector' is 'fasttrak'");
-    assertThat(Maven.run(sample, "verify", "-Dredflag.exludes=a").failed()).contains("did you mean 'excludes'?");
-    sample.replace("pom.xml", "<executions>", "<configuration><failOm>all</failOm></configuration><executions>");
+    assertThat(Maven.run(sample, "verify", "-Dredflag.detector=fasttrak").failed())
+        .contains("option 'detector' is 'fasttrak'");
+    assertThat(Maven.run(sample, "verify", "-Dredflag.exludes=a").failed())
+        .contains("did you mean 'excludes'?");
+    sample.replace(
+        "pom.xml",
+        "<executions>",
+        "<configuration><failOm>all</failOm></configuration><executions>");
     assertThat(Maven.run(sample, "verify").failed()).contains("did you mean 'failOn'?");
   }
 
@@ -147,9 +173,16 @@ class MavenPluginIT {
   @Tag("full")
   void theJunitModuleFailsTheTestWithThePlainAgent() throws Exception {
     Sample sample = Sample.copy("junit5");
-    sample.replace("pom.xml", "<dependencies>", "<dependencies>" + Manual.block("docs/running.md", "xml", "redflag-junit"));
+    sample.replace(
+        "pom.xml",
+        "<dependencies>",
+        "<dependencies>" + Manual.block("docs/running.md", "xml", "redflag-junit"));
     Maven.run(sample, "test").passed();
-    Maven.run(sample, "test", "-DargLine=\"-javaagent:" + Distribution.HOME.resolve("lib/redflag.jar") + "\"").failed();
+    Maven.run(
+            sample,
+            "test",
+            "-DargLine=\"-javaagent:" + Distribution.HOME.resolve("lib/redflag.jar") + "\"")
+        .failed();
     assertThat(sample.failedTests()).containsExactly("races");
   }
 
@@ -160,7 +193,9 @@ class MavenPluginIT {
     assertThat(Launcher.run(sample, Maven.ENVIRONMENT, Maven.command("test")).endedWith(66))
         .endsWith(" in 1 JVM; exit status 66 because a data race was found");
     assertThat(sample.namedTests(Launcher.REPORT)).containsExactly(RACES);
-    assertThat(Launcher.run(sample, Maven.ENVIRONMENT, Maven.command("test", "-DskipTests")).endedWith(69))
+    assertThat(
+            Launcher.run(sample, Maven.ENVIRONMENT, Maven.command("test", "-DskipTests"))
+                .endedWith(69))
         .contains("no test JVM was checked");
   }
 }

@@ -57,9 +57,15 @@ record Sample(Path directory) {
 
   /** Returns the findings of a JSON report that are not suppressed and have an origin. */
   List<JsonObject> findings(String report, String origin) throws IOException {
-    return JsonParser.parseString(read(report)).getAsJsonObject().getAsJsonArray("findings").asList().stream()
+    return JsonParser.parseString(read(report))
+        .getAsJsonObject()
+        .getAsJsonArray("findings")
+        .asList()
+        .stream()
         .map(JsonElement::getAsJsonObject)
-        .filter(f -> !f.get("suppressed").getAsBoolean() && f.get("origin").getAsString().equals(origin))
+        .filter(
+            f ->
+                !f.get("suppressed").getAsBoolean() && f.get("origin").getAsString().equals(origin))
         .toList();
   }
 
@@ -76,8 +82,13 @@ record Sample(Path directory) {
   List<String> failedTests() throws Exception {
     List<String> failed = new ArrayList<>();
     try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(f -> f.getFileName().toString().matches("TEST-com.*\\.xml")).toList()) {
-        NodeList cases = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile()).getElementsByTagName("testcase");
+      for (Path file :
+          files.filter(f -> f.getFileName().toString().matches("TEST-com.*\\.xml")).toList()) {
+        NodeList cases =
+            DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(file.toFile())
+                .getElementsByTagName("testcase");
         for (int i = 0; i < cases.getLength(); i++) {
           Element test = (Element) cases.item(i);
           assertThat(test.getElementsByTagName("error").getLength()).as(file.toString()).isZero();

@@ -56,7 +56,9 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
   @PathSensitive(PathSensitivity.NONE)
   public List<File> getOptionFiles() {
     ProjectSettings chosen = settings.get();
-    return chosen.skip() ? List.of() : chosen.options().inputFiles().stream().map(Path::toFile).toList();
+    return chosen.skip()
+        ? List.of()
+        : chosen.options().inputFiles().stream().map(Path::toFile).toList();
   }
 
   @OutputDirectory

@@ -24,7 +24,10 @@ import org.gradle.language.base.plugins.LifecycleBasePlugin;
  */
 final class CheckedProjects {
   private record Member(
-      Project project, RedflagExtension extension, Property<ProjectSettings> settings, TaskProvider<CheckTask> check) {}
+      Project project,
+      RedflagExtension extension,
+      Property<ProjectSettings> settings,
+      TaskProvider<CheckTask> check) {}
 
   private final Project owner;
   private final TaskProvider<ReportTask> writeReport;
@@ -36,7 +39,10 @@ final class CheckedProjects {
     this.owner = owner;
     // A finalizer that depended on the tests would not run when one of them fails.
     writeReport = owner.getTasks().register("redflagWriteReport", ReportTask.class);
-    writeReport.configure(task -> task.getOutputDirectory().convention(owner.getLayout().getBuildDirectory().dir("reports/redflag")));
+    writeReport.configure(
+        task ->
+            task.getOutputDirectory()
+                .convention(owner.getLayout().getBuildDirectory().dir("reports/redflag")));
     report = owner.getTasks().register("redflagReport");
     describe(report, "Runs the tests and writes the report of their data races.");
     report.configure(task -> task.dependsOn(writeReport));
@@ -76,7 +82,11 @@ final class CheckedProjects {
         .getPlugins()
         .withType(
             LifecycleBasePlugin.class,
-            plugin -> project.getTasks().named(LifecycleBasePlugin.CHECK_TASK_NAME).configure(task -> task.dependsOn(check)));
+            plugin ->
+                project
+                    .getTasks()
+                    .named(LifecycleBasePlugin.CHECK_TASK_NAME)
+                    .configure(task -> task.dependsOn(check)));
     members.add(new Member(project, extension, settings, check));
   }
 
@@ -85,7 +95,8 @@ final class CheckedProjects {
   }
 
   private void configure(TaskExecutionGraph graph) {
-    if (graph.getAllTasks().stream().noneMatch(task -> task instanceof Test || task instanceof ResultsTask)) {
+    if (graph.getAllTasks().stream()
+        .noneMatch(task -> task instanceof Test || task instanceof ResultsTask)) {
       return;
     }
     boolean writingBaseline = graph.hasTask(baseline.get());

@@ -16,14 +16,16 @@ import org.gradle.api.Project;
 import org.gradle.api.provider.Provider;
 
 /**
- * The options of one project as plain values, which the configuration cache can store.
+ * The options of one project as plain values, which the configuration cache can store. The cache
+ * needs the record to be public.
  *
  * @param given values by the names of agent options
  * @param directories the project's directory and the root project's
  * @param writingBaseline whether this build writes the baseline
  * @param skip whether Redflag is turned off
  */
-record ProjectSettings(Map<String, String> given, List<File> directories, boolean writingBaseline, boolean skip) {
+public record ProjectSettings(
+    Map<String, String> given, List<File> directories, boolean writingBaseline, boolean skip) {
   private static final String PREFIX = "redflag.";
 
   /** Properties with our prefix that a build may use for itself. */
@@ -40,14 +42,20 @@ record ProjectSettings(Map<String, String> given, List<File> directories, boolea
     put(given, "baseline", extension.getBaseline().getAsFile());
     putAll(given, "includes", extension.getIncludes().get(), ":");
     putAll(given, "excludes", extension.getExcludes().get(), ":");
-    putAll(given, "suppressions", List.copyOf(extension.getSuppressions().getFiles()), File.pathSeparator);
+    putAll(
+        given,
+        "suppressions",
+        List.copyOf(extension.getSuppressions().getFiles()),
+        File.pathSeparator);
     putAll(given, "rules", List.copyOf(extension.getRules().getFiles()), File.pathSeparator);
     new TreeMap<>(project.getProviders().gradlePropertiesPrefixedBy(PREFIX).get())
         .forEach((key, value) -> given.put(key.substring(PREFIX.length()), value));
     given.keySet().removeAll(NOT_OPTIONS);
     String skip = given.remove("skip");
-    List<File> directories = new ArrayList<>(List.of(project.getProjectDir(), project.getRootDir()));
-    return new ProjectSettings(given, directories, writingBaseline, "".equals(skip) || Boolean.parseBoolean(skip));
+    List<File> directories =
+        new ArrayList<>(List.of(project.getProjectDir(), project.getRootDir()));
+    return new ProjectSettings(
+        given, directories, writingBaseline, "".equals(skip) || Boolean.parseBoolean(skip));
   }
 
   private static void put(Map<String, String> given, String name, Provider<?> value) {
@@ -56,7 +64,8 @@ record ProjectSettings(Map<String, String> given, List<File> directories, boolea
     }
   }
 
-  private static void putAll(Map<String, String> given, String name, List<?> items, String separator) {
+  private static void putAll(
+      Map<String, String> given, String name, List<?> items, String separator) {
     if (!items.isEmpty()) {
       given.put(name, items.stream().map(Object::toString).collect(Collectors.joining(separator)));
     }

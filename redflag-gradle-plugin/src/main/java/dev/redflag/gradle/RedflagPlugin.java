@@ -18,7 +18,8 @@ public final class RedflagPlugin implements Plugin<Project> {
   public void apply(Project project) {
     RedflagExtension extension = project.getExtensions().create("redflag", RedflagExtension.class);
     Project parent = project.getParent();
-    RedflagPlugin ofParent = parent == null ? null : parent.getPlugins().findPlugin(RedflagPlugin.class);
+    RedflagPlugin ofParent =
+        parent == null ? null : parent.getPlugins().findPlugin(RedflagPlugin.class);
     CheckedProjects group = ofParent == null ? null : ofParent.projects;
     if (parent != null && group != null) {
       inherit(extension, parent.getExtensions().getByType(RedflagExtension.class));
@@ -27,7 +28,10 @@ public final class RedflagPlugin implements Plugin<Project> {
     }
     projects = group;
     group.add(project, extension);
-    project.getChildProjects().values().forEach(child -> child.getPluginManager().apply(RedflagPlugin.class));
+    project
+        .getChildProjects()
+        .values()
+        .forEach(child -> child.getPluginManager().apply(RedflagPlugin.class));
   }
 
   private static void inherit(RedflagExtension child, RedflagExtension parent) {

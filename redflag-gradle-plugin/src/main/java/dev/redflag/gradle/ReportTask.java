@@ -33,7 +33,11 @@ public abstract class ReportTask extends ResultsTask {
       getLogger().lifecycle("Redflag: no test ran, so nothing was checked.");
       return;
     }
-    String text = (settings.writingBaseline() ? result.list() : result.findings()) + result.summary() + "Redflag report: " + page.toUri();
+    String text =
+        (settings.writingBaseline() ? result.list() : result.findings())
+            + result.summary()
+            + "Redflag report: "
+            + page.toUri();
     if (result.passes()) {
       getLogger().lifecycle("{}", text);
     } else {

@@ -41,7 +41,8 @@ public abstract class ResultsTask extends DefaultTask {
   }
 
   BuildResult resultOf(Collection<File> directories) throws BuildException {
-    List<TestRun> runs = directories.stream().map(directory -> new TestRun(directory.toPath())).toList();
+    List<TestRun> runs =
+        directories.stream().map(directory -> new TestRun(directory.toPath())).toList();
     return BuildResult.of(runs, getSettings().get().options());
   }
 

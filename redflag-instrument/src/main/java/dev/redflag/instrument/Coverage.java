@@ -69,7 +69,7 @@ public final class Coverage {
       first = warned.size() < LISTED && warned.add(reason);
     }
     if (first) {
-      warnings.accept(className + " is not watched: " + reason);
+      warnings.accept(className + " is not checked: " + reason);
     }
   }
 
@@ -85,7 +85,11 @@ public final class Coverage {
     }
     if (first) {
       warnings.accept(
-          method.className() + "." + method.method() + " is watched in part: " + method.reason());
+          method.className()
+              + "."
+              + method.method()
+              + " is only partly checked: "
+              + method.reason());
     }
   }
 

@@ -10,7 +10,10 @@ import org.apache.maven.plugins.annotations.Mojo;
  * Adds the agent to the JVMs that Failsafe starts. Use it to check only integration tests, or to
  * check them with other options than unit tests.
  */
-@Mojo(name = "prepare-agent-integration", defaultPhase = LifecyclePhase.PRE_INTEGRATION_TEST, threadSafe = true)
+@Mojo(
+    name = "prepare-agent-integration",
+    defaultPhase = LifecyclePhase.PRE_INTEGRATION_TEST,
+    threadSafe = true)
 public final class PrepareAgentIntegrationMojo extends RedflagMojo {
   /** Creates the goal. */
   public PrepareAgentIntegrationMojo() {}

@@ -1,6 +1,5 @@
 package dev.redflag.maven;
 
-import org.apache.maven.model.Plugin;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +64,16 @@ final class Reactor {
   synchronized boolean isLastToCheck(MavenProject module) {
     checked.add(module.getId());
     boolean fromPom = hasCheckGoal(module);
-    return session.getProjects().stream().filter(other -> !fromPom || hasCheckGoal(other)).allMatch(other -> checked.contains(other.getId()));
+    return session.getProjects().stream()
+        .filter(other -> !fromPom || hasCheckGoal(other))
+        .allMatch(other -> checked.contains(other.getId()));
   }
 
   private static boolean hasCheckGoal(MavenProject module) {
     Plugin plugin = module.getPlugin("dev.redflag:redflag-maven-plugin");
-    return plugin != null && plugin.getExecutions().stream().anyMatch(execution -> execution.getGoals().contains("check"));
+    return plugin != null
+        && plugin.getExecutions().stream()
+            .anyMatch(execution -> execution.getGoals().contains("check"));
   }
 
   /** Makes the build end with a report. The options of the first caller apply to the report. */
@@ -151,14 +155,16 @@ final class Reactor {
         return;
       }
       // A test that failed has already shown its finding.
-      String findings = (executions.sawFailedTest() || writesBaseline()) ? result.list() : result.findings();
+      String findings =
+          (executions.sawFailedTest() || writesBaseline()) ? result.list() : result.findings();
       log.info("");
       findings.lines().forEach(log::warn);
       boolean quiet = result.passes() && !result.hasFindings();
       result.summary().lines().forEach(quiet ? log::info : log::warn);
       log.info("Redflag report: " + page);
       if (!result.passes() && !writesBaseline() && !session.getResult().hasExceptions()) {
-        log.warn("The build passed only because it did not reach the goal redflag:check. Run mvn verify.");
+        log.warn(
+            "The build passed only because it did not reach the goal redflag:check. Run mvn verify.");
       }
     } catch (BuildException e) {
       log.error(String.valueOf(e.getMessage()));

@@ -38,7 +38,9 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.failOn")
   @Nullable String failOn;
 
-  /** Whether findings fail the build that are only suspected because the JDK model is approximate. */
+  /**
+   * Whether findings fail the build that are only suspected because the JDK model is approximate.
+   */
   @Parameter(property = "redflag.failOnSuspected")
   @Nullable String failOnSuspected;
 
@@ -46,7 +48,9 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.failTests")
   @Nullable String failTests;
 
-  /** Packages or class name patterns to check. By default all classes outside the JDK are checked. */
+  /**
+   * Packages or class name patterns to check. By default all classes outside the JDK are checked.
+   */
   @Parameter(property = "redflag.includes")
   @Nullable List<String> includes;
 
@@ -62,7 +66,9 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.rules")
   @Nullable List<String> rules;
 
-  /** The baseline. The default is {@code redflag-baseline.txt} in the root project, if it exists. */
+  /**
+   * The baseline. The default is {@code redflag-baseline.txt} in the root project, if it exists.
+   */
   @Parameter(property = "redflag.baseline")
   @Nullable String baseline;
 

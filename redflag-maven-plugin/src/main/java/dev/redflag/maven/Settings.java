@@ -35,7 +35,10 @@ final class Settings {
    * @param configured the values of the plugin's declared parameters
    */
   static Map<String, String> merge(
-      Map<String, String> configured, MavenSession session, MavenProject project, MojoExecution execution)
+      Map<String, String> configured,
+      MavenSession session,
+      MavenProject project,
+      MojoExecution execution)
       throws BuildException {
     Map<String, String> given = new LinkedHashMap<>();
     for (String key : project.getProperties().stringPropertyNames()) {
@@ -58,7 +61,8 @@ final class Settings {
   }
 
   /** Adds the elements of the configuration for which the goal declares no parameter. */
-  private static void addUndeclared(Map<String, String> given, MavenProject project, MojoExecution execution) {
+  private static void addUndeclared(
+      Map<String, String> given, MavenProject project, MojoExecution execution) {
     Plugin plugin = project.getPlugin(execution.getGroupId() + ":" + execution.getArtifactId());
     if (plugin == null) {
       return;
@@ -84,7 +88,8 @@ final class Settings {
     for (MavenProject module : session.getProjects()) {
       for (MavenProject at = module; at != null && at.getFile() != null; at = at.getParent()) {
         try {
-          String pom = new String(Files.readAllBytes(at.getFile().toPath()), StandardCharsets.ISO_8859_1);
+          String pom =
+              new String(Files.readAllBytes(at.getFile().toPath()), StandardCharsets.ISO_8859_1);
           if (pom.contains("${" + key + "}")) {
             return true;
           }
@@ -101,11 +106,15 @@ final class Settings {
     List<Path> directories = new ArrayList<>();
     Path directory = project.getBasedir().toPath().toAbsolutePath();
     directories.add(directory);
-    for (MavenProject parent = project.getParent(); parent != null && parent.getBasedir() != null; parent = parent.getParent()) {
+    for (MavenProject parent = project.getParent();
+        parent != null && parent.getBasedir() != null;
+        parent = parent.getParent()) {
       directories.add(parent.getBasedir().toPath().toAbsolutePath());
     }
     // An aggregator need not be the parent of its modules.
-    for (Path above = directory.getParent(); above != null && Files.exists(above.resolve("pom.xml")); above = above.getParent()) {
+    for (Path above = directory.getParent();
+        above != null && Files.exists(above.resolve("pom.xml"));
+        above = above.getParent()) {
       directories.remove(above);
       directories.add(above);
     }

@@ -80,7 +80,9 @@ final class TestExecutions {
       throws BuildException, IOException, ExpressionEvaluationException {
     MojoExecution execution = event.getMojoExecution();
     MavenProject module = event.getProject();
-    TestRun run = Reactor.runOf(module, runner.goal + "-" + execution.getExecutionId().replaceAll("[^\\w.-]", "_"));
+    TestRun run =
+        Reactor.runOf(
+            module, runner.goal + "-" + execution.getExecutionId().replaceAll("[^\\w.-]", "_"));
     String flag = AgentFlag.quoted(run.prepare(options, Reactor.outputOf(module)));
     Xpp3Dom original = execution.getConfiguration();
     Xpp3Dom changed = new Xpp3Dom(original);
@@ -94,7 +96,8 @@ final class TestExecutions {
   }
 
   /** Evaluates a parameter as Maven would. Returns an empty string if it has no value. */
-  private static String valueOf(ExecutionEvent event, String parameter) throws ExpressionEvaluationException {
+  private static String valueOf(ExecutionEvent event, String parameter)
+      throws ExpressionEvaluationException {
     Xpp3Dom element = event.getMojoExecution().getConfiguration().getChild(parameter);
     if (element == null) {
       return "";
@@ -116,7 +119,9 @@ final class TestExecutions {
         try {
           List<Path> written = started.reports().writtenSince();
           if (!written.isEmpty()) {
-            started.run().markTestsRan(key.runner().plugin + " in " + event.getProject().getArtifactId());
+            started
+                .run()
+                .markTestsRan(key.runner().plugin + " in " + event.getProject().getArtifactId());
           }
           if (TestReports.showFinding(written)) {
             sawFailedTest = true;
@@ -132,7 +137,8 @@ final class TestExecutions {
   private static List<Key> keysOf(ExecutionEvent event) {
     MojoExecution execution = event.getMojoExecution();
     for (Runner runner : Runner.values()) {
-      if (runner.plugin.equals(execution.getArtifactId()) && runner.goal.equals(execution.getGoal())) {
+      if (runner.plugin.equals(execution.getArtifactId())
+          && runner.goal.equals(execution.getGoal())) {
         return List.of(new Key(event.getProject().getBuild().getDirectory(), runner));
       }
     }

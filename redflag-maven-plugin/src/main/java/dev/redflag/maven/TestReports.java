@@ -15,7 +15,8 @@ record TestReports(Path directory, Map<Path, FileTime> files) {
   static TestReports in(Path directory) throws IOException {
     Map<Path, FileTime> files = new HashMap<>();
     if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> reports = Files.newDirectoryStream(directory, "{TEST-*.xml,*.txt}")) {
+      try (DirectoryStream<Path> reports =
+          Files.newDirectoryStream(directory, "{TEST-*.xml,*.txt}")) {
         for (Path report : reports) {
           files.put(report, Files.getLastModifiedTime(report));
         }
@@ -37,7 +38,8 @@ record TestReports(Path directory, Map<Path, FileTime> files) {
     for (Path report : reports) {
       if (report.toString().endsWith(".txt")
           && !report.toString().endsWith("-output.txt")
-          && new String(Files.readAllBytes(report), StandardCharsets.ISO_8859_1).contains("WARNING: DATA RACE")) {
+          && new String(Files.readAllBytes(report), StandardCharsets.ISO_8859_1)
+              .contains("WARNING: DATA RACE")) {
         return true;
       }
     }

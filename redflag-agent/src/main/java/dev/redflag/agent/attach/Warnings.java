@@ -20,6 +20,6 @@ final class Warnings implements Consumer<String> {
       }
       told = true;
     }
-    StandardError.say(sentence + (all ? "." : ". More of this kind is in the JSON report."));
+    StandardError.say(sentence + (all ? "." : ". The JSON report lists any further cases."));
   }
 }

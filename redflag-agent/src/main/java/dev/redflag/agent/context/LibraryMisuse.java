@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +23,16 @@ final class LibraryMisuse {
       EnumSet.of(
           RaceClass.RACY_SINGLE_CHECK,
           RaceClass.LAZY_INITIALIZATION,
-          RaceClass.DOUBLE_CHECKED_LOCKING,
-          RaceClass.UNSAFE_PUBLICATION);
+          RaceClass.DOUBLE_CHECKED_LOCKING);
 
   private final ProgramClasses classes;
   private final Map<String, ThreadSafety> known = new HashMap<>();
+
+  /** The classes, among those that the project calls, in which such a cache has raced. */
+  private final Set<String> caching = new HashSet<>();
+
+  /** The classes, among those that the project calls, whose misuse was found. */
+  private final Set<String> misused = new HashSet<>();
 
   LibraryMisuse(ProgramClasses classes) {
     this.classes = classes;
@@ -35,6 +41,7 @@ final class LibraryMisuse {
   boolean explains(Finding finding, AccessPath current, AccessPath earlier) {
     if (finding.kind() == Finding.Kind.STATIC
         || current.projectFrame() == null
+        || current.jar() == null
         || (earlier.projectFrame() == null && !earlier.isTruncated())) {
       return false;
     }
@@ -42,18 +49,28 @@ final class LibraryMisuse {
     for (AccessPath path : List.of(current, earlier)) {
       path.libraryClasses().forEach(name -> signs.add(safetyOf(name)));
     }
+    List<String> path = current.libraryClasses();
+    String called = path.get(path.size() - 1);
     boolean unsafe =
-        declaresUnsafe(current)
-            || (!signs.contains(ThreadSafety.INTENDED)
-                && !INTERNAL_CACHING.contains(finding.raceClass()));
-    return unsafe && comesFromProject(finding, current) && !earlier.usesLibraryStatic();
+        safetyOf(called) == ThreadSafety.DECLARED_UNSAFE
+            || (!signs.contains(ThreadSafety.INTENDED) && !isCaching(finding, called));
+    if (unsafe && comesFromProject(finding, current) && !earlier.usesLibraryStatic()) {
+      misused.add(called);
+      return true;
+    }
+    return false;
   }
 
-  /** Returns true if the class that the project calls is annotated as not thread-safe. */
-  private boolean declaresUnsafe(AccessPath path) {
-    List<String> names = path.libraryClasses();
-    return !names.isEmpty()
-        && safetyOf(names.get(names.size() - 1)) == ThreadSafety.DECLARED_UNSAFE;
+  /** A race on a cached object's fields always follows the race on the reference to that object. */
+  private boolean isCaching(Finding finding, String called) {
+    if (misused.contains(called)) {
+      return false;
+    }
+    if (INTERNAL_CACHING.contains(finding.raceClass())) {
+      caching.add(called);
+      return true;
+    }
+    return finding.raceClass() == RaceClass.UNSAFE_PUBLICATION && caching.contains(called);
   }
 
   private static boolean comesFromProject(Finding finding, AccessPath path) {

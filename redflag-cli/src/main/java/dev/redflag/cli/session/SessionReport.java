@@ -50,6 +50,7 @@ public final class SessionReport {
   private final Suppressions.Sources suppressions;
   private final int exitCode;
   private String origin;
+  private boolean verbose;
   private FailurePolicy policy = FailurePolicy.ALL;
 
   /**
@@ -78,6 +79,12 @@ public final class SessionReport {
     return this;
   }
 
+  /** Sets whether the text shows every finding, instead of one per variable. */
+  public SessionReport verbose(boolean chosen) {
+    verbose = chosen;
+    return this;
+  }
+
   /** Reports; returns the exit status. */
   public int run(PrintWriter out, PrintWriter err) throws CommandException {
     ExitStatus.check(exitCode);
@@ -88,7 +95,7 @@ public final class SessionReport {
     write(run);
     RunText text = new RunText(run, policy);
     if (outputs.isNone()) {
-      out.print(Colors.forStandardOutput(text.blocks()));
+      out.print(Colors.forStandardOutput(verbose ? text.everyFinding() : text.blocks()));
     }
     out.print(UseReport.text(known.uses(run.findings()), true));
     out.print(text.ending(origin));

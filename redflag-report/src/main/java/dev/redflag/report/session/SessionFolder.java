@@ -109,7 +109,7 @@ public final class SessionFolder implements AutoCloseable {
         String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
         Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
         unwritten += Files.exists(folder.resolve(jvm + SessionFile.WRITING)) ? 1 : 0;
-        if (Files.exists(findings)) {
+        if (Files.isRegularFile(findings)) {
           runs.add(JsonInput.read(findings));
         }
       }

@@ -31,6 +31,13 @@ public record RunText(Run run, FailurePolicy policy) {
     return out.toString();
   }
 
+  /** Returns one block for each finding, with all frames. */
+  public String everyFinding() {
+    StringBuilder out = new StringBuilder();
+    run.findings().stream().filter(policy::shows).forEach(f -> out.append(FindingText.unfolded(f)));
+    return out.toString();
+  }
+
   /** Returns true if the blocks do not show every finding, because some are grouped. */
   public boolean groupsFindings() {
     return shown().stream().anyMatch(group -> !group.others().isEmpty());

@@ -1,5 +1,6 @@
 package dev.redflag.report.text;
 
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.suppress.SuppressionUse;
 import java.util.List;
 
@@ -16,14 +17,18 @@ public final class UseReport {
     StringBuilder out = new StringBuilder();
     int unused = 0;
     for (SuppressionUse use : uses) {
-      unused += use.matched() == 0 && !use.expired() ? 1 : 0;
+      boolean ofBaseline = use.suppression().stanza().id().equals(Finding.BASELINE);
+      unused += use.matched() == 0 && !use.expired() && !ofBaseline ? 1 : 0;
       if (all || use.expired()) {
         out.append("Redflag: ").append(use.sentence()).append(".\n");
       }
     }
     if (!all && unused > 0) {
-      out.append("Redflag: ").append(unused).append(" of ").append(uses.size());
-      out.append(" suppressions cover no finding of this run; --verbose lists them.\n");
+      out.append("Redflag: ")
+          .append(unused)
+          .append(" of ")
+          .append(Plural.of(uses.size(), "suppression"));
+      out.append(" matched no finding in this run; the option verbose lists them.\n");
     }
     return out.toString();
   }

@@ -1,11 +1,15 @@
 package com.acme;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class StorageTest {
   private static final ExecutorService POOL = Executors.newFixedThreadPool(2);
@@ -46,9 +50,18 @@ class StorageTest {
     assertEquals(0, new Orders("empty").count());
   }
 
+  /** Logback counts its loggers under the lock of each logger's parent, which is a race. */
   @Test
-  void aPriceDependsOnTheArticle() {
-    assertEquals(70, new Prices().of(7));
+  void loggersAreCreatedConcurrently() throws Exception {
+    AtomicInteger parents = new AtomicInteger();
+    CyclicBarrier ready = new CyclicBarrier(2);
+    Together.run(
+        POOL,
+        () -> {
+          String parent = LoggerFactory.getLogger("shop" + parents.incrementAndGet()).getName();
+          assertDoesNotThrow(() -> ready.await());
+          LoggerFactory.getLogger(parent + ".orders").debug("ready");
+        });
   }
 
   @Test

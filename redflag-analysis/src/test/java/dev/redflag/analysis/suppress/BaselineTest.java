@@ -1,0 +1,76 @@
+package dev.redflag.analysis.suppress;
+
+import static dev.redflag.analysis.Races.inJar;
+import static dev.redflag.analysis.Races.onField;
+import static dev.redflag.analysis.Races.onObject;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.finding.Finding;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BaselineTest {
+  private static final String MAP = "java.util.HashMap";
+
+  @TempDir Path directory;
+
+  private Predicate<Finding> baselineOf(Finding... findings) throws Exception {
+    Path file =
+        Files.writeString(directory.resolve("baseline.txt"), Baseline.of(List.of(findings)));
+    Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
+    return finding -> read.apply(finding).known();
+  }
+
+  @Test
+  void coversAFieldWhicheverMethodsRace() throws Exception {
+    assertThat(baselineOf(onField("a.B.f", "a.B.get", "a.B.put")))
+        .accepts(onField("a.B.f", "a.B.put", "a.C.clear"))
+        .rejects(onField("a.B.g", "a.B.get", "a.B.put"));
+  }
+
+  @Test
+  void coversAHeldObjectButNotAnotherOneOfTheClass() throws Exception {
+    assertThat(baselineOf(onObject(MAP, "a.B.names", "a.B.get", "a.B.put")))
+        .accepts(
+            onObject(MAP, "a.B.names", "a.C.size", "a.B.clear"),
+            onObject(MAP, null, "a.B.fill", "a.B.fill"))
+        .rejects(
+            onObject(MAP, "a.B.aliases", "a.B.get", "a.B.put"),
+            onObject(MAP, null, "a.C.fill", "a.C.fill"));
+  }
+
+  @Test
+  void coversAnObjectWhoseFieldBecomesKnownLater() throws Exception {
+    assertThat(baselineOf(onObject(MAP, null, "a.B.fill", "a.B.fill")))
+        .accepts(onObject(MAP, "a.B.names", "a.B.get", "a.B.fill"))
+        .rejects(onObject(MAP, "a.B.names", "a.B.get", "a.B.put"));
+  }
+
+  @Test
+  void coversADependencyAsAWholeButNotTheProjectsUseOfIt() throws Exception {
+    assertThat(baselineOf(inJar("lib-1.0.jar", "lib.A.f")))
+        .accepts(inJar("lib-1.0.jar", "lib.Z.g"))
+        .rejects(inJar("lib-1.1.jar", "lib.A.f"), onField("lib.A.f", "a.B.get", "a.B.put"));
+  }
+
+  @Test
+  void namesWithSpacesAndPunctuationStayReadable() throws Exception {
+    Finding[] odd = {
+      onField("a.B.größe #1, \"x\"", "a.B.m", "a.B.m"),
+      onObject("int[]", null, "a.B.adds (twice)", "a.B.<init>")
+    };
+    assertThat(baselineOf(odd)).accepts(odd);
+  }
+
+  @Test
+  void extendingKeepsTheOldLinesAndAddsEachNewOneOnce() {
+    String old = "Race a.B.f a.B.get a.B.put\nField a.B.g";
+    List<Finding> findings =
+        List.of(onField("a.B.g", "a.B.m", "a.B.m"), onField("a.B.h", "a.B.m", "a.B.m"));
+    assertThat(Baseline.extend(old, findings)).isEqualTo(old + "\nField a.B.h\n");
+  }
+}
