@@ -188,7 +188,7 @@ abstract class FleetRounds {
         .allSatisfy(finding -> assertThat(finding.variable()).isEqualTo("programs.Till.sold"));
 
     Outcome forgotten = run("fleet", "forget", "--store", store(), "--older-than", "0");
-    assertThat(forgotten.stdout()).contains("1 versions");
+    assertThat(forgotten.stdout()).contains("1 version.");
   }
 
   /** The largest share of a run's time in which a thread was to wait, in millionths. */
