@@ -13,8 +13,8 @@ import picocli.CommandLine.ParameterException;
 /** The entry of {@code redflag}. */
 public final class Main {
   private static final String OUT_OF_MEMORY =
-      "redflag: ran out of memory; give the command a larger heap by starting it as 'java"
-          + " -Xmx4g -jar redflag-cli.jar'.";
+      "redflag: ran out of memory; give the command a larger heap, for example with"
+          + " JAVA_TOOL_OPTIONS=-Xmx4g.";
 
   private Main() {}
 

@@ -91,12 +91,15 @@ class IneffectiveInputIT {
               rest() : release this
             class programs.Till
               * : monitors
+            class programs.Counters
+              main(*) : release arg2
             """);
     assertThat(run("--rules", rules).stderr())
         .contains(rules + ":2: the rule had no effect, because the class programs.Countres")
         .contains(rules + ":2: did you mean 'programs.Counters'?")
         .contains(rules + ":4: programs.Counters has no method hti() (did you mean 'hit()'?)")
         .contains(rules + ":6: java.util.zip.CRC32 has no method rest() (did you mean 'reset()'?)")
+        .contains(rules + ":10: no overload of programs.Counters.main has an arg2")
         .doesNotContain(rules + ":8");
   }
 
@@ -132,8 +135,11 @@ class IneffectiveInputIT {
   @Test
   void aLineStandsForItsConflictingAccesses() throws Exception {
     String pair = "--pair=" + LINE + "," + LINE;
+    String trace = directory.resolve("run.trace").toString();
+    run("--record", trace);
     for (Outcome outcome :
         List.of(
+            redflag("replay", "--detector=fullhb", pair, trace),
             run("--detector=fullhb", pair),
             run("--detector=racechaser", pair, "--budget=100%", "--delay=1000", "--seed=1"))) {
       assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.jdk;
 
+import dev.redflag.happensbefore.Action;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Point;
 import dev.redflag.happensbefore.Row;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -77,6 +79,15 @@ public final class RuleTargets {
     if (pattern.isRest() && row.point() == null) {
       return null;
     }
+    int argument = highestArgument(row);
+    if (argument > 0 && !pattern.isExact() && isAlwaysShorter(pattern, argument, methods)) {
+      return "no overload of "
+          + row.className()
+          + "."
+          + Excerpt.of(pattern.name())
+          + " has an arg"
+          + argument;
+    }
     boolean declared = false;
     boolean hasBody = false;
     for (MethodNode method : methods) {
@@ -98,6 +109,28 @@ public final class RuleTargets {
         + (hasBody
             ? " contains no '" + Excerpt.of(name(row.point())) + "'"
             : " is abstract or native; write the rule for a method that has a body");
+  }
+
+  private static int highestArgument(Row row) {
+    int highest = 0;
+    for (Action action : row.actions()) {
+      for (String object : action.objects()) {
+        highest = Math.max(highest, MethodPattern.argumentOf(object));
+      }
+    }
+    return highest;
+  }
+
+  /** Returns true if the method exists, but never with that many parameters. */
+  private static boolean isAlwaysShorter(
+      MethodPattern pattern, int count, List<MethodNode> methods) {
+    int most = -1;
+    for (MethodNode method : methods) {
+      if (isNamed(pattern, method)) {
+        most = Math.max(most, Type.getArgumentCount(method.desc));
+      }
+    }
+    return most >= 0 && most < count;
   }
 
   private static boolean isNamed(MethodPattern pattern, MethodNode method) {
