@@ -89,6 +89,9 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Newer ones need a newer JDK; what they write is the same. -->
     <format.version>1.28.0</format.version>
+    <!-- The profile "full" runs integration tests on all JDKs, and includes those tagged "full". -->
+    <jdk.scope>running</jdk.scope>
+    <full.excluded>full</full.excluded>
     <!-- Options of a module's own for its test JVM. -->
     <test.jvm></test.jvm>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
@@ -235,7 +238,9 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <excludedGroups>${full.excluded}</excludedGroups>
             <systemPropertyVariables>
+              <redflag.jdk.scope>${jdk.scope}</redflag.jdk.scope>
               <redflag.agent>${maven.multiModuleProjectDirectory}/redflag-agent/target/redflag.jar</redflag.agent>
             </systemPropertyVariables>
           </configuration>
@@ -330,6 +335,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <jdk.scope>all</jdk.scope>
+        <full.excluded>no-such-tag</full.excluded>
+      </properties>
+    </profile>
     <!-- What a module needs for Maven Central: a POM without a parent, sources and Javadoc. -->
     <profile>
       <id>published</id>

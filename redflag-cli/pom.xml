@@ -153,7 +153,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${excluded}</excludedGroups>
+          <excludedGroups>${excluded} | ${full.excluded}</excludedGroups>
         </configuration>
       </plugin>
     </plugins>
@@ -164,7 +164,7 @@
       <!-- mvn -P postgresql verify -pl redflag-cli -am: fetches a PostgreSQL and starts it. -->
       <id>postgresql</id>
       <properties>
-        <excluded></excluded>
+        <excluded>no-such-tag</excluded>
       </properties>
     </profile>
     <profile>

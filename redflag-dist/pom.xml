@@ -12,11 +12,6 @@
   <artifactId>redflag-dist</artifactId>
   <description>The archives that users install, and the tests that use them with real builds.</description>
 
-  <properties>
-    <!-- These tests take long or need Gradle; the profile "full" runs them. -->
-    <excluded>full</excluded>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
@@ -92,7 +87,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${excluded}</excludedGroups>
           <systemPropertyVariables>
             <dist.version>${project.version}</dist.version>
             <dist.maven>${maven.home}</dist.maven>
@@ -102,13 +96,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <excluded></excluded>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -2,6 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.redflag.testkit.jvm.Jdk;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
 /** Runs that a store in a file tells what to do, as a user has them. */
+@Tag("full")
 class FleetIT extends FleetRounds {
   @Override
   String store() {

@@ -2,6 +2,7 @@ package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.SeenSites;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No race that FastTrack finds in the corpus is missing from what Caper says may race, unless it
  * hangs on another one (Biswas and others, CC 2017, section 5.2).
  */
+@Tag("full")
 class CaperIT {
   /** Writes to an object before its unsafe publication: races that depend on that one. */
   private static final List<String> NOT_SHORTEST =

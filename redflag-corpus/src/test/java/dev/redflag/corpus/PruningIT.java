@@ -2,6 +2,7 @@ package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Javac;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Another number of them, and another first one: {@code -Dredflag.programs=2000
  * -Dredflag.programs.first=12345}.
  */
+@Tag("full")
 class PruningIT {
   private static final int COUNT = Integer.getInteger("redflag.programs", 120);
   private static final int FIRST = Integer.getInteger("redflag.programs.first", 0);

@@ -27,6 +27,9 @@ public record Jdk(Path home, int feature) {
   /** Restricts {@link #all} to one feature version, for example 21. */
   public static final String ONLY_PROPERTY = "redflag.jdk.only";
 
+  /** Restricts {@link #all} to the {@code running} JDK, or to the {@code others}. */
+  public static final String SCOPE_PROPERTY = "redflag.jdk.scope";
+
   private static final Path INSTALLED = Path.of("/usr/lib/jvm");
   private static final int OLDEST = 17;
   private static final Pattern VERSION =
@@ -48,7 +51,8 @@ public record Jdk(Path home, int feature) {
     }
     Integer only = Integer.getInteger(ONLY_PROPERTY);
     if (only == null) {
-      return List.copyOf(found.values());
+      String scope = System.getProperty(SCOPE_PROPERTY, "all");
+      return found.values().stream().filter(jdk -> !scope.equals(jdk.equals(running()) ? "others" : "running")).toList();
     }
     if (!found.containsKey(only)) {
       throw new IllegalStateException("JDK " + only + " is not among " + found.values());
