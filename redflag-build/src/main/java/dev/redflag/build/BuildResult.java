@@ -10,7 +10,7 @@ import dev.redflag.analysis.suppress.Baseline;
 import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.source.SourceRoots;
-import dev.redflag.report.text.Plural;
+import dev.redflag.text.Plural;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import java.io.IOException;

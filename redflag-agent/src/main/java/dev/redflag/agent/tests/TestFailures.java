@@ -1,11 +1,13 @@
 package dev.redflag.agent.tests;
 
+import java.util.stream.Stream;
+import dev.redflag.runtime.thread.Work;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.report.text.FindingText;
-import dev.redflag.report.text.Plural;
+import dev.redflag.text.Plural;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.TestCase;
 import java.util.ArrayList;
@@ -68,7 +70,7 @@ public final class TestFailures {
     races.stream()
         .filter(race -> race.finding().id().equals(lead))
         .findFirst()
-        .ifPresent(race -> error.setStackTrace(traceOf(race.record())));
+        .ifPresent(race -> error.setStackTrace(traceOf(race.record(), test)));
     return error;
   }
 
@@ -84,13 +86,31 @@ public final class TestFailures {
     return out.toString();
   }
 
-  /** The stack trace of the access, so that an IDE opens the racing line. */
-  private static StackTraceElement[] traceOf(RaceRecord record) {
-    StackTraceElement[] stack = record.current().stack();
-    StackTraceElement[] own =
-        Arrays.stream(stack)
-            .filter(frame -> !Frames.isFramework(frame.getClassName()))
-            .toArray(StackTraceElement[]::new);
-    return own.length == 0 ? stack : own;
+  /**
+   * Returns the frames of the access, followed by that of the test method. IDEs and build tools
+   * take the failure's location and the test's name from them.
+   */
+  private static StackTraceElement[] traceOf(RaceRecord record, TestCase test) {
+    String[] name = test.name().split("#", 2);
+    List<StackTraceElement> trace = new ArrayList<>();
+    for (StackTraceElement frame : record.current().stack()) {
+      if (!Frames.isFramework(frame.getClassName()) && !frame.getClassName().equals(name[0])) {
+        trace.add(frame);
+      }
+    }
+    String method = name.length == 2 ? name[1] : "<class>";
+    Work work = record.attribution().current();
+    Throwable submission = work == null ? null : work.submission();
+    trace.add(
+        Stream.of(
+                record.current().stack(),
+                submission == null ? new StackTraceElement[0] : submission.getStackTrace(),
+                record.current().threadCreation(),
+                record.earlier().stack())
+            .flatMap(Arrays::stream)
+            .filter(frame -> frame.getClassName().equals(name[0]) && frame.getMethodName().equals(method))
+            .findFirst()
+            .orElse(new StackTraceElement(name[0], method, null, -1)));
+    return trace.toArray(new StackTraceElement[0]);
   }
 }

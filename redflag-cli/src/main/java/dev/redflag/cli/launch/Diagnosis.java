@@ -13,7 +13,7 @@ import dev.redflag.cli.ExitStatus;
 import dev.redflag.cli.launch.Launch.Trial;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.SessionFolder;
-import dev.redflag.report.text.Plural;
+import dev.redflag.text.Plural;
 import dev.redflag.report.text.RunText;
 import java.io.File;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.FoldedStack;
-import dev.redflag.report.text.Plural;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

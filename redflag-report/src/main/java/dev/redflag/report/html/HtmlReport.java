@@ -4,7 +4,7 @@ import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
-import dev.redflag.report.text.Plural;
+import dev.redflag.text.Plural;
 import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.Writer;

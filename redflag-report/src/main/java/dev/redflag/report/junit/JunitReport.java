@@ -5,7 +5,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.report.text.FindingText;
-import dev.redflag.report.text.Plural;
+import dev.redflag.text.Plural;
 import dev.redflag.report.text.RunText;
 import java.io.IOException;
 import java.io.Writer;

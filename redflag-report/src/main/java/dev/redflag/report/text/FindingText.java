@@ -1,5 +1,6 @@
 package dev.redflag.report.text;
 
+import dev.redflag.text.Plural;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;

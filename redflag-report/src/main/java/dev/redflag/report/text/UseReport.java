@@ -1,5 +1,6 @@
 package dev.redflag.report.text;
 
+import dev.redflag.text.Plural;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.suppress.SuppressionUse;
 import java.util.List;
