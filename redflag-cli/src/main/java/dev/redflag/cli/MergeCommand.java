@@ -19,7 +19,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "merge",
     header = "Merges session files into one.",
-    description = {"A race that occurs in several files becomes one finding, and its counts are added.", ""},
+    description = {
+      "A race that occurs in several files becomes one finding, and its counts are added.",
+      ""
+    },
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {

@@ -2,7 +2,6 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.redflag.testkit.jvm.Jdk;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs that a store in a file tells what to do, as a user has them. */
@@ -104,7 +104,7 @@ class FleetIT extends FleetRounds {
             "  }",
             "}",
             "class Other { public static void main(String[] arguments) {} }"));
-    String[] run = {"run", "--store", store(), "--", java, source.toString()};
+    String[] run = {"run", "--store", store(), "--budget", "4%", "--", java, source.toString()};
     Outcome first = run(run);
     assertThat(first.stderr()).isEmpty();
     assertThat(first.status()).isZero();

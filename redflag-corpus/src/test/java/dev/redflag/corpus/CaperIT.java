@@ -2,7 +2,6 @@ package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.SeenSites;
@@ -17,6 +16,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.PossibleRaces;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

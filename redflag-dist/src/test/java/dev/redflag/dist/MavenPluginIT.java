@@ -25,7 +25,7 @@ class MavenPluginIT {
             "was submitted at:")
         .doesNotContain("startsThePool");
     assertThat(log)
-.containsPattern("CartTest.addsConcurrently:\\d+ Data race on com.acme.Cart.total")
+        .containsPattern("CartTest.addsConcurrently:\\d+ Data race on com.acme.Cart.total")
         .containsOnlyOnce("Redflag: dependency logback-classic-1.5.18.jar has ")
         .doesNotContain("Variable: org.h2");
     assertThat(shop.namedTests(Maven.REPORT))

@@ -2,14 +2,14 @@ package dev.redflag.gradle;
 
 import org.gradle.api.Plugin;
 import org.gradle.api.Project;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the test tasks of a project and its subprojects for data races. The outermost project that
  * applies the plugin has the report of all of them.
  */
 public final class RedflagPlugin implements Plugin<Project> {
-  private @Nullable CheckedProjects projects;
+  /** The extra property under which a project passes its group on to its subprojects. */
+  private static final String GROUP = "dev.redflag.projects";
 
   /** Creates the plugin. */
   public RedflagPlugin() {}
@@ -18,15 +18,14 @@ public final class RedflagPlugin implements Plugin<Project> {
   public void apply(Project project) {
     RedflagExtension extension = project.getExtensions().create("redflag", RedflagExtension.class);
     Project parent = project.getParent();
-    RedflagPlugin ofParent =
-        parent == null ? null : parent.getPlugins().findPlugin(RedflagPlugin.class);
-    CheckedProjects group = ofParent == null ? null : ofParent.projects;
-    if (parent != null && group != null) {
+    CheckedProjects group;
+    if (parent != null && parent.findProperty(GROUP) instanceof CheckedProjects ofParent) {
+      group = ofParent;
       inherit(extension, parent.getExtensions().getByType(RedflagExtension.class));
     } else {
       group = new CheckedProjects(project);
     }
-    projects = group;
+    project.getExtensions().getExtraProperties().set(GROUP, group);
     group.add(project, extension);
     project
         .getChildProjects()

@@ -1,20 +1,20 @@
 package dev.redflag.agent.tests;
 
-import java.util.stream.Stream;
-import dev.redflag.runtime.thread.Work;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.report.text.FindingText;
-import dev.redflag.text.Plural;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.thread.Work;
+import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the findings of running tests, and creates their failures. Safe for several threads. */
@@ -108,7 +108,9 @@ public final class TestFailures {
                 record.current().threadCreation(),
                 record.earlier().stack())
             .flatMap(Arrays::stream)
-            .filter(frame -> frame.getClassName().equals(name[0]) && frame.getMethodName().equals(method))
+            .filter(
+                frame ->
+                    frame.getClassName().equals(name[0]) && frame.getMethodName().equals(method))
             .findFirst()
             .orElse(new StackTraceElement(name[0], method, null, -1)));
     return trace.toArray(new StackTraceElement[0]);

@@ -257,6 +257,7 @@ public final class FleetRun {
         SeenSites.add(seen, observe.seen());
       }
       Map<Option, String> options = new EnumMap<>(given);
+      options.keySet().removeAll(List.of(Option.BUDGET, Option.DELAY, Option.SEED)); // racechaser's
       options.put(Option.DETECTOR, "caper");
       options.put(Option.PAIRS, pairs.toString());
       return new Launch(options, command)

@@ -5,8 +5,8 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.cli.ExitStatus;
 import dev.redflag.report.text.Colors;
-import dev.redflag.text.Plural;
 import dev.redflag.report.text.RunText;
+import dev.redflag.text.Plural;
 import org.jspecify.annotations.NullMarked;
 
 /**

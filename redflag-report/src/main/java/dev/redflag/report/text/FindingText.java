@@ -1,6 +1,5 @@
 package dev.redflag.report.text;
 
-import dev.redflag.text.Plural;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
@@ -9,6 +8,7 @@ import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.text.Plural;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

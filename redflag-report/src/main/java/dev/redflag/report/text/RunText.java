@@ -1,6 +1,5 @@
 package dev.redflag.report.text;
 
-import dev.redflag.text.Plural;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Frames;
@@ -10,6 +9,7 @@ import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

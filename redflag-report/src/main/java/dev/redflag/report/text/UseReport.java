@@ -1,8 +1,8 @@
 package dev.redflag.report.text;
 
-import dev.redflag.text.Plural;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.suppress.SuppressionUse;
+import dev.redflag.text.Plural;
 import java.util.List;
 
 /** What a user reads of the suppressions of a run: those that are of no use, or all. */

@@ -52,7 +52,9 @@ public record Jdk(Path home, int feature) {
     Integer only = Integer.getInteger(ONLY_PROPERTY);
     if (only == null) {
       String scope = System.getProperty(SCOPE_PROPERTY, "all");
-      return found.values().stream().filter(jdk -> !scope.equals(jdk.equals(running()) ? "others" : "running")).toList();
+      return found.values().stream()
+          .filter(jdk -> !scope.equals(jdk.equals(running()) ? "others" : "running"))
+          .toList();
     }
     if (!found.containsKey(only)) {
       throw new IllegalStateException("JDK " + only + " is not among " + found.values());
