@@ -280,7 +280,7 @@ class FleetIT extends FleetRounds {
         .isEqualTo("redflag: the store has no program 'shop', only none.jar.\n");
     outcome = run("run", "--program", "shop", "--", java, "Main");
     assertThat(outcome.status()).isEqualTo(64);
-    assertThat(outcome.stderr()).contains("option 'program' requires option 'store'");
+    assertThat(outcome.stderr()).contains("option 'program' needs option 'store'");
   }
 
   @Test
@@ -307,7 +307,7 @@ class FleetIT extends FleetRounds {
         .startsWith("60 runs, 4 JVMs at a time: ")
         .containsPattern("chased one of 26 pairs, 0 failed\\n +[0-9.,]+ runs per second")
         .contains("  races: 1 of 1 proved, half of these by run ")
-        .contains("  rows: 60 runs, 26 pairs, 8 sites, 1 findings");
+        .contains("  rows: 60 runs, 26 pairs, 8 sites, 1 finding");
     outcome = run(simulate);
     assertThat(outcome.status()).isEqualTo(64);
     assertThat(outcome.stderr()).contains("use an empty store").hasLineCount(1);
