@@ -126,7 +126,9 @@ class OwnRulesIT {
             new Outcome(
                 0,
                 "4 false\n",
-                "Redflag: detection is off: " + rules + ":4: Unknown verb acquires.\n"));
+                "Redflag: detection is off: "
+                    + rules
+                    + ":4: Unknown verb acquires (did you mean 'acquire'?).\n"));
   }
 
   @Test
