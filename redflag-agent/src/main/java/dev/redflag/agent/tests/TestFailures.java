@@ -11,7 +11,7 @@ import dev.redflag.runtime.thread.Work;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ public final class TestFailures {
 
   private record Race(RaceRecord record, Finding finding) {}
 
-  private final Map<TestCase, List<Race>> ofRunning = new IdentityHashMap<>();
+  private final Map<TestCase, List<Race>> ofRunning = new HashMap<>();
   private volatile boolean enabled;
 
   /**

@@ -32,7 +32,7 @@ final class Overview {
 
   private final List<RaceGroup> groups;
   private final Map<String, List<Row>> tables = new LinkedHashMap<>();
-  private final Map<RaceGroup, StringBuilder> keys = new IdentityHashMap<>();
+  private final IdentityHashMap<RaceGroup, StringBuilder> keys = new IdentityHashMap<>();
   private int rows;
 
   Overview(List<RaceGroup> groups) {
