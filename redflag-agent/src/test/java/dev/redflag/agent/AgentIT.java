@@ -265,7 +265,7 @@ class AgentIT {
     assertThat(Findings.read(json).findings()).isEmpty();
     assertThat(Findings.read(json).coverage().untouched())
         .extracting(Findings.Untouched::reason)
-        .containsExactly("not watched, by the suppression 'nomonitor " + line + "'");
+        .containsExactly("not checked, because of the suppression 'nomonitor " + line + "'");
   }
 
   /** Of primitives what was written, read and replaced; of texts nothing. */
@@ -453,7 +453,7 @@ class AgentIT {
   void whatCannotBeWrittenThereIsWovenAllTheSame() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "kept");
     assertThat(watched("classdumpdir=" + file).run("programs.Racy").stderr())
-        .startsWith("Redflag: cannot write woven classes into '" + file + "' (")
+        .startsWith("Redflag: cannot write instrumented classes to '" + file + "' (")
         .contains("Variable: programs.Racy.shared")
         .containsOnlyOnce("cannot write woven classes");
     assertThat(file).hasContent("kept");

@@ -17,9 +17,9 @@ public final class CommandException extends Exception {
   public static CommandException ofTemporaryFolder(IOException e) {
     return new CommandException(
         ExitStatus.WRONG_USE,
-        "cannot use the folder for temporary files ("
+        "cannot use the temporary directory ("
             + e
-            + "); name another one by JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
+            + "); choose another one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
   }
 
   /** See {@link ExitStatus}. */

@@ -110,7 +110,8 @@ final class ReportCommand implements Callable<Integer> {
     for (Path root : sourceRoots) {
       if (!Files.isDirectory(root)) {
         throw new CommandException(
-            ExitStatus.WRONG_USE, "the source root '" + root + "' is no folder; check its path");
+            ExitStatus.WRONG_USE,
+            "the source root '" + root + "' is not a directory; check its path");
       }
     }
     return new SessionReport(

@@ -348,9 +348,9 @@ class LaunchIT {
     assertThat(outcome.said())
         .filteredOn(line -> !line.startsWith("WARNING: java.io.tmpdir")) // newer JDKs' own
         .singleElement(STRING)
-        .startsWith("redflag: cannot use the folder for temporary files (")
+        .startsWith("redflag: cannot use the temporary directory (")
         .contains(folder.resolve("none").toString())
-        .endsWith("; name another one by JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR.");
+        .endsWith("; choose another one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR.");
   }
 
   @Test

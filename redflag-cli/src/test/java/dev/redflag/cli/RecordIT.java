@@ -141,6 +141,7 @@ class RecordIT {
     Outcome run =
         redflag("run", "--record", "/proc/none/trace", "--", jdk.java().toString(), "-version");
     assertThat(run.status()).isEqualTo(64);
-    assertThat(run.stderr()).isEqualTo("redflag: cannot make the folder of '/proc/none/trace'.\n");
+    assertThat(run.stderr())
+        .isEqualTo("redflag: cannot create the directory of '/proc/none/trace'.\n");
   }
 }

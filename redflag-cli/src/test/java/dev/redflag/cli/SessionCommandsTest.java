@@ -146,7 +146,7 @@ class SessionCommandsTest {
         .contains("\"uri\": \"src/a/B.java\"");
     assertThat(redflag("report", "--out", report, "--source-root", none, one)).isEqualTo(64);
     assertThat(err.toString())
-        .isEqualTo("redflag: the source root '" + none + "' is no folder; check its path.\n");
+        .isEqualTo("redflag: the source root '" + none + "' is not a directory; check its path.\n");
   }
 
   @Test

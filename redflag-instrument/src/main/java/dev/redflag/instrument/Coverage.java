@@ -18,8 +18,8 @@ public final class Coverage {
   public record Untouched(String className, String reason) {
     /** Returns true if the reason is an internal error, not a limit or a property of the class. */
     public boolean failed() {
-      return reason.contains("could not be woven: ")
-          || reason.startsWith("weaving failed")
+      return reason.contains("could not be instrumented: ")
+          || reason.startsWith("instrumentation failed")
           || reason.startsWith("the JVM refused");
     }
   }

@@ -108,7 +108,7 @@ public final class Instrumenter {
     } catch (IllegalArgumentException e) {
       coverage.untouched(className, "its class file is not understood: " + e.getMessage());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      coverage.untouched(className, "it could not be woven: " + e);
+      coverage.untouched(className, "it could not be instrumented: " + e);
     }
     return null;
   }
@@ -141,7 +141,7 @@ public final class Instrumenter {
     try {
       return weave(bytes, plan, false);
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      coverage.untouched(className, "a method reference could not be woven: " + e);
+      coverage.untouched(className, "a method reference could not be instrumented: " + e);
       return null;
     }
   }

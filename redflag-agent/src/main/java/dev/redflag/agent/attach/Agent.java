@@ -184,7 +184,7 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
   private synchronized void sample(Path folder, Instrumentation instrumentation) {
     if (report != null && sampler == null) {
       Sampler.refuse(
-          folder, "runs with Redflag already; redflag dump tells what it has found so far");
+          folder, "already runs with Redflag; redflag dump shows what it has found so far");
       return;
     }
     try {

@@ -113,7 +113,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
               : EscapeWeaver.Kind.UNMARKED,
           bytes);
     } catch (Throwable error) {
-      giveUp(name.replace('/', '.'), "weaving failed with " + error);
+      giveUp(name.replace('/', '.'), "instrumentation failed with " + error);
       return null;
     }
   }
@@ -155,7 +155,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   void giveUp(String className, String reason) {
     try {
       coverage.untouched(className, reason);
-      shareEverything(className + " could not be woven");
+      shareEverything(className + " could not be instrumented");
     } catch (Throwable again) { // no memory, no stack
       Escape.shareEverything();
     }
@@ -183,7 +183,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
           .weave(bytes, EscapeWeaver.Kind.HIDDEN, EscapeWeaver.Chosen.NONE, counted)
           .bytes();
     } catch (RuntimeException error) {
-      giveUp("a hidden class of " + host.getName(), "weaving failed with " + error);
+      giveUp("a hidden class of " + host.getName(), "instrumentation failed with " + error);
       return null;
     }
   }

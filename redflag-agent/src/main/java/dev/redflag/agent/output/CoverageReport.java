@@ -39,13 +39,14 @@ final class CoverageReport {
       Instrumentation instrumentation) {
     List<Untouched> untouched = new ArrayList<>();
     for (Suppression line : suppressions.unwatched()) {
-      untouched.add(new Untouched(line.name(), "not watched, by the suppression '" + line + "'"));
+      untouched.add(
+          new Untouched(line.name(), "not checked, because of the suppression '" + line + "'"));
     }
     for (HiddenState.Rule rule : toolState.used()) {
       untouched.add(
           new Untouched(
               rule.what(),
-              "not watched at "
+              "not checked at "
                   + rule.uses()
                   + (rule.uses() == 1 ? " place" : " places")
                   + ", by the rule '"

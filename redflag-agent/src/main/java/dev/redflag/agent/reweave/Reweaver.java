@@ -123,7 +123,7 @@ public final class Reweaver implements ClassFileTransformer {
       }
       return result;
     } catch (Throwable error) {
-      failed(name, "it could not be woven: " + error);
+      failed(name, "it could not be instrumented: " + error);
       return null;
     } finally {
       if (redefined == null) {
@@ -240,7 +240,8 @@ public final class Reweaver implements ClassFileTransformer {
         synchronized (restored) {
           restored.remove(classes.get(0));
         }
-        selector.refused(classes.get(0).getName(), "the JVM refused the woven class: " + refused);
+        selector.refused(
+            classes.get(0).getName(), "the JVM refused the instrumented class: " + refused);
         return 0;
       }
       return batch(classes.subList(0, half)) + batch(classes.subList(half, classes.size()));

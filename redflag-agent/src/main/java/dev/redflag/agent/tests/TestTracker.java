@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class TestTracker implements TestListener {
   private record Running(TestCase test, @Nullable Work before) {}
 
-  private interface Step<T extends @Nullable Object> {
-    T run(ThreadState t) throws ReflectiveOperationException;
+  private interface Step<T> {
+    @Nullable T run(ThreadState t) throws ReflectiveOperationException;
   }
 
   private final TestFailures failures;
@@ -114,7 +114,7 @@ final class TestTracker implements TestListener {
   }
 
   /** Runs a step with the hooks off, so that its locks do not order the program's threads. */
-  private static <T extends @Nullable Object> @Nullable T unobserved(Step<T> step) {
+  private static <T> @Nullable T unobserved(Step<T> step) {
     ThreadState t = Threads.current();
     boolean before = t.inRuntime;
     t.inRuntime = true;

@@ -35,11 +35,11 @@ public final class ClassDump {
       if (!told) {
         told = true;
         warnings.accept(
-            "cannot write woven classes into '"
+            "cannot write instrumented classes to '"
                 + folder
                 + "' ("
                 + e
-                + "); they are watched all the same.");
+                + "); they are still checked.");
       }
     }
   }

@@ -135,7 +135,7 @@ public final class HookTransformer implements ClassFileTransformer {
 
   private void failed(String name, Throwable error) {
     try {
-      coverage.untouched(name.replace('/', '.'), "weaving failed with " + error);
+      coverage.untouched(name.replace('/', '.'), "instrumentation failed with " + error);
     } catch (Throwable again) {
       // Out of memory or stack: the class is loaded as it is, and no more can be done.
     }

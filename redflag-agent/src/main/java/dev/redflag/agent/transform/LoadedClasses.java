@@ -68,7 +68,8 @@ public final class LoadedClasses {
           retransform(List.of(one));
         }
       } else {
-        coverage.untouched(classes.get(0).getName(), "the JVM refused the woven class: " + refused);
+        coverage.untouched(
+            classes.get(0).getName(), "the JVM refused the instrumented class: " + refused);
       }
     }
   }

@@ -47,7 +47,7 @@ class EveryModeIT {
       assertThat(watched.status()).as("%s: %s", jdk, watched.stderr()).isZero();
       assertThat(watched.stderr())
           .contains("to standard error")
-          .doesNotContain("detection is off", "could not be woven");
+          .doesNotContain("detection is off", "could not be instrumented");
       assertThat(withoutThreads(watched)).as("%s", jdk).isEqualTo(withoutThreads(plain));
     }
   }

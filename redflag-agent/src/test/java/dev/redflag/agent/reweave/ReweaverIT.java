@@ -49,7 +49,7 @@ class ReweaverIT {
             "reweaves 2",
             "disarmed: 0 hooks",
             "as it was: true",
-            "refused programs.Reweaving$Refused: the JVM refused the woven class:"
+            "refused programs.Reweaving$Refused: the JVM refused the instrumented class:"
                 + " java.lang.UnsupportedOperation",
             "reweaves 1",
             "one refused: 1 hooks",
@@ -59,7 +59,7 @@ class ReweaverIT {
             "as it was: true",
             "reweaves 1",
             "detached for good: 0 hooks",
-            "refused programs.Reweaving$Refused: the JVM refused the woven class:"
+            "refused programs.Reweaving$Refused: the JVM refused the instrumented class:"
                 + " java.lang.UnsupportedOperation",
             "left with hooks: 1",
             "one keeps them: 1 hooks",

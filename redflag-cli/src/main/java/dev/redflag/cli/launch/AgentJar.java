@@ -33,7 +33,8 @@ final class AgentJar {
     try {
       return Path.of(AgentJar.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new CommandException(ExitStatus.NOT_ATTACHED, "cannot tell where redflag itself is");
+      throw new CommandException(
+          ExitStatus.NOT_ATTACHED, "cannot find the directory of redflag-cli.jar");
     }
   }
 

@@ -151,7 +151,7 @@ final class Costs {
               : "the JVM has no Flight Recorder (module jdk.jfr)");
     }
     if (samples < ENOUGH) {
-      return "What costs most: not known, the run was too short to tell ("
+      return "What costs most: not known, the run was too short ("
           + samples
           + " samples of running threads; "
           + ENOUGH
@@ -161,7 +161,7 @@ final class Costs {
         + samples
         + " samples of running threads: checks "
         + percent(checking)
-        + ", weaving classes and reporting "
+        + ", instrumenting classes and reporting "
         + percent(weaving)
         + ", the program and checks that are part of its compiled code "
         + percent(samples - checking - weaving);

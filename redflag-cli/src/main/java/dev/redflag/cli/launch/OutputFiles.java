@@ -40,7 +40,8 @@ public final class OutputFiles {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
     } catch (IOException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, "cannot make the folder of '" + name + "'");
+      throw new CommandException(
+          ExitStatus.WRONG_USE, "cannot create the directory of '" + name + "'");
     }
     boolean isNew = !Files.exists(file);
     if (!isNew && !Files.isRegularFile(file) && !Files.isDirectory(file)) {

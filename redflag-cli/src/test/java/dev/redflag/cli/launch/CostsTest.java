@@ -73,7 +73,7 @@ class CostsTest {
     samples(99, "dev.redflag.runtime.X", "com.acme.A");
     assertThat(costs.summary())
         .isEqualTo(
-            "What costs most: not known, the run was too short to tell (99 samples of running"
+            "What costs most: not known, the run was too short (99 samples of running"
                 + " threads; 100 are needed)");
     assertThat(costs.lines()).isEmpty();
   }

@@ -100,10 +100,13 @@ public final class SarifReport {
     List<Notice> notices =
         new ArrayList<>(run.notices().subList(0, Math.min(run.notices().size(), MAX_NOTICES)));
     if (written < run.open()) {
-      String format =
-          "The %,d most important of %,d findings are in this file; the JSON report has all.";
-      notices.add(
-          new Notice(Notice.Kind.WARNING, String.format(Locale.ROOT, format, written, run.open())));
+      String text =
+          String.format(
+              Locale.ROOT,
+              "The %,d most important of %,d findings are in this file; the JSON report has all.",
+              written,
+              run.open());
+      notices.add(new Notice(Notice.Kind.WARNING, text));
     }
     out.name("invocations").beginArray().beginObject();
     out.name("executionSuccessful").value(run.notices().stream().noneMatch(SarifReport::isError));
