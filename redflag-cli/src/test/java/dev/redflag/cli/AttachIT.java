@@ -239,7 +239,7 @@ class AttachIT {
     assertThat(outcome.status()).isEqualTo(69);
     assertThat(outcome.stdout()).isEmpty();
     assertThat(outcome.stderr())
-        .contains("runs with Redflag already; redflag dump tells")
+        .contains("already runs with Redflag; redflag dump shows")
         .hasLineCount(1);
   }
 

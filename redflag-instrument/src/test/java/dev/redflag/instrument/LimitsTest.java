@@ -199,7 +199,7 @@ class LimitsTest {
     assertThat(coverage.untouchedClasses()).isEqualTo(2);
     assertThat(warnings)
         .containsExactly(
-            "shape.Newest is not watched: its class file is not understood: version "
+            "shape.Newest is not checked: its class file is not understood: version "
                 + (newest + 1)
                 + " is newer than "
                 + newest);
