@@ -2,6 +2,7 @@ package dev.redflag.instrument;
 
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.UnmodelledMethods;
+import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +23,8 @@ public final class Scope {
     UNTOUCHED
   }
 
-  /** Our own classes, and the barrier that orders the tests' programs invisibly. */
-  private static final NamePattern OURS =
-      NamePattern.of(
-          "java.redflag.*:dev.redflag.runtime.*:dev.redflag.detectors.*:dev.redflag.happensbefore.*"
-              + ":dev.redflag.instrument.*:dev.redflag.analysis.*:dev.redflag.report.*"
-              + ":dev.redflag.trace.*:dev.redflag.agent.*:dev.redflag.cli.*"
-              + ":dev.redflag.invisible.*:dev.redflag.shaded.*:dev.redflag.text.*");
+  /** The package of the barrier that orders the tests' programs invisibly. */
+  private static final String INVISIBLE = "dev.redflag.invisible.";
 
   /** Excluded from checking unless an include names them: test frameworks, build tools, agents. */
   private static final NamePattern FRAMEWORKS =
@@ -125,7 +121,7 @@ public final class Scope {
    * @param className its binary name, with dots
    */
   public Verdict of(String className) {
-    if (OURS.matches(className)) {
+    if (OwnPackages.contains(className) || className.startsWith(INVISIBLE)) {
       return Verdict.UNTOUCHED;
     }
     boolean included =

@@ -6,6 +6,7 @@ import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.SiteName;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,10 +18,6 @@ import java.util.Map;
 
 /** Makes findings of race records, and one list of many. */
 public final class Findings {
-  private static final String[] OURS = {
-    "java.redflag.", "dev.redflag.runtime.", "dev.redflag.detectors.", "dev.redflag.agent."
-  };
-
   private static final String SOURCE_LAUNCHER = "com.sun.tools.javac.launcher.";
 
   /** The surest first, of several accuracies the best. */
@@ -92,7 +89,7 @@ public final class Findings {
   private static StackTraceElement[] withoutStart(StackTraceElement[] stack) {
     int from = 0;
     while (from < stack.length - 1
-        && (isOurs(stack[from].getClassName())
+        && (OwnPackages.contains(stack[from].getClassName())
             || stack[from].getClassName().equals("java.lang.Thread"))) {
       from++;
     }
@@ -104,7 +101,7 @@ public final class Findings {
     int end = withoutLauncher(stack);
     List<String> frames = new ArrayList<>(end);
     for (int i = 0; i < end; i++) {
-      if (!isOurs(stack[i].getClassName())) {
+      if (!OwnPackages.contains(stack[i].getClassName())) {
         frames.add(frame(stack[i]));
       }
     }
@@ -126,15 +123,6 @@ public final class Findings {
     return className.startsWith(SOURCE_LAUNCHER)
         || className.startsWith("java.lang.reflect.")
         || className.startsWith("jdk.internal.reflect.");
-  }
-
-  private static boolean isOurs(String className) {
-    for (String prefix : OURS) {
-      if (className.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Returns a frame as findings show it. */

@@ -1,5 +1,6 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.runtime.thread.OwnPackages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +22,6 @@ final class Costs {
   /** Fewer say nothing. */
   private static final int ENOUGH = 100;
 
-  private static final List<String> CHECKS =
-      List.of("java.redflag.", "dev.redflag.runtime.", "dev.redflag.detectors.");
   private static final String OURS = "dev.redflag.";
   private static final List<String> JDK = List.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
 
@@ -108,7 +107,7 @@ final class Costs {
       String className = frames.get(i).className();
       if (isOurs(className)) {
         outer = i + 1;
-        hook = startsWithAny(className, CHECKS);
+        hook = OwnPackages.isRuntime(className);
       } else if (outer > 0 || !startsWithAny(className, JDK)) {
         break;
       }
@@ -125,7 +124,7 @@ final class Costs {
   }
 
   private static boolean isOurs(String className) {
-    return className.startsWith(OURS) || startsWithAny(className, CHECKS);
+    return className.startsWith(OURS) || OwnPackages.isRuntime(className);
   }
 
   private static boolean startsWithAny(String className, List<String> prefixes) {

@@ -7,6 +7,7 @@ import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
+import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Threads;
 
 /**
@@ -180,9 +181,6 @@ final class RedHanded {
   }
 
   private static boolean isWaiting(String className) {
-    return className.equals("java.lang.Object")
-        || className.startsWith("dev.redflag.runtime.")
-        || className.startsWith("dev.redflag.detectors.")
-        || className.startsWith("java.redflag.");
+    return className.equals("java.lang.Object") || OwnPackages.isRuntime(className);
   }
 }

@@ -19,19 +19,12 @@ public final class CallChain extends Throwable {
   public StackTraceElement[] frames() {
     StackTraceElement[] all = getStackTrace();
     int from = 0;
-    while (from < all.length && isOurs(all[from].getClassName())) {
+    while (from < all.length && OwnPackages.contains(all[from].getClassName())) {
       from++;
     }
     int n = Math.min(all.length - from, MAX_FRAMES);
     StackTraceElement[] frames = new StackTraceElement[n];
     System.arraycopy(all, from, frames, 0, n);
     return frames;
-  }
-
-  private static boolean isOurs(String className) {
-    return className.startsWith("java.redflag.")
-        || className.startsWith("dev.redflag.runtime.")
-        || className.startsWith("dev.redflag.instrument.") // between two hooks
-        || className.startsWith("dev.redflag.detectors.");
   }
 }

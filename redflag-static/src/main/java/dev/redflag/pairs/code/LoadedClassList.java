@@ -1,11 +1,11 @@
 package dev.redflag.pairs.code;
 
+import dev.redflag.runtime.thread.OwnPackages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -13,20 +13,6 @@ import java.util.regex.Pattern;
 public final class LoadedClassList {
   private static final Pattern OPENED = Pattern.compile("(\\[[^]]*])*\\s*opened: .*");
   private static final String FROM_JDK = " source: jrt:/";
-
-  /** Packages of the agent's jar. */
-  private static final List<String> OWN =
-      List.of(
-          "java.redflag.",
-          "dev.redflag.agent.",
-          "dev.redflag.analysis.",
-          "dev.redflag.detectors.",
-          "dev.redflag.happensbefore.",
-          "dev.redflag.text.",
-          "dev.redflag.instrument.",
-          "dev.redflag.report.",
-          "dev.redflag.runtime.",
-          "dev.redflag.shaded.");
 
   private LoadedClassList() {}
 
@@ -47,7 +33,7 @@ public final class LoadedClassList {
           && name.indexOf('/') < 0
           && !OPENED.matcher(line).matches()
           && !line.contains(FROM_JDK)
-          && OWN.stream().noneMatch(name::startsWith)) {
+          && !OwnPackages.contains(name)) {
         names.add(name.replace('.', '/'));
       }
     }
