@@ -1,9 +1,9 @@
 package programs;
 
-import dev.redflag.agent.reweave.Reweaver;
-import dev.redflag.agent.reweave.SiteSelector;
-import dev.redflag.instrument.sites.AccessSite;
-import dev.redflag.runtime.sampling.SiteProbe;
+import dev.redflag.agent.mode.reweave.Reweaver;
+import dev.redflag.agent.mode.reweave.SiteSelector;
+import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.runtime.mode.sampling.SiteProbe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;

@@ -1,6 +1,6 @@
 package java.redflag;
 
-import dev.redflag.runtime.escape.Escape;
+import dev.redflag.runtime.mode.escape.Escape;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 import jdk.internal.vm.annotation.Stable;

@@ -1,7 +1,5 @@
 package java.redflag;
 
-import dev.redflag.runtime.bulk.BulkCalls;
-import dev.redflag.runtime.bulk.LockedArrays;
 import dev.redflag.runtime.hook.AccessHooks;
 import dev.redflag.runtime.hook.AtomicValueHooks;
 import dev.redflag.runtime.hook.CallHooks;
@@ -16,12 +14,14 @@ import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.hook.UnmodelledHooks;
-import dev.redflag.runtime.rule.Stamps;
+import dev.redflag.runtime.jdk.arrays.BulkCalls;
+import dev.redflag.runtime.jdk.arrays.LockedArrays;
+import dev.redflag.runtime.jdk.objects.CallReceivers;
+import dev.redflag.runtime.jdk.objects.LocalIterators;
+import dev.redflag.runtime.jdk.objects.StateCalls;
+import dev.redflag.runtime.jdk.objects.ValueCalls;
+import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.state.CallReceivers;
-import dev.redflag.runtime.state.LocalIterators;
-import dev.redflag.runtime.state.StateCalls;
-import dev.redflag.runtime.state.ValueCalls;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;

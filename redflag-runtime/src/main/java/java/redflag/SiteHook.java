@@ -1,6 +1,6 @@
 package java.redflag;
 
-import dev.redflag.runtime.sampling.SiteProbe;
+import dev.redflag.runtime.mode.sampling.SiteProbe;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 

@@ -4,7 +4,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.session.SessionInput;
 import dev.redflag.report.binary.SessionWriter;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

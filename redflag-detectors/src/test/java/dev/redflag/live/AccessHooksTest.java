@@ -2,9 +2,9 @@ package dev.redflag.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.bulk.BulkEffect;
-import dev.redflag.runtime.bulk.BulkEffects;
-import dev.redflag.runtime.bulk.RangeForm;
+import dev.redflag.runtime.jdk.arrays.BulkEffect;
+import dev.redflag.runtime.jdk.arrays.BulkEffects;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;

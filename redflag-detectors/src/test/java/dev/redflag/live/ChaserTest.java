@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.detectors.racechaser.Chaser;
 import dev.redflag.detectors.racechaser.ChaserSettings;
+import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.runtime.mode.sampling.Clock;
+import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.runtime.mode.sampling.ThreadMethods;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.sampling.ArmedSite;
-import dev.redflag.runtime.sampling.Clock;
-import dev.redflag.runtime.sampling.HeldLocks;
-import dev.redflag.runtime.sampling.ThreadMethods;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.detectors.datacollider.ColliderSettings;
+import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.runtime.mode.sampling.HeldLocks;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.sampling.ArmedSite;
-import dev.redflag.runtime.sampling.HeldLocks;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.redflag.detectors.datacollider.Danger;
-import dev.redflag.runtime.lockfree.Memory;
-import dev.redflag.runtime.sampling.ArmedSite;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.Site;
 import java.awt.EventQueue;
 import java.lang.invoke.MethodHandle;

@@ -3,7 +3,7 @@ package dev.redflag.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.redflag.runtime.sampling.WaitBudget;
+import dev.redflag.runtime.mode.sampling.WaitBudget;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;

@@ -1,7 +1,7 @@
 package dev.redflag.happensbefore;
 
-import dev.redflag.runtime.rule.Condition;
-import dev.redflag.runtime.rule.FieldTest;
+import dev.redflag.runtime.jdk.sync.Condition;
+import dev.redflag.runtime.jdk.sync.FieldTest;
 import dev.redflag.runtime.sync.EdgeKind;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.redflag.happensbefore;
 
-import dev.redflag.runtime.state.StateClass;
+import dev.redflag.runtime.jdk.objects.StateClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

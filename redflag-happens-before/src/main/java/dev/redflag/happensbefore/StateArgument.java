@@ -1,7 +1,7 @@
 package dev.redflag.happensbefore;
 
-import dev.redflag.runtime.state.StateAccess;
-import dev.redflag.runtime.state.StatePart;
+import dev.redflag.runtime.jdk.objects.StateAccess;
+import dev.redflag.runtime.jdk.objects.StatePart;
 
 /**
  * A call that reads or writes the whole state of one of its arguments.

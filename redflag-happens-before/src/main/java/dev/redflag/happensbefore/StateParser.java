@@ -1,10 +1,10 @@
 package dev.redflag.happensbefore;
 
-import dev.redflag.runtime.state.Outcome;
-import dev.redflag.runtime.state.StateAccess;
-import dev.redflag.runtime.state.StateClass;
-import dev.redflag.runtime.state.StateKind;
-import dev.redflag.runtime.state.StatePart;
+import dev.redflag.runtime.jdk.objects.Outcome;
+import dev.redflag.runtime.jdk.objects.StateAccess;
+import dev.redflag.runtime.jdk.objects.StateClass;
+import dev.redflag.runtime.jdk.objects.StateKind;
+import dev.redflag.runtime.jdk.objects.StatePart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

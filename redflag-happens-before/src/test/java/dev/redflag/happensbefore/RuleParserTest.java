@@ -3,7 +3,7 @@ package dev.redflag.happensbefore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.redflag.runtime.rule.Condition;
+import dev.redflag.runtime.jdk.sync.Condition;
 import dev.redflag.runtime.sync.EdgeKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;

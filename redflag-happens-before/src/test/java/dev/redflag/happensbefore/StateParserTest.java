@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.redflag.runtime.state.Outcome;
-import dev.redflag.runtime.state.StateAccess;
-import dev.redflag.runtime.state.StateClass;
-import dev.redflag.runtime.state.StateKind;
-import dev.redflag.runtime.state.StatePart;
+import dev.redflag.runtime.jdk.objects.Outcome;
+import dev.redflag.runtime.jdk.objects.StateAccess;
+import dev.redflag.runtime.jdk.objects.StateClass;
+import dev.redflag.runtime.jdk.objects.StateKind;
+import dev.redflag.runtime.jdk.objects.StatePart;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

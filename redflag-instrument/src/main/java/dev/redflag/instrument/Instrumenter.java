@@ -1,7 +1,7 @@
 package dev.redflag.instrument;
 
-import dev.redflag.instrument.sites.AccessSite;
-import dev.redflag.instrument.sites.SiteWeaver;
+import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.weave.ClassPlan;
 import dev.redflag.instrument.weave.ClassShape;
 import dev.redflag.instrument.weave.ClassWeaver;

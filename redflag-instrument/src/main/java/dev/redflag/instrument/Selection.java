@@ -1,6 +1,6 @@
 package dev.redflag.instrument;
 
-import dev.redflag.instrument.sites.AccessSite;
+import dev.redflag.instrument.mode.sampling.AccessSite;
 import java.util.List;
 import java.util.Set;
 

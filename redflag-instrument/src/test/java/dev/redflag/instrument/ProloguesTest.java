@@ -3,11 +3,11 @@ package dev.redflag.instrument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.instrument.escape.EscapeWeaver;
 import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.instrument.jdk.JdkStates;
-import dev.redflag.instrument.sites.AccessSite;
-import dev.redflag.instrument.sites.SiteWeaver;
+import dev.redflag.instrument.mode.escape.EscapeWeaver;
+import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.testing.Prologues;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;

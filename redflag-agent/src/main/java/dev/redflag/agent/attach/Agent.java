@@ -1,9 +1,9 @@
 package dev.redflag.agent.attach;
 
-import dev.redflag.agent.caper.Caper;
-import dev.redflag.agent.chase.Chase;
-import dev.redflag.agent.chase.PairSelection;
-import dev.redflag.agent.collide.Collide;
+import dev.redflag.agent.mode.caper.Caper;
+import dev.redflag.agent.mode.datacollider.Collide;
+import dev.redflag.agent.mode.racechaser.Chase;
+import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;

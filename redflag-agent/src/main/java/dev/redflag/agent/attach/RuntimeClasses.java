@@ -14,7 +14,7 @@ final class RuntimeClasses {
   private static final String[] PACKAGES = {"java/redflag/", "dev/redflag/runtime/"};
 
   /** Needed only by detectors that sample; it makes the JDK start a thread for virtual threads. */
-  static final String SAMPLING = "dev/redflag/runtime/sampling/";
+  static final String SAMPLING = "dev/redflag/runtime/mode/sampling/";
 
   private RuntimeClasses() {}
 

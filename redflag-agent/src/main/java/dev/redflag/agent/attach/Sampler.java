@@ -1,14 +1,14 @@
 package dev.redflag.agent.attach;
 
-import dev.redflag.agent.chase.Chase;
-import dev.redflag.agent.collide.Collide;
+import dev.redflag.agent.mode.datacollider.Collide;
+import dev.redflag.agent.mode.racechaser.Chase;
+import dev.redflag.agent.mode.reweave.SiteRun;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.EndReport;
-import dev.redflag.agent.reweave.SiteRun;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
@@ -19,9 +19,9 @@ import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.Scope;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.mode.sampling.SiteProbe;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
-import dev.redflag.runtime.sampling.SiteProbe;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;

@@ -1,8 +1,8 @@
 package dev.redflag.agent.output;
 
 import dev.redflag.detectors.record.Recorder;
-import dev.redflag.runtime.container.ContainerFormat;
 import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.format.ContainerFormat;
 import dev.redflag.runtime.shadow.Sweepable;
 import java.io.IOException;
 import java.nio.file.Path;

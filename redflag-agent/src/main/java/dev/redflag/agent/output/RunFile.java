@@ -1,8 +1,8 @@
 package dev.redflag.agent.output;
 
 import dev.redflag.report.binary.ContainerFiles;
-import dev.redflag.runtime.container.BlockSink;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.BlockSink;
+import dev.redflag.runtime.format.ContainerFormat;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileLock;

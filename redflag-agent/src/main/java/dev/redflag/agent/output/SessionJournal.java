@@ -4,7 +4,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.binary.SessionWriter;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 

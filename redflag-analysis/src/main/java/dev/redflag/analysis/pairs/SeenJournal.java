@@ -1,6 +1,6 @@
 package dev.redflag.analysis.pairs;
 
-import dev.redflag.runtime.escape.SiteWitness;
+import dev.redflag.runtime.mode.escape.SiteWitness;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -26,7 +26,7 @@ import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.session.SessionFolder.Outcome;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.UseReport;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

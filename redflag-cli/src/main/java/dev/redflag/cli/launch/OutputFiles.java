@@ -3,7 +3,7 @@ package dev.redflag.cli.launch;
 import dev.redflag.cli.CommandException;
 import dev.redflag.cli.ExitStatus;
 import dev.redflag.report.binary.ContainerFiles;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

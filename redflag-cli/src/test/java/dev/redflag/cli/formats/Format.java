@@ -12,7 +12,7 @@ import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.report.binary.SessionReader;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 import dev.redflag.text.TextException;
 import dev.redflag.trace.binary.BinaryTraceReader;
 import dev.redflag.trace.event.TraceException;

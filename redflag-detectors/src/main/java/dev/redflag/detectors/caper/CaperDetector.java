@@ -1,7 +1,7 @@
 package dev.redflag.detectors.caper;
 
 import dev.redflag.runtime.detector.EventlessDetector;
-import dev.redflag.runtime.escape.Escape;
+import dev.redflag.runtime.mode.escape.Escape;
 
 /**
  * Caper as the detector of a JVM (Biswas and others, CC 2017, section 5): for its name and its

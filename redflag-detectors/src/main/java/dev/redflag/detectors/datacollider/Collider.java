@@ -1,19 +1,19 @@
 package dev.redflag.detectors.datacollider;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.runtime.mode.sampling.Chance;
+import dev.redflag.runtime.mode.sampling.Clock;
+import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.runtime.mode.sampling.Place;
+import dev.redflag.runtime.mode.sampling.SiteProbe;
+import dev.redflag.runtime.mode.sampling.ThreadMethods;
+import dev.redflag.runtime.mode.sampling.WaitBudget;
+import dev.redflag.runtime.mode.sampling.WaitingAccess;
+import dev.redflag.runtime.mode.sampling.WaitingRoom;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.sampling.ArmedSite;
-import dev.redflag.runtime.sampling.Chance;
-import dev.redflag.runtime.sampling.Clock;
-import dev.redflag.runtime.sampling.HeldLocks;
-import dev.redflag.runtime.sampling.Place;
-import dev.redflag.runtime.sampling.SiteProbe;
-import dev.redflag.runtime.sampling.ThreadMethods;
-import dev.redflag.runtime.sampling.WaitBudget;
-import dev.redflag.runtime.sampling.WaitingAccess;
-import dev.redflag.runtime.sampling.WaitingRoom;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,8 @@
 package dev.redflag.detectors.datacollider;
 
-import dev.redflag.runtime.lockfree.Memory;
-import dev.redflag.runtime.sampling.ArmedSite;
-import dev.redflag.runtime.sampling.ThreadMethods;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.runtime.mode.sampling.ThreadMethods;
 
 /** Where a thread must not be let wait, since others may depend on it (section 3.2.3). */
 public final class Danger {

@@ -1,8 +1,8 @@
 package dev.redflag.detectors.datacollider;
 
 import dev.redflag.runtime.detector.EventlessDetector;
-import dev.redflag.runtime.sampling.HeldLocks;
-import dev.redflag.runtime.sampling.SystemClock;
+import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.runtime.mode.sampling.SystemClock;
 
 /**
  * The collider as the detector of a JVM: for its name and its counters. It gets no events, since

@@ -1,6 +1,6 @@
 package dev.redflag.detectors.fasttrack;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.EdgeKind;

@@ -5,7 +5,7 @@ import dev.redflag.runtime.clock.ReaderMark;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.detector.PutOff;
 import dev.redflag.runtime.detector.ShadowLayout;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.AtomicAccesses;
 import dev.redflag.runtime.shadow.ElementRuns;

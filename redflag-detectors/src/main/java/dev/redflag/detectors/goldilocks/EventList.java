@@ -1,6 +1,6 @@
 package dev.redflag.detectors.goldilocks;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import java.lang.ref.WeakReference;
 
 /**

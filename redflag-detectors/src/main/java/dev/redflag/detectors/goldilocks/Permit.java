@@ -1,6 +1,6 @@
 package dev.redflag.detectors.goldilocks;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /**
  * The lockset of the accesses that a thread makes between two of its releases: the threads that may

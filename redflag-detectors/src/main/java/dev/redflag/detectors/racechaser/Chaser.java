@@ -1,17 +1,17 @@
 package dev.redflag.detectors.racechaser;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.runtime.mode.sampling.Clock;
+import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.runtime.mode.sampling.Place;
+import dev.redflag.runtime.mode.sampling.SiteProbe;
+import dev.redflag.runtime.mode.sampling.ThreadMethods;
+import dev.redflag.runtime.mode.sampling.WaitBudget;
+import dev.redflag.runtime.mode.sampling.WaitingAccess;
+import dev.redflag.runtime.mode.sampling.WaitingRoom;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.RaceRecord;
-import dev.redflag.runtime.sampling.ArmedSite;
-import dev.redflag.runtime.sampling.Clock;
-import dev.redflag.runtime.sampling.HeldLocks;
-import dev.redflag.runtime.sampling.Place;
-import dev.redflag.runtime.sampling.SiteProbe;
-import dev.redflag.runtime.sampling.ThreadMethods;
-import dev.redflag.runtime.sampling.WaitBudget;
-import dev.redflag.runtime.sampling.WaitingAccess;
-import dev.redflag.runtime.sampling.WaitingRoom;
 
 /**
  * Catches two threads at a pair of sites in the act. A thread waits before its access at the first

@@ -1,6 +1,6 @@
 package dev.redflag.detectors.racechaser;
 
-import dev.redflag.runtime.sampling.Chance;
+import dev.redflag.runtime.mode.sampling.Chance;
 
 /** What a thread keeps for itself: the samples that it took, and its own chance. */
 public final class ChaserThread {

@@ -1,6 +1,6 @@
 package dev.redflag.detectors.racechaser;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /** How often threads came by a site: lost counts of two threads at once do not matter. */
 public final class PassCounter {

@@ -1,6 +1,6 @@
 package dev.redflag.detectors.racetrack;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /**
  * All locksets ever met, each once, by index; index 0 is the empty set (RaceTrack, section 3.2).

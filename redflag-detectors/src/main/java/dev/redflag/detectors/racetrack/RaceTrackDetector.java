@@ -3,7 +3,7 @@ package dev.redflag.detectors.racetrack;
 import dev.redflag.detectors.racetrack.StateMachine.Outcome;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.ShadowLayout;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;

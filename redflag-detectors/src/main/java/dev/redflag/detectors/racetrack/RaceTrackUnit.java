@@ -2,7 +2,7 @@ package dev.redflag.detectors.racetrack;
 
 import dev.redflag.detectors.racetrack.ThreadSetTable.Holding;
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.site.SideAccess;
 
 /**

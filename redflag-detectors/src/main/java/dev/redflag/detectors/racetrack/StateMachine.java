@@ -11,7 +11,7 @@ import static dev.redflag.detectors.racetrack.RaceTrackEncoding.SHARED_READ;
 import static dev.redflag.detectors.racetrack.RaceTrackEncoding.VIRGIN;
 
 import dev.redflag.detectors.racetrack.ThreadSetTable.Holding;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**

@@ -1,9 +1,9 @@
 package dev.redflag.detectors.record;
 
-import dev.redflag.runtime.container.BlockSink;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.ShadowLayout;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.format.BlockSink;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Sweepable;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;

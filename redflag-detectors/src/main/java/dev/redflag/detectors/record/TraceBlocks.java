@@ -1,8 +1,8 @@
 package dev.redflag.detectors.record;
 
-import dev.redflag.runtime.container.BlockSink;
-import dev.redflag.runtime.container.BlockWriter;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.BlockSink;
+import dev.redflag.runtime.format.BlockWriter;
+import dev.redflag.runtime.format.ContainerFormat;
 
 /** Writes the records of a trace: names a thread once for all of its records in a row. */
 public final class TraceBlocks extends BlockWriter {

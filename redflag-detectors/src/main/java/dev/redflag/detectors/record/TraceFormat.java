@@ -1,6 +1,6 @@
 package dev.redflag.detectors.record;
 
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 
 /**
  * The records of a trace, in a container of content {@link ContainerFormat#TRACE}.

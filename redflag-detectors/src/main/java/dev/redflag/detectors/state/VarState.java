@@ -1,6 +1,6 @@
 package dev.redflag.detectors.state;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
 
 /**

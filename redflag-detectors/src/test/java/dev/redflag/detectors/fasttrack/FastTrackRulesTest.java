@@ -5,7 +5,7 @@ import static dev.redflag.testkit.dsl.ScriptLocation.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.testkit.dsl.Script;
 import dev.redflag.testkit.dsl.ScriptLocation;

@@ -6,7 +6,7 @@ import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.instrument.StateMethods;
 import dev.redflag.runtime.hook.JdkWaits;
-import dev.redflag.runtime.state.StateClass;
+import dev.redflag.runtime.jdk.objects.StateClass;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
-import dev.redflag.runtime.bulk.LockedArrays;
+import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;

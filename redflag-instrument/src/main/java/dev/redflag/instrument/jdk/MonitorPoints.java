@@ -1,7 +1,7 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.instrument.StateMethods;
-import dev.redflag.runtime.state.StateTable;
+import dev.redflag.runtime.jdk.objects.StateTable;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;

@@ -3,7 +3,7 @@ package dev.redflag.instrument.jdk;
 import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.instrument.StateMethods;
-import dev.redflag.runtime.bulk.LockedArrays;
+import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import java.util.List;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;

@@ -2,8 +2,8 @@ package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.Action;
 import dev.redflag.happensbefore.Row;
-import dev.redflag.runtime.rule.Path;
-import dev.redflag.runtime.rule.RuleBuilder;
+import dev.redflag.runtime.jdk.sync.Path;
+import dev.redflag.runtime.jdk.sync.RuleBuilder;
 
 /** Turns a row into a rule that the hooks run. */
 final class RuleCompiler {

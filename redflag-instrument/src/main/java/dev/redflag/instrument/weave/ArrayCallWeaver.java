@@ -15,8 +15,8 @@ import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
 import dev.redflag.instrument.ArrayMethods;
-import dev.redflag.runtime.bulk.BulkEffects;
-import dev.redflag.runtime.bulk.Comparison;
+import dev.redflag.runtime.jdk.arrays.BulkEffects;
+import dev.redflag.runtime.jdk.arrays.Comparison;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
 

@@ -12,7 +12,7 @@ import dev.redflag.instrument.Scope;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.runtime.detector.ShadowLayout;
-import dev.redflag.runtime.state.StateClass;
+import dev.redflag.runtime.jdk.objects.StateClass;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;

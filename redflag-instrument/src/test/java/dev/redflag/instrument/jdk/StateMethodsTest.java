@@ -2,8 +2,8 @@ package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.StateArgument;
-import dev.redflag.runtime.state.StateClass;
-import dev.redflag.runtime.state.StateKind;
+import dev.redflag.runtime.jdk.objects.StateClass;
+import dev.redflag.runtime.jdk.objects.StateKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

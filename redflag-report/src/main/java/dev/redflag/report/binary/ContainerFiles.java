@@ -1,6 +1,6 @@
 package dev.redflag.report.binary;
 
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.redflag.report.binary;
 
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.ContainerFormat;
 
 /**
  * The records of a session file, in a container of content {@link ContainerFormat#SESSION}. A text

@@ -1,6 +1,6 @@
 package dev.redflag.runtime.detector;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Footprints;

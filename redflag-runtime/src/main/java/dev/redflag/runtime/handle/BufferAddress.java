@@ -1,6 +1,6 @@
 package dev.redflag.runtime.handle;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /** Where the bytes of a {@code ByteBuffer} lie. */
 public final class BufferAddress {

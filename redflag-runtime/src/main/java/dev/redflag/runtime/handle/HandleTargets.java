@@ -1,7 +1,7 @@
 package dev.redflag.runtime.handle;
 
-import dev.redflag.runtime.lockfree.Memory;
-import dev.redflag.runtime.lockfree.NamedField;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.NamedField;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.site.Sites;

@@ -1,6 +1,6 @@
 package dev.redflag.runtime.handle;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 

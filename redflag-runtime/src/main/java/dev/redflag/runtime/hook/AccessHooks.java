@@ -4,7 +4,7 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.detector.ShadowLayout;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;

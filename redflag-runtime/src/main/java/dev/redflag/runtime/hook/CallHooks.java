@@ -2,11 +2,11 @@ package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.jdk.sync.CallRule;
+import dev.redflag.runtime.jdk.sync.CallRules;
+import dev.redflag.runtime.jdk.sync.PointStep;
+import dev.redflag.runtime.jdk.sync.Step;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.rule.CallRule;
-import dev.redflag.runtime.rule.CallRules;
-import dev.redflag.runtime.rule.PointStep;
-import dev.redflag.runtime.rule.Step;
 import dev.redflag.runtime.site.UnmodelledCalls;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;

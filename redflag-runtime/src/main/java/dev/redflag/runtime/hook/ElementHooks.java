@@ -5,7 +5,7 @@ import static dev.redflag.runtime.hook.AccessHooks.ON;
 import static dev.redflag.runtime.hook.AccessHooks.WORDS;
 import static dev.redflag.runtime.hook.AccessHooks.check;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;

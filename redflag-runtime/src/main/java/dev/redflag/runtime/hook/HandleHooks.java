@@ -9,7 +9,7 @@ import dev.redflag.runtime.handle.BufferAddress;
 import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.handle.HandleTargets;
 import dev.redflag.runtime.handle.SegmentAddress;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;

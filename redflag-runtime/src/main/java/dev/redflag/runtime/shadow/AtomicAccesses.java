@@ -1,6 +1,6 @@
 package dev.redflag.runtime.shadow;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /**
  * The atomic accesses to one location that plain ones are made to as well: by handles in any mode

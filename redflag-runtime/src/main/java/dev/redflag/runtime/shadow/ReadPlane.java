@@ -1,7 +1,7 @@
 package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import jdk.internal.vm.annotation.DontInline;
 
 /**

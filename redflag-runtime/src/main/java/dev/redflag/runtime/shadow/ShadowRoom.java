@@ -1,6 +1,6 @@
 package dev.redflag.runtime.shadow;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /**
  * Whether the heap has room for more shadows of arrays, buffers and other objects of the JDK: a

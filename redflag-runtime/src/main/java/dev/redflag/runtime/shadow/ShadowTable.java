@@ -1,6 +1,6 @@
 package dev.redflag.runtime.shadow;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import java.lang.reflect.Array;
 

@@ -1,6 +1,6 @@
 package dev.redflag.runtime.shadow;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /**
  * The shadow of the values of a map: a location for each place of the map's structure where a value

@@ -1,6 +1,6 @@
 package dev.redflag.runtime.site;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 
 /** What lies in a field of a primitive type, as a report shows it. */
 public final class FieldContent {

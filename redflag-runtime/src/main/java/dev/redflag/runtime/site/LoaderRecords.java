@@ -1,6 +1,6 @@
 package dev.redflag.runtime.site;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.shadow.Sweeper;

@@ -1,7 +1,7 @@
 package dev.redflag.runtime.site;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Footprints;
 
 /**

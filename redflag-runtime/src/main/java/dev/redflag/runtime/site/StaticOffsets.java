@@ -1,6 +1,6 @@
 package dev.redflag.runtime.site;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,7 +1,7 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import jdk.internal.vm.annotation.DontInline;

@@ -1,6 +1,6 @@
 package dev.redflag.runtime.thread;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Sweepable;
 import dev.redflag.runtime.shadow.Sweeper;
 

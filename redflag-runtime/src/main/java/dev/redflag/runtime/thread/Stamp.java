@@ -1,6 +1,6 @@
 package dev.redflag.runtime.thread;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 
 /** A stamp of a {@code StampedLock} that {@link HeldReads} are made under. Owned by the thread. */

@@ -3,7 +3,7 @@ package dev.redflag.runtime.thread;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.ReaderMark;
 import dev.redflag.runtime.clock.VectorClock;
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ArrayCache;
 import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.RangeCache;

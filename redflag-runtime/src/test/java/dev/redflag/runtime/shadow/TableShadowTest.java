@@ -2,7 +2,7 @@ package dev.redflag.runtime.shadow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package dev.redflag.runtime.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Garbage;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;

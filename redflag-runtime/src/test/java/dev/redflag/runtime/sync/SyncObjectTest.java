@@ -2,7 +2,7 @@ package dev.redflag.runtime.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.lockfree.Memory;
+import dev.redflag.runtime.memory.Memory;
 import org.junit.jupiter.api.Test;
 
 class SyncObjectTest {

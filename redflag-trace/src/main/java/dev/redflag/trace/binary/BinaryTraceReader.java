@@ -1,9 +1,9 @@
 package dev.redflag.trace.binary;
 
 import dev.redflag.detectors.record.TraceFormat;
-import dev.redflag.runtime.container.BlockReader;
-import dev.redflag.runtime.container.ContainerException;
-import dev.redflag.runtime.container.ContainerFormat;
+import dev.redflag.runtime.format.BlockReader;
+import dev.redflag.runtime.format.ContainerException;
+import dev.redflag.runtime.format.ContainerFormat;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.trace.event.Event;

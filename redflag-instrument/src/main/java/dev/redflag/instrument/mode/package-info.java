@@ -1,0 +1,2 @@
+/** Instrumentation for the production detectors. */
+package dev.redflag.instrument.mode;

@@ -1,2 +1,0 @@
-/** JDK methods that access elements of arrays which the program hands to them. */
-package dev.redflag.runtime.bulk;

@@ -1,0 +1,2 @@
+/** Raw memory access and short spin locks. */
+package dev.redflag.runtime.memory;
