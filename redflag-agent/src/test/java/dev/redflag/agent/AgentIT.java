@@ -366,7 +366,10 @@ class AgentIT {
   @Test
   void excludedClassesAreNotChecked() {
     assertThat(watched("excludes=programs.R*").run("programs.Racy").stderr()).isEmpty();
-    assertThat(watched("includes=other.*").run("programs.Racy").stderr()).isEmpty();
+    assertThat(watched("includes=other.*").run("programs.Racy").stderr().lines())
+        .hasSize(2)
+        .anyMatch(line -> line.contains("other.*"))
+        .anyMatch(line -> line.contains("no class was checked"));
     assertThat(watched("includes=programs.*").run("programs.Racy").stderr()).isNotEmpty();
   }
 

@@ -1,10 +1,9 @@
 package dev.redflag.cli;
 
+import dev.redflag.cli.command.Commands;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
 import java.io.PrintWriter;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -46,40 +45,12 @@ public final class Main {
     return commandLine("");
   }
 
-  /**
-   * The command line with the subcommand of a name alone, since to make the others takes longer
-   * than most of them run; with all of them where there is none of that name.
-   */
   private static CommandLine commandLine(String name) {
-    Map<String, Supplier<CommandLine>> all = subcommands();
-    Supplier<CommandLine> one =
-        name.equals("help") || name.equals("completion") ? null : all.get(name);
     IParameterExceptionHandler wrongUse = Main::wrongUse;
     IExecutionExceptionHandler failure = Main::failure;
-    CommandLine line = new CommandLine(new RedflagCommand());
-    for (Supplier<CommandLine> subcommand : one == null ? all.values() : List.of(one)) {
-      line.addSubcommand(subcommand.get());
-    }
-    return line.setParameterExceptionHandler(wrongUse).setExecutionExceptionHandler(failure);
-  }
-
-  /** By name, in the order of the help. */
-  private static Map<String, Supplier<CommandLine>> subcommands() {
-    Map<String, Supplier<CommandLine>> all = new LinkedHashMap<>();
-    all.put("run", RunCommand::commandLine);
-    all.put("replay", () -> new CommandLine(new ReplayCommand()));
-    all.put("report", () -> new CommandLine(new ReportCommand()));
-    all.put("merge", () -> new CommandLine(new MergeCommand()));
-    all.put("explain", () -> new CommandLine(new ExplainCommand()));
-    all.put("baseline", () -> new CommandLine(new BaselineCommand()));
-    all.put("pairs", () -> new CommandLine(new PairsCommand()));
-    all.put("fleet", () -> new CommandLine(new FleetCommand()));
-    all.put("dump", () -> new CommandLine(new DumpCommand()));
-    all.put("attach", AttachCommand::commandLine);
-    all.put("doctor", () -> new CommandLine(new DoctorCommand()));
-    all.put("completion", () -> new CommandLine(new CompletionCommand()));
-    all.put("help", () -> new CommandLine(new HelpCommand()));
-    return all;
+    return Commands.commandLine(name)
+        .setParameterExceptionHandler(wrongUse)
+        .setExecutionExceptionHandler(failure);
   }
 
   /** One sentence, and where to read more. */

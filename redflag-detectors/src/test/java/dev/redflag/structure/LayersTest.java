@@ -138,7 +138,7 @@ class LayersTest {
 
   @ArchTest
   static final ArchRule noCycles =
-      slices().matching("dev.redflag.runtime.(*)..").should().beFreeOfCycles();
+      slices().matching("dev.redflag.runtime.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule detectorsAreApart =

@@ -1,5 +1,10 @@
 package dev.redflag.instrument;
 
+import dev.redflag.instrument.config.AnnotatedCode;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.weave.ClassPlan;

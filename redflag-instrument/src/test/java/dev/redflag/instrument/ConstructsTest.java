@@ -2,6 +2,7 @@ package dev.redflag.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.testing.Expect;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;

@@ -3,6 +3,10 @@ package dev.redflag.instrument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.testing.Recorder;

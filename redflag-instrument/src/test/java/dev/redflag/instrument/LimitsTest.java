@@ -12,6 +12,8 @@ import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V17;
 import static org.objectweb.asm.Opcodes.V1_8;
 
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;

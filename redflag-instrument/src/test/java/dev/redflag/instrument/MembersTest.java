@@ -2,6 +2,10 @@ package dev.redflag.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.WovenLoader;
 import dev.redflag.runtime.detector.ShadowLayout;

@@ -59,6 +59,7 @@ import static org.objectweb.asm.Opcodes.V1_6;
 import static org.objectweb.asm.Opcodes.V1_7;
 import static org.objectweb.asm.Opcodes.V1_8;
 
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.Recorder;
 import java.lang.reflect.Constructor;

@@ -2,6 +2,8 @@ package dev.redflag.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
 import java.lang.reflect.Method;

@@ -4,7 +4,7 @@ import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.instrument.Scope;
+import dev.redflag.instrument.config.Scope;
 import java.lang.instrument.Instrumentation;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

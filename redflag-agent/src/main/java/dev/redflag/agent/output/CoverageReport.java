@@ -6,7 +6,7 @@ import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.suppress.Suppression;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.site.UnmodelledCalls;

@@ -7,7 +7,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFile;

@@ -3,7 +3,7 @@ package dev.redflag.agent.output;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Notice.Kind;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
-import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;

@@ -1,7 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;

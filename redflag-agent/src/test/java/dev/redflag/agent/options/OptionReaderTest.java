@@ -3,7 +3,7 @@ package dev.redflag.agent.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.redflag.instrument.Optimization;
+import dev.redflag.instrument.config.Optimization;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

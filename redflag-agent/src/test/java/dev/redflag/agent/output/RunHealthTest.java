@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

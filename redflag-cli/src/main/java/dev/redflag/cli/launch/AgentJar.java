@@ -1,7 +1,7 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.cli.CommandException;
-import dev.redflag.cli.ExitStatus;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;

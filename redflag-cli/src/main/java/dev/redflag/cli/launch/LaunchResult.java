@@ -3,7 +3,7 @@ package dev.redflag.cli.launch;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
-import dev.redflag.cli.ExitStatus;
+import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;

@@ -1,7 +1,7 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.cli.CommandException;
-import dev.redflag.cli.ExitStatus;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.binary.ContainerFiles;
 import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
-import dev.redflag.cli.CommandException;
-import dev.redflag.cli.ExitStatus;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

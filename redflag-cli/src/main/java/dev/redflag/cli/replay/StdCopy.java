@@ -1,8 +1,8 @@
 package dev.redflag.cli.replay;
 
 import dev.redflag.analysis.file.WholeFile;
-import dev.redflag.cli.CommandException;
-import dev.redflag.cli.ExitStatus;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.trace.event.Event;
 import dev.redflag.trace.event.Names;
 import dev.redflag.trace.event.TraceException;

@@ -1,7 +1,7 @@
 package dev.redflag.cli.replay;
 
-import dev.redflag.cli.CommandException;
-import dev.redflag.cli.ExitStatus;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.text.Line;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;

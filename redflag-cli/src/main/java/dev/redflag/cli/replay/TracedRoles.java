@@ -1,6 +1,6 @@
 package dev.redflag.cli.replay;
 
-import dev.redflag.cli.CommandException;
+import dev.redflag.cli.status.CommandException;
 import dev.redflag.detectors.litehb.PairRoles;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SitePair;

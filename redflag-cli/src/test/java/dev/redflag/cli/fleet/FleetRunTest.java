@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.redflag.agent.options.Option;
-import dev.redflag.cli.CommandException;
+import dev.redflag.cli.status.CommandException;
 import dev.redflag.report.json.JsonInput;
 import java.nio.file.Path;
 import java.util.List;

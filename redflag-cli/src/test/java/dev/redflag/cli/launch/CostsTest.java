@@ -29,7 +29,7 @@ class CostsTest {
     samples(20, "dev.redflag.shaded.asm.ClassReader", "dev.redflag.agent.X", "com.acme.A");
     assertThat(costs.summary())
         .isEqualTo(
-            "What costs most, by 100 samples of running threads: checks 30%, weaving classes and"
+            "What costs most, by 100 samples of running threads: checks 30%, instrumenting classes and"
                 + " reporting 20%, the program and checks that are part of its compiled code 50%");
     assertThat(costs.lines())
         .containsExactly("20% at com.acme.A.m, line 1", "10% at com.acme.B.m, line 1");
@@ -38,7 +38,7 @@ class CostsTest {
   @Test
   void theJdkAtWorkForTheWeaverIsWeaving() {
     samples(100, "java.util.HashMap", "dev.redflag.instrument.X", "java.lang.ClassLoader");
-    assertThat(costs.summary()).contains("weaving classes and reporting 100%");
+    assertThat(costs.summary()).contains("instrumenting classes and reporting 100%");
     assertThat(costs.lines()).isEmpty();
   }
 
@@ -64,7 +64,7 @@ class CostsTest {
     assertThat(Costs.read(List.of(empty, cut)).summary())
         .isEqualTo(
             "What costs most: not known, the JVM was killed before it had written its samples");
-    assertThat(Costs.read(List.of(empty, whole, cut)).summary()).contains("too short to tell (0");
+    assertThat(Costs.read(List.of(empty, whole, cut)).summary()).contains("too short (0");
     assertThat(Costs.read(List.of()).summary()).contains("no Flight Recorder (module jdk.jfr)");
   }
 

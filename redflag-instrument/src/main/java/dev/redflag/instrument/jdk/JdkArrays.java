@@ -6,7 +6,7 @@ import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.instrument.ArrayMethods;
+import dev.redflag.instrument.config.ArrayMethods;
 import dev.redflag.runtime.jdk.arrays.BulkEffect;
 import dev.redflag.runtime.jdk.arrays.BulkEffects;
 import dev.redflag.runtime.jdk.arrays.BulkMethod;

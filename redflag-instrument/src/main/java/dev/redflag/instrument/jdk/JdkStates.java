@@ -3,7 +3,7 @@ package dev.redflag.instrument.jdk;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.StateArgument;
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.runtime.jdk.objects.Outcome;
 import dev.redflag.runtime.jdk.objects.StateAccess;
 import dev.redflag.runtime.jdk.objects.StateClass;

@@ -4,7 +4,7 @@ import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.QuietClasses;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.jdk;
 
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;

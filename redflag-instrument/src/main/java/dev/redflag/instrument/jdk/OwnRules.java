@@ -4,7 +4,7 @@ import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleSyntaxException;
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.StateMethods;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import java.util.List;
 import org.objectweb.asm.ClassVisitor;

@@ -14,7 +14,7 @@ import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
-import dev.redflag.instrument.ArrayMethods;
+import dev.redflag.instrument.config.ArrayMethods;
 import dev.redflag.runtime.jdk.arrays.BulkEffects;
 import dev.redflag.runtime.jdk.arrays.Comparison;
 import org.objectweb.asm.Type;

@@ -1,7 +1,7 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.ObjectsCalls;
-import dev.redflag.instrument.Optimization;
+import dev.redflag.instrument.config.ObjectsCalls;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.runtime.site.AccessShape;
 import java.util.ArrayList;
 import java.util.Collections;

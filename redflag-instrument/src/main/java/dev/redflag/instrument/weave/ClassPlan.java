@@ -1,8 +1,8 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.Optimization;
-import dev.redflag.instrument.Pruning;
-import dev.redflag.instrument.Scope;
+import dev.redflag.instrument.config.Optimization;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.AnnotatedCode;
+import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.site.ClassRecord;
 import java.util.ArrayList;

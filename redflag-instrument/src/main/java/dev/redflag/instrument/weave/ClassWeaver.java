@@ -1,7 +1,7 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.CallTables;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Coverage;
 import java.util.List;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;

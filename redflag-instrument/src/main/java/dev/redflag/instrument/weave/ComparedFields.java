@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.ObjectsCalls;
+import dev.redflag.instrument.config.ObjectsCalls;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.Optimization;
+import dev.redflag.instrument.config.Optimization;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.Optimization;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

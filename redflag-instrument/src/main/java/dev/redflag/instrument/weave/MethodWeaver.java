@@ -1,7 +1,7 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.CallTables;
-import dev.redflag.instrument.ObjectsCalls;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.ObjectsCalls;
 import dev.redflag.runtime.site.UnmodelledCalls;
 import java.util.Collections;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.Optimization;
+import dev.redflag.instrument.config.Optimization;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.Optimization;
+import dev.redflag.instrument.config.Optimization;
 import java.util.HashSet;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;

@@ -17,9 +17,9 @@ import static org.objectweb.asm.Opcodes.LSTORE;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
-import dev.redflag.instrument.ObjectsCalls;
-import dev.redflag.instrument.Optimization;
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.ObjectsCalls;
+import dev.redflag.instrument.config.Optimization;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.runtime.jdk.objects.StateCalls;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import org.objectweb.asm.Handle;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.instrument.CallTables;
-import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.Instrumenter;
-import dev.redflag.instrument.Pruning;
-import dev.redflag.instrument.Scope;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.runtime.detector.ShadowLayout;

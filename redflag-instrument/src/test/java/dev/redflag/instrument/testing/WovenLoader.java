@@ -1,12 +1,12 @@
 package dev.redflag.instrument.testing;
 
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.instrument.CallTables;
-import dev.redflag.instrument.Coverage;
 import dev.redflag.instrument.Instrumenter;
-import dev.redflag.instrument.Pruning;
-import dev.redflag.instrument.Scope;
-import dev.redflag.instrument.StateMethods;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.runtime.detector.ShadowLayout;
 import java.io.IOException;

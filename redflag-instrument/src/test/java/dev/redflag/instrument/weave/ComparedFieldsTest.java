@@ -2,7 +2,7 @@ package dev.redflag.instrument.weave;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.instrument.AnnotatedCode;
+import dev.redflag.instrument.config.AnnotatedCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

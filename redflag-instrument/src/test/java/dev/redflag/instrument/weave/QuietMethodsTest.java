@@ -2,7 +2,7 @@ package dev.redflag.instrument.weave;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.instrument.Pruning;
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
 import java.util.ArrayList;

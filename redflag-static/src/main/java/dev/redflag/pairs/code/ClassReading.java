@@ -1,6 +1,6 @@
 package dev.redflag.pairs.code;
 
-import dev.redflag.instrument.ObjectsCalls;
+import dev.redflag.instrument.config.ObjectsCalls;
 import dev.redflag.instrument.weave.RecordedMethod;
 import java.util.List;
 import java.util.Map;

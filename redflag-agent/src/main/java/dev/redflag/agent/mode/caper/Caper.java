@@ -11,7 +11,7 @@ import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.analysis.pairs.SeenJournal;
 import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.mode.escape.Escape;
 import dev.redflag.runtime.site.SiteName;

@@ -3,7 +3,7 @@ package dev.redflag.agent.mode.caper;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.ClassDump;
 import dev.redflag.agent.transform.HookAccess;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.escape.EscapeWeaver;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
 import dev.redflag.instrument.reflect.MemberFilterWeaver;

@@ -2,7 +2,7 @@ package dev.redflag.agent.mode.datacollider;
 
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.transform.CodeOrigin;
-import dev.redflag.instrument.Scope;
+import dev.redflag.instrument.config.Scope;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.redflag.agent.options.ChaseOptions;
 import dev.redflag.detectors.racechaser.Chaser;
 import dev.redflag.detectors.racechaser.ChaserSettings;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.site.SitePair;
 import java.lang.instrument.Instrumentation;

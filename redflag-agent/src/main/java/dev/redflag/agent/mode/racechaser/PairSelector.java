@@ -2,7 +2,7 @@ package dev.redflag.agent.mode.racechaser;
 
 import dev.redflag.agent.mode.reweave.SiteSelector;
 import dev.redflag.detectors.racechaser.Chaser;
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.SiteName;

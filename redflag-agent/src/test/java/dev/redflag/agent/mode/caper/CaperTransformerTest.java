@@ -2,7 +2,7 @@ package dev.redflag.agent.mode.caper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.instrument.Coverage;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.runtime.site.SiteName;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
 import dev.redflag.agent.options.Suspects;
-import dev.redflag.instrument.Scope;
+import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.mode.sampling.Chance;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;

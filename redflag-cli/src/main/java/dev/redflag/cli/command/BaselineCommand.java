@@ -1,0 +1,67 @@
+package dev.redflag.cli.command;
+
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.suppress.Baseline;
+import dev.redflag.cli.session.SessionInput;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code redflag baseline}: notes the races that are known, so that new ones stand out. */
+@Command(
+    name = "baseline",
+    header = "Writes a baseline, so that only new races fail later runs.",
+    description = {
+      "Pass the file to --baseline of redflag run or redflag report. It covers every race on the same variables and objects, and inside the same dependencies.",
+      ""
+    },
+    sortOptions = false,
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      " 0:the baseline was written",
+      "64:usage error",
+      "65:a file is damaged; the baseline has its readable part"
+    })
+final class BaselineCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
+  private boolean help;
+
+  @Parameters(index = "0", paramLabel = "OUT", description = "The baseline to write.")
+  private Path out;
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Session files or JSON reports.")
+  private List<Path> files;
+
+  @Override
+  public Integer call() throws CommandException {
+    SessionInput input = new SessionInput(spec.commandLine().getErr());
+    Run run = input.read(files);
+    try {
+      Files.createDirectories(out.toAbsolutePath().getParent());
+      Files.writeString(out, Baseline.of(run.findings()));
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitStatus.WRONG_USE, "cannot write the baseline '" + out + "'; check its path");
+    }
+    input.failIfDamaged();
+    return ExitStatus.FINE;
+  }
+}

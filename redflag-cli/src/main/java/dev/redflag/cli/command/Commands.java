@@ -1,0 +1,48 @@
+package dev.redflag.cli.command;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
+
+/** The table of all commands. */
+@NullMarked
+public final class Commands {
+  private Commands() {}
+
+  /**
+   * Returns a command line that can run a subcommand. It has only that subcommand where possible,
+   * because creating all of them takes longer than most of them run.
+   */
+  public static CommandLine commandLine(String name) {
+    Map<String, Supplier<CommandLine>> all = subcommands();
+    Supplier<CommandLine> one =
+        (name.equals("help") || name.equals("completion")) ? null : all.get(name);
+    CommandLine line = new CommandLine(new RedflagCommand());
+    for (Supplier<CommandLine> subcommand : one == null ? all.values() : List.of(one)) {
+      line.addSubcommand(subcommand.get());
+    }
+    return line;
+  }
+
+  /** Returns the subcommands by name, in the order of the help. */
+  private static Map<String, Supplier<CommandLine>> subcommands() {
+    Map<String, Supplier<CommandLine>> all = new LinkedHashMap<>();
+    all.put("run", RunCommand::commandLine);
+    all.put("replay", () -> new CommandLine(new ReplayCommand()));
+    all.put("report", () -> new CommandLine(new ReportCommand()));
+    all.put("merge", () -> new CommandLine(new MergeCommand()));
+    all.put("explain", () -> new CommandLine(new ExplainCommand()));
+    all.put("baseline", () -> new CommandLine(new BaselineCommand()));
+    all.put("pairs", () -> new CommandLine(new PairsCommand()));
+    all.put("fleet", () -> new CommandLine(new FleetCommand()));
+    all.put("dump", () -> new CommandLine(new DumpCommand()));
+    all.put("attach", AttachCommand::commandLine);
+    all.put("doctor", () -> new CommandLine(new DoctorCommand()));
+    all.put("completion", () -> new CommandLine(new CompletionCommand()));
+    all.put("help", () -> new CommandLine(new HelpCommand()));
+    return all;
+  }
+}

@@ -1,0 +1,136 @@
+package dev.redflag.cli.command;
+
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.ReportingOptions;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.cli.session.SessionReport;
+import dev.redflag.cli.session.SessionReport.Outputs;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.report.source.SourceRoots;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code redflag report}: what session files hold, in other forms. */
+@Command(
+    name = "report",
+    header = "Prints or converts the findings of session and JSON files.",
+    description = {
+      "All files are merged into one report. It is printed as text unless you ask for another format.",
+      ""
+    },
+    sortOptions = false,
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      " 0:the report was written (see --exit-code)",
+      "64:usage error",
+      "65:a file is damaged; the report has its readable part"
+    })
+final class ReportCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Write an HTML report (index.html), SARIF, JSON and JUnit XML to this directory.")
+  private Path folder;
+
+  @Option(names = "--json", paramLabel = "FILE", description = "Write JSON to this file.")
+  private Path json;
+
+  @Option(names = "--sarif", paramLabel = "FILE", description = "Write SARIF 2.1.0 to this file.")
+  private Path sarif;
+
+  @Option(names = "--junit", paramLabel = "FILE", description = "Write JUnit XML to this file.")
+  private Path junit;
+
+  @Option(
+      names = "--source-root",
+      paramLabel = "DIR",
+      description = {
+        "Directory with the program's sources, or its repository, for source lines and paths in the report. May be repeated."
+      })
+  private List<Path> sourceRoots = new ArrayList<>();
+
+  @Option(
+      names = "--verbose",
+      description = "Print every finding with its full stack traces, instead of one per variable.")
+  private boolean verbose;
+
+  @Mixin private SuppressionOptions suppressions;
+
+  @Option(
+      names = "--fail-on",
+      paramLabel = "all|project",
+      defaultValue = "all",
+      description = {
+        "Which findings count for --exit-code and are printed in full.",
+        "Default: ${DEFAULT-VALUE}"
+      })
+  private String failOn;
+
+  @Option(
+      names = "--fail-on-suspected",
+      description =
+          "Also count findings that are only suspected because the JDK model is approximate there.")
+  private boolean failOnSuspected;
+
+  @Option(
+      names = "--exit-code",
+      paramLabel = "N",
+      description = {
+        "Exit status if a finding fails the run. With a status other than 0, a run that was not checked ends with 69 or 70.",
+        "Default: ${DEFAULT-VALUE}"
+      },
+      defaultValue = "0")
+  private int exitCode;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
+  private boolean help;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "SESSION",
+      description = "Session files or JSON reports.")
+  private List<Path> sessions;
+
+  @Override
+  public Integer call() throws CommandException {
+    for (Path root : sourceRoots) {
+      if (!Files.isDirectory(root)) {
+        throw new CommandException(
+            ExitStatus.WRONG_USE,
+            "the source root '" + root + "' is not a directory; check its path");
+      }
+    }
+    return new SessionReport(
+            sessions,
+            new Outputs(folder, json, sarif, junit, SourceRoots.orCurrentProject(sourceRoots)),
+            suppressions.sources(),
+            exitCode)
+        .failingOn(policy())
+        .verbose(verbose)
+        .run(spec.commandLine().getOut(), spec.commandLine().getErr());
+  }
+
+  private FailurePolicy policy() throws CommandException {
+    try {
+      return ReportingOptions.policy(failOn, failOnSuspected);
+    } catch (OptionException e) {
+      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.redflag.cli.status;
+
+import java.io.IOException;
+
+/** A command that cannot be carried out: a sentence without its full stop, and an exit status. */
+public final class CommandException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+
+  public CommandException(int status, String sentence) {
+    super(sentence);
+    this.status = status;
+  }
+
+  /** The folder for temporary files cannot be used. */
+  public static CommandException ofTemporaryFolder(IOException e) {
+    return new CommandException(
+        ExitStatus.WRONG_USE,
+        "cannot use the temporary directory ("
+            + e
+            + "); choose another one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
+  }
+
+  /** See {@link ExitStatus}. */
+  public int status() {
+    return status;
+  }
+}

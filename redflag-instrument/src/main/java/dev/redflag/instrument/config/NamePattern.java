@@ -1,0 +1,81 @@
+package dev.redflag.instrument.config;
+
+import dev.redflag.text.Glob;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A list of patterns on fully qualified class names, {@code a.b.*:c.?d}: an asterisk stands for any
+ * number of characters, dots included, a question mark for one.
+ */
+final class NamePattern {
+  private final List<String> patterns;
+
+  /** Which patterns {@link #selects} has seen a class for. Guarded by itself. */
+  private final boolean[] matched;
+
+  private NamePattern(List<String> patterns) {
+    this.patterns = patterns;
+    this.matched = new boolean[patterns.size()];
+  }
+
+  /** Parses patterns separated by colons; empty ones are dropped. */
+  static NamePattern of(String list) {
+    List<String> patterns = new ArrayList<>();
+    for (String pattern : list.split(":")) {
+      String trimmed = pattern.trim();
+      if (!trimmed.isEmpty()) {
+        patterns.add(trimmed);
+      }
+    }
+    return new NamePattern(List.copyOf(patterns));
+  }
+
+  boolean isEmpty() {
+    return patterns.isEmpty();
+  }
+
+  /** Whether one of the patterns matches the whole name. */
+  boolean matches(String name) {
+    for (int i = 0; i < patterns.size(); i++) {
+      if (Glob.matches(patterns.get(i), name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns true if a user's pattern selects the class, and notes every pattern that does. A
+   * pattern without wildcards also selects the package of that name, with its subpackages.
+   */
+  boolean selects(String className) {
+    boolean selected = false;
+    for (int i = 0; i < matched.length; i++) {
+      String pattern = patterns.get(i);
+      boolean inPackage =
+          className.startsWith(pattern)
+              && (pattern.endsWith(".") || className.startsWith(".", pattern.length()));
+      if (inPackage || Glob.matches(pattern, className)) {
+        selected = true;
+        synchronized (matched) {
+          matched[i] = true;
+        }
+      }
+    }
+    return selected;
+  }
+
+  /** Returns the patterns that have selected no class so far. */
+  List<String> unmatched() {
+    List<String> unmatched = new ArrayList<>();
+    synchronized (matched) {
+      for (int i = 0; i < matched.length; i++) {
+        if (!matched[i]) {
+          unmatched.add(patterns.get(i));
+        }
+      }
+    }
+    return unmatched;
+  }
+}

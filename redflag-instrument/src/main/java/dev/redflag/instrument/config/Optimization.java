@@ -1,0 +1,34 @@
+package dev.redflag.instrument.config;
+
+import java.util.Locale;
+
+/**
+ * What can be turned off by itself for comparison; each has its note in docs/internals/decisions.
+ */
+public enum Optimization {
+  /** Arrays and JDK objects that never leave their method are not checked: pruning.md. */
+  LOCAL_OBJECTS,
+  /** Nor is the place of an iterator that never leaves it: local-iterators.md. */
+  LOCAL_ITERATORS,
+  /** One check stands for others: covered-accesses.md. */
+  COVERED_ACCESSES,
+  /** The accesses of a loop are checked as a range: counted-loops.md. */
+  COUNTED_LOOPS,
+  /** So are those of the methods that it calls: footprints.md. */
+  FOOTPRINTS,
+  /** The shadow of an array lies beside the field that has the array: array-fields.md. */
+  ARRAY_FIELDS,
+  /** Constructors enter their writes without a check: first-writes.md. */
+  FIRST_WRITES,
+  /** Calls on collections, and monitors, have the thread's state at hand: calls-in-place.md. */
+  CALLS_IN_PLACE,
+  /** The clock of a release is made by who needs it: put-off-releases.md. */
+  PUT_OFF_RELEASES,
+  /** HotSpot is told what to inline and to compile: compiler-directives.md. */
+  COMPILER_DIRECTIVES;
+
+  /** The word of the option {@code prune} that turns it off, as {@code no-counted-loops}. */
+  public String offWord() {
+    return "no-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

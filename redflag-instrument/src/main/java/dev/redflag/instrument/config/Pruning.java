@@ -1,0 +1,34 @@
+package dev.redflag.instrument.config;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Which work is left out that no run can need; see docs/internals/decisions/pruning.md.
+ *
+ * @param optimizations those that are on
+ */
+public record Pruning(Set<Optimization> optimizations) {
+  /** All such work is left out. */
+  public static final Pruning ON = new Pruning(Set.of(Optimization.values()));
+
+  /** All accesses are checked, for comparison. */
+  public static final Pruning OFF = new Pruning(Set.of());
+
+  public Pruning {
+    optimizations = Set.copyOf(optimizations);
+  }
+
+  /** Whether an optimization is on. */
+  public boolean has(Optimization optimization) {
+    return optimizations.contains(optimization);
+  }
+
+  /** The same with one more turned off. */
+  public Pruning without(Optimization optimization) {
+    Set<Optimization> left = EnumSet.noneOf(Optimization.class);
+    left.addAll(optimizations);
+    left.remove(optimization);
+    return new Pruning(left);
+  }
+}
