@@ -93,7 +93,7 @@ class AgentIT {
     Outcome outcome = watched("json=" + json).run("programs.Stopped");
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
     assertThat(outcome.stdout()).isEqualTo(plain.stdout());
-    assertThat(outcome.stderr()).doesNotContain("an error of its own");
+    assertThat(outcome.stderr()).doesNotContain("an internal error");
     assertThat(Findings.read(json).findings())
         .extracting(Findings.Finding::variable)
         .containsExactly("programs.Stopped.raced");

@@ -127,14 +127,14 @@ class RunningJvmIT {
     Outcome outcome = redflag("doctor", "--", java, "-cp", PROGRAMS, "programs.Racy");
     assertThat(outcome.status()).as(outcome.stdout() + outcome.stderr()).isZero();
     assertThat(outcome.stdout())
-        .contains("takes the agent\n")
+        .contains("loads the agent\n")
         .contains("Attached to 1 JVM:\n")
         .containsPattern("  process \\d+, Java \\S+: programs.Racy\n")
         .contains("Findings: 1, and 0 suppressed\n")
         .contains("Not checked: none\n")
         .contains("What costs most")
         .containsPattern("\\d+ samples of running threads")
-        .contains("'env' before the command watches them");
+        .contains("put 'env' before the command");
   }
 
   @Test
@@ -142,9 +142,9 @@ class RunningJvmIT {
     Outcome outcome = redflag("doctor", "--", "env", "-u", "JAVA_TOOL_OPTIONS", java, "-version");
     assertThat(outcome.status()).isEqualTo(69);
     assertThat(outcome.stdout())
-        .contains("takes the agent\n")
+        .contains("loads the agent\n")
         .contains("Attached to 0 JVMs: none\n")
-        .contains("dropped JAVA_TOOL_OPTIONS on the way")
+        .contains("JAVA_TOOL_OPTIONS did not reach it")
         .contains("-javaagent:" + ForkedJvm.agentJar());
   }
 

@@ -62,7 +62,7 @@ class DetectorTableIT {
       table.append(row(detector, recorded, jdk));
     }
     table.append(
-        "\nThose of `fasttrack` are gaps in the rules, or in what a trace tells, not of the detector:\n");
+        "\nThe wrong verdicts of `fasttrack` come from gaps in the JDK model or in the trace, not from the detector:\n");
     table.append("missed ").append(names(missed)).append(";\n");
     table.append("false ").append(names(wrong)).append(".\n");
     String before = Files.readString(DOC);

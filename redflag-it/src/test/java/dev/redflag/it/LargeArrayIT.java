@@ -50,7 +50,7 @@ class LargeArrayIT {
     assertThat(outcome.status()).isZero();
     assertThat(outcome.stderr())
         .contains(
-            "Redflag: of elements of arrays and state of JDK objects, the heap had no room for what is kept of them: ",
+            "Redflag: the heap had no room for shadow memory, so ", " accesses to array elements and JDK objects were not checked",
             "give the JVM a larger -Xmx.");
     Findings findings = Findings.read(json());
     assertThat(findings.findings())

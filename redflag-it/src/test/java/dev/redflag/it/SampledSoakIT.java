@@ -59,7 +59,7 @@ class SampledSoakIT {
     assertThat(outcome.stderr())
         .containsPattern("  waits: [1-9]")
         .containsPattern("  batches of classes that were changed: [1-9]")
-        .doesNotContain("error of its own");
+        .doesNotContain("internal error");
     outcome
         .stderr()
         .lines()

@@ -50,10 +50,10 @@ class UnmodelledIT {
             });
     assertThat(outcome.stderr())
         .contains(
-            " calls may have ordered threads by means that no rule covers, "
+            " calls may have synchronized threads in a way that is not modelled: "
                 + method
                 + " at "
                 + site
-                + " and 1 more places; the JSON lists them under coverage\n");
+                + " and 1 more site. The JSON report lists them under coverage.\n");
   }
 }

@@ -41,7 +41,7 @@ final class RunHealth {
       }
     }
     if (ShadowRoom.isNoted()) {
-      notices.add(new Notice(Kind.WARNING, CoverageReport.lackOfRoom() + "."));
+      notices.add(new Notice(Kind.INCOMPLETE, CoverageReport.lackOfRoom() + "."));
     }
     if (Faults.isOrderLost()) {
       notices.add(

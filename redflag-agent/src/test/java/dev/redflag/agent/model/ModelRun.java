@@ -24,7 +24,7 @@ record ModelRun(String program, Outcome outcome, List<Finding> findings) {
         jvm.agent(ForkedJvm.agentJar(), all.toArray(String[]::new))
             .run("programs.model." + program);
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
-    assertThat(outcome.stderr()).doesNotContain("error of its own", "internal error");
+    assertThat(outcome.stderr()).doesNotContain("internal error");
     return new ModelRun(program, outcome, Findings.read(json).findings());
   }
 

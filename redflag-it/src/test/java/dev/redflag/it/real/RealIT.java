@@ -88,7 +88,7 @@ class RealIT {
     }
     assertThat(watched.outcome().stderr())
         .as("an error of Redflag's own")
-        .doesNotContain("an error of its own was caught");
+        .doesNotContain("an internal error");
     Set<String> variables = watched.variables();
     variables.removeIf(variable -> judgements.accepts(subject.name(), variable));
     assertThat(variables).as("not judged in findings.tsv: %s on %s", subject.name(), jdk).isEmpty();
