@@ -3,11 +3,15 @@ package dev.redflag.cli;
 import dev.redflag.cli.command.Commands;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.text.Spelling;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry of {@code redflag}. */
 public final class Main {
@@ -57,8 +61,18 @@ public final class Main {
   private static int wrongUse(ParameterException e, String[] arguments) {
     PrintWriter err = e.getCommandLine().getErr();
     String name = e.getCommandLine().getCommandSpec().qualifiedName();
-    err.println("redflag: " + e.getMessage() + ". Try '" + name + " --help'.");
+    err.println("redflag: " + e.getMessage() + hint(e) + ". Try '" + name + " --help'.");
     return ExitStatus.WRONG_USE;
+  }
+
+  /** Suggests the option or command that is closest to an unknown one. */
+  private static String hint(ParameterException e) {
+    if (!(e instanceof UnmatchedArgumentException unknown) || unknown.getUnmatched().isEmpty()) {
+      return "";
+    }
+    List<String> names = new ArrayList<>(e.getCommandLine().getCommandSpec().optionsMap().keySet());
+    names.addAll(e.getCommandLine().getSubcommands().keySet());
+    return Spelling.hint(unknown.getUnmatched().get(0).split("=", 2)[0], names);
   }
 
   private static int failure(Exception e, CommandLine command, CommandLine.ParseResult parsed)

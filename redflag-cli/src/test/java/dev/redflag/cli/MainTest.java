@@ -27,6 +27,19 @@ class MainTest {
   }
 
   @Test
+  void aMisspeltOptionGetsASuggestion() {
+    assertThat(execute("run", "--supressions=x", "--", "java")).isEqualTo(64);
+    assertThat(err.toString()).contains("did you mean '--suppressions'?");
+  }
+
+  @Test
+  void theHelpCommandShowsTheHelpOfACommand() {
+    assertThat(execute("help", "fleet", "status")).isZero();
+    assertThat(out.toString()).contains("redflag fleet status");
+    assertThat(execute("help", "walk")).isEqualTo(64);
+  }
+
+  @Test
   void helpOfRunHasEveryOption() {
     assertThat(execute("run", "--help")).isZero();
     for (Option option : Option.values()) {

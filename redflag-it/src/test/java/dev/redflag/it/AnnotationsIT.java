@@ -77,7 +77,7 @@ class AnnotationsIT {
   void aFileNamesMoreAnnotations() throws Exception {
     Path file = folder.resolve("known.txt");
     Files.writeString(file, "[own]\nreason = ours\nAnnotation Unguarded\n[other]\nreason = none\n");
-    assertThat(run("suppressions=" + file).stderr()).contains("the stanza needs a line such as");
+    assertThat(run("suppressions=" + file).stderr()).contains("the section needs a line such as");
     Files.writeString(file, "[own]\nreason = ours\nAnnotation Unguarded\n");
     Path json = folder.resolve("own.json");
     Outcome outcome = run("json=" + json, "suppressions=" + file);

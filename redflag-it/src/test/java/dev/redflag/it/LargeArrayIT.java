@@ -50,7 +50,8 @@ class LargeArrayIT {
     assertThat(outcome.status()).isZero();
     assertThat(outcome.stderr())
         .contains(
-            "Redflag: the heap had no room for shadow memory, so ", " accesses to array elements and JDK objects were not checked",
+            "Redflag: the heap had no room for shadow memory, so ",
+            " accesses to array elements and JDK objects were not checked",
             "give the JVM a larger -Xmx.");
     Findings findings = Findings.read(json());
     assertThat(findings.findings())

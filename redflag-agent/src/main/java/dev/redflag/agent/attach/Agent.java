@@ -231,7 +231,10 @@ public final class Agent implements BiConsumer<String, Instrumentation> {
     try {
       RuntimeClasses.initialize(recording == null ? new String[0] : new String[] {RECORDER});
       HiddenState hidden = HiddenState.ofTools();
-      Coverage coverage = new Coverage(new Warnings(options.verbose()));
+      Coverage coverage =
+          options.reporting().quiet()
+              ? new Coverage()
+              : new Coverage(new Warnings(options.verbose()));
       EndReport end =
           reporting(options, suppressions, hidden, coverage, instrumentation, recording);
       Sites.filter(

@@ -48,9 +48,8 @@ enum ThreadSafety {
     if (annotations != null) {
       for (AnnotationNode annotation : annotations) {
         String descriptor = annotation.desc;
-        to.add(
-            descriptor.substring(
-                Math.max(descriptor.lastIndexOf('/'), 0) + 1, descriptor.length() - 1));
+        int start = Math.max(0, Math.max(descriptor.lastIndexOf('/'), descriptor.lastIndexOf('$')));
+        to.add(descriptor.substring(start + 1, descriptor.length() - 1));
       }
     }
   }
@@ -67,11 +66,18 @@ enum ThreadSafety {
     }
     for (AbstractInsnNode instruction : method.instructions) {
       if (instruction.getOpcode() == Opcodes.MONITORENTER
-          || (instruction instanceof MethodInsnNode call && synchronizes(call.owner))) {
+          || (instruction instanceof MethodInsnNode call && synchronizes(call))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** A serializer reads the atomic values that it is given, without being thread-safe itself. */
+  private static boolean synchronizes(MethodInsnNode call) {
+    boolean readsAtomic =
+        call.owner.startsWith("java/util/concurrent/atomic/") && call.name.equals("get");
+    return !readsAtomic && synchronizes(call.owner);
   }
 
   private static boolean synchronizes(String type) {

@@ -78,7 +78,7 @@ public enum Option {
       "fail-on",
       Type.NAME,
       Place.BOTH,
-      "all",
+      "all; project in the build plugins",
       "Which findings fail the run: all, or project to leave out races inside dependencies."),
   FAIL_ON_SUSPECTED(
       "fail-on-suspected",

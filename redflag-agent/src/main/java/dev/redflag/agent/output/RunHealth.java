@@ -1,5 +1,6 @@
 package dev.redflag.agent.output;
 
+import dev.redflag.agent.options.MisspeltOptions;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Notice.Kind;
@@ -22,6 +23,8 @@ final class RunHealth {
   static List<Notice> notices(Options options, Coverage coverage) {
     List<Notice> notices = new ArrayList<>(RunNotices.all());
     notices.addAll(ofJdk(Runtime.version().feature()));
+    MisspeltOptions.among(System.getProperties().stringPropertyNames(), System.getenv().keySet())
+        .forEach(sentence -> notices.add(new Notice(Kind.WARNING, sentence)));
     if (checksClasses(options) && coverage.checkedClasses() == 0) {
       notices.add(
           new Notice(

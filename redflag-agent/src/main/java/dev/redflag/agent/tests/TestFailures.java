@@ -1,6 +1,7 @@
 package dev.redflag.agent.tests;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
@@ -76,7 +77,9 @@ public final class TestFailures {
 
   private static String message(List<RaceGroup> groups) {
     StringBuilder out = new StringBuilder("Data race on ");
-    out.append(RaceGroup.subject(groups.get(0).lead()));
+    Finding first = groups.get(0).lead();
+    SharedObject object = first.context().object();
+    out.append(object == null ? first.variable() : object.type() + " in " + object.place());
     if (groups.size() > 1) {
       out.append(" and ").append(Plural.of(groups.size() - 1, "more variable"));
     }

@@ -63,7 +63,7 @@ class OptionsDocTest {
 
         If an option is unknown or has an invalid value, `redflag run` ends with status 64 before the
         program starts, and a build plugin fails the build. The agent alone prints the error and lets
-        the program run unchecked.
+        the program run unchecked. A misspelt system property or environment variable only gets a warning.
         """);
     return out.toString();
   }

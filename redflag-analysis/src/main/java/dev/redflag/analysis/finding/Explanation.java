@@ -85,7 +85,7 @@ public final class Explanation {
               : earlier.locksKnown() ? "the first thread holds" : "they hold");
     }
     if (!earlier.locksKnown()) {
-      return "the locks held at the earlier access were not recorded";
+      return "no lock or other synchronization connects them (the locks of the earlier one were not recorded)";
     }
     List<String> mine = current.locks();
     List<String> theirs = earlier.locks();

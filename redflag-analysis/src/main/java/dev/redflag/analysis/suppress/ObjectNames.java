@@ -39,8 +39,10 @@ final class ObjectNames {
   /** Returns the names that a baseline records for a finding. */
   static List<String> recorded(Finding finding) {
     String holder = finding.context().holder();
-    List<String> names = users(finding, false);
-    names.addAll(holder == null ? users(finding, true) : List.of(holder));
+    List<String> names = users(finding, holder == null);
+    if (holder != null) {
+      names.add(holder);
+    }
     return names;
   }
 

@@ -87,7 +87,7 @@ final class SuppressionFile {
     String value = Quotes.unquote(Blanks.normalize(rest.substring(0, end)));
     if (id == null || value.isEmpty()) {
       throw refused(
-          line, text, "a stanza begins with '[id]', and each of its settings has a value");
+          line, text, "a section begins with '[id]', and each of its settings has a value");
     }
     switch (key) {
       case "reason" -> reason = value;
@@ -117,7 +117,7 @@ final class SuppressionFile {
     if (id != null) {
       if (reason == null || open.isEmpty()) {
         String missing = reason == null ? "'reason = …'" : "a line such as 'Field com.acme.B.f'";
-        throw refused(head, "[" + id + "]", "the stanza needs " + missing);
+        throw refused(head, "[" + id + "]", "the section needs " + missing);
       }
       Stanza stanza = new Stanza(id, reason, owner, expires);
       for (Suppression line : open) {
@@ -184,6 +184,9 @@ final class SuppressionFile {
     }
     if (kind != null) {
       return "write " + kind.word() + " and one name, or several names separated by commas";
+    }
+    if (SETTINGS.contains(word.replace(":", "").toLowerCase(Locale.ROOT))) {
+      return "write a setting with '=', like 'reason = an approximate count is enough'";
     }
     List<String> keywords = new ArrayList<>(List.of(UNWATCHED));
     for (Kind known : Kind.values()) {

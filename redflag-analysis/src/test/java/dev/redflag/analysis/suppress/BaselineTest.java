@@ -47,7 +47,9 @@ class BaselineTest {
   void coversAnObjectWhoseFieldBecomesKnownLater() throws Exception {
     assertThat(baselineOf(onObject(MAP, null, "a.B.fill", "a.B.fill")))
         .accepts(onObject(MAP, "a.B.names", "a.B.get", "a.B.fill"))
-        .rejects(onObject(MAP, "a.B.names", "a.B.get", "a.B.put"));
+        .rejects(
+            onObject(MAP, "a.B.names", "a.B.get", "a.B.put"),
+            onObject(MAP, null, "a.B.other", "a.B.other"));
   }
 
   @Test

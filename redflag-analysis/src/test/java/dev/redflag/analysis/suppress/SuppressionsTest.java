@@ -204,9 +204,10 @@ class SuppressionsTest {
       delimiter = '|',
       value = {
         "[]\\nField a.B.c | :1: '[]' is not a suppression; write an id between brackets",
-        "[a]\\nField a.B.c | :1: '[a]' is not a suppression; the stanza needs 'reason = …'",
-        "[a]\\nreason = b | the stanza needs a line such as 'Field com.acme.B.f'",
-        "reason = b | :1: 'reason = b' is not a suppression; a stanza begins with '[id]'",
+        "[a]\\nField a.B.c | :1: '[a]' is not a suppression; the section needs 'reason = …'",
+        "[a]\\nreason: b | :2: 'reason: b' is not a suppression; write a setting with '='",
+        "[a]\\nreason = b | the section needs a line such as 'Field com.acme.B.f'",
+        "reason = b | :1: 'reason = b' is not a suppression; a section begins with '[id]'",
         "[a]\\nreason =\\nField a.B.c | and each of its settings has a value",
         "[a]\\nwhy = b\\nField a.B.c | :2: 'why = b' is not a suppression; the settings are",
         "[a]\\nexpires = soon\\nField a.B.c | write the date as in 'expires = 2027-01-31'"

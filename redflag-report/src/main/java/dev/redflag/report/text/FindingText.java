@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.text.Plural;
@@ -112,10 +113,11 @@ public final class FindingText {
     if (context.holder() != null) {
       line("Held in: " + context.holder());
     }
-    if (context.jar() != null) {
-      String label =
-          context.origin() == Origin.DEPENDENCY ? "Dependency: " : "Shared object from: ";
-      line(label + context.jar());
+    SharedObject object = context.object();
+    if (context.jar() != null && context.origin() == Origin.DEPENDENCY) {
+      line("Dependency: " + context.jar());
+    } else if (context.jar() != null && object != null) {
+      line("Shared object: " + object.type() + " from " + context.jar());
     }
     List<String> tests = context.tests();
     for (String test : tests.subList(0, Math.min(tests.size(), TESTS))) {

@@ -57,6 +57,9 @@ public final class History {
    */
   public Work work;
 
+  /** The test for which {@link #seen} counts. Owned by the thread. */
+  private TestCase lastTest;
+
   /** Where the thread was started; null where that was not seen. */
   private volatile Entry creation;
 
@@ -284,6 +287,19 @@ public final class History {
   /** Drops the call chains; the name stays. */
   void forget() {
     entries = null;
+  }
+
+  /**
+   * Makes the thread work for a test. In another test than before, each site counts as new again,
+   * so that its first accesses in that test keep their stack traces. Called by the owner only.
+   */
+  public void workFor(Work next) {
+    work = next;
+    if (next != null && next.test() != lastTest) {
+      lastTest = next.test();
+      seen = NOTHING_SEEN;
+      kept = null;
+    }
   }
 
   // ---- remembering, by the owner ----------------------------------------------------------------

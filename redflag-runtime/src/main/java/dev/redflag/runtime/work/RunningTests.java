@@ -29,7 +29,7 @@ public final class RunningTests {
     t.epochUsed = true; // the next release must publish this epoch, see knownTo
     TestCase test = new TestCase(name, container, t.epoch);
     seen = true;
-    t.history.work = new Work(test, Work.Source.TEST, null);
+    t.history.workFor(new Work(test, Work.Source.TEST, null));
     if (!container) {
       add(test);
     }

@@ -61,7 +61,7 @@ public final class Tasks {
   public static void begin(ThreadState t, Object task) {
     Submission submission = RunningTests.haveStarted() ? SUBMISSIONS.find(task) : null;
     if (submission != null) {
-      t.history.work = submission.work;
+      t.history.workFor(submission.work);
     }
   }
 
