@@ -365,7 +365,9 @@ class AgentIT {
 
   @Test
   void excludedClassesAreNotChecked() {
-    assertThat(watched("excludes=programs.R*").run("programs.Racy").stderr()).isEmpty();
+    assertThat(watched("excludes=programs.R*").run("programs.Racy").stderr())
+        .startsWith("Redflag: no class was checked.")
+        .hasLineCount(1);
     assertThat(watched("includes=other.*").run("programs.Racy").stderr().lines())
         .hasSize(2)
         .anyMatch(line -> line.contains("other.*"))
@@ -458,7 +460,7 @@ class AgentIT {
     assertThat(watched("classdumpdir=" + file).run("programs.Racy").stderr())
         .startsWith("Redflag: cannot write instrumented classes to '" + file + "' (")
         .contains("Variable: programs.Racy.shared")
-        .containsOnlyOnce("cannot write woven classes");
+        .containsOnlyOnce("cannot write instrumented classes");
     assertThat(file).hasContent("kept");
   }
 

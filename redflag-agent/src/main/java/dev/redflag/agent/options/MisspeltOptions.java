@@ -29,7 +29,7 @@ public final class MisspeltOptions {
       String prefix,
       Function<Option, String> spelling,
       List<String> to) {
-    List<String> known = new ArrayList<>();
+    List<String> known = new ArrayList<>(List.of("version", "VERSION")); // not typos of "session"
     for (Option option : Option.values()) {
       known.add(spelling.apply(option).substring(prefix.length()));
     }
