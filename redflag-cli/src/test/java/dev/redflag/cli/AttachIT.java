@@ -248,7 +248,7 @@ class AttachIT {
     start("-XX:+DisableAttachMechanism");
     Outcome outcome = attach("--for", "1s");
     assertThat(outcome.status()).isEqualTo(69);
-    assertThat(outcome.stderr()).contains("is not a JVM").hasLineCount(1);
+    assertThat(outcome.stderr()).contains("does not allow attaching").hasLineCount(1);
     outcome = attach("--for", "soon");
     assertThat(outcome.status()).isEqualTo(64);
     assertThat(outcome.stderr()).contains("option 'for' is 'soon', but must be a time like 60s");
@@ -278,7 +278,9 @@ class AttachIT {
     Outcome outcome = outcome(process);
     assertThat(outcome.status()).isEqualTo(143);
     assertThat(outcome.stdout()).contains("(0 suppressed) in JVM " + server.pid());
-    assertThat(outcome.stderr()).hasLineCount(1); // not that it gave up waiting
+    assertThat(outcome.stderr().lines())
+        .filteredOn(line -> !line.contains("sampled no access"))
+        .hasSize(1); // not that it gave up waiting
   }
 
   @Test

@@ -35,7 +35,7 @@ final class ForeignFile {
       }
       return look(file.toString());
     } catch (IOException | SQLException e) {
-      return Schema.OLDER; // who opens it is told why
+      return Schema.OLDER; // opening it reports the cause
     }
   }
 
