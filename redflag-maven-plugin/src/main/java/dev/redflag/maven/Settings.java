@@ -104,12 +104,16 @@ final class Settings {
   /** Returns the module's directory, and those of the enclosing projects, the outermost last. */
   static List<Path> directories(MavenProject project) {
     List<Path> directories = new ArrayList<>();
-    Path directory = project.getBasedir().toPath().toAbsolutePath();
+    Path directory = project.getBasedir().toPath().toAbsolutePath().normalize();
     directories.add(directory);
     for (MavenProject parent = project.getParent();
         parent != null && parent.getBasedir() != null;
         parent = parent.getParent()) {
-      directories.add(parent.getBasedir().toPath().toAbsolutePath());
+      // A parent POM may also lie beside the project, which it then does not enclose.
+      Path above = parent.getBasedir().toPath().toAbsolutePath().normalize();
+      if (directory.startsWith(above)) {
+        directories.add(above);
+      }
     }
     // An aggregator need not be the parent of its modules.
     for (Path above = directory.getParent();
