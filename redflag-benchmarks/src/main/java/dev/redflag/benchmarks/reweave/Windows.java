@@ -39,6 +39,7 @@ public final class Windows {
   private static final String NOTES = "notes";
   private static final String REFUSAL = "refused";
   private static final String STATISTICS = "statistics";
+  private static final String NOTHING_CHECKED = "nothing-checked";
   private static final String OPTIONS = "options.properties";
 
   /** How a note begins of a pair of which a class was never loaded: it is chased, in vain. */
@@ -190,6 +191,7 @@ public final class Windows {
     for (String name : List.of(ANSWER, NOTES, STATISTICS, OPTIONS)) {
       Files.delete(folder.resolve(name));
     }
+    Files.deleteIfExists(folder.resolve(NOTHING_CHECKED));
     repeat(settle);
     if (refused) {
       return null;
