@@ -96,7 +96,8 @@ public final class CaperCheck {
     do {
       Outcome outcome = runs.run("detector=caper", "pairs=" + file);
       assertThat(outcome.status()).as(outcome.stderr()).isZero();
-      assertThat(outcome.stderr()).contains("may have raced, in " + ++ran + " runs.");
+      assertThat(outcome.stderr())
+          .contains("may have raced, in " + ++ran + (ran == 1 ? " run." : " runs."));
       missing = PossibleRaces.read(file).missing(found);
     } while (!unexplained(missing, found).isEmpty() && ran < RUNS);
     Pairs possible = SeenSites.read(SeenSites.fileOf(file)).possible(pairs);

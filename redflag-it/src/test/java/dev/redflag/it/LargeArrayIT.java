@@ -85,7 +85,7 @@ class LargeArrayIT {
     assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("2400000\n");
     assertThat(outcome.status()).isZero();
     assertThat(outcome.stderr())
-        .contains("no race was reported from then on; give the JVM a larger -Xmx.");
+        .contains("and reported no races after that. Give the JVM a larger -Xmx.");
   }
 
   /** What objects have of their arrays' shadows at hand the JVM cannot take. */
