@@ -43,7 +43,7 @@ public final class Windows {
   private static final String OPTIONS = "options.properties";
 
   /** How a note begins of a pair of which a class was never loaded: it is chased, in vain. */
-  private static final String NOT_MET = "the pair was not chased: ";
+  private static final String NOT_MET = "the pair was not checked: the class ";
 
   /** What part of the while that a program settles is enough where nothing is passed. */
   private static final int SHORT = 10;
