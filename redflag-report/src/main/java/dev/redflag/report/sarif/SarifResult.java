@@ -11,6 +11,7 @@ import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.Problem;
+import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.Repository;
@@ -51,7 +52,7 @@ final class SarifResult {
   private JsonObject result() {
     JsonObject result = new JsonObject();
     result.addProperty("ruleId", SarifReport.ruleId(finding.raceClass()));
-    result.addProperty("ruleIndex", finding.raceClass().ordinal());
+    result.addProperty("ruleIndex", List.of(RaceClass.values()).indexOf(finding.raceClass()));
     result.addProperty("level", level());
     result.add("message", message(text()));
     JsonObject fingerprints = new JsonObject();
