@@ -335,6 +335,16 @@
   </build>
 
   <profiles>
+    <!-- Failsafe 3.6 ignores -DskipTests. -->
+    <profile>
+      <id>skip-tests</id>
+      <activation>
+        <property><name>skipTests</name><value>true</value></property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
     <profile>
       <id>full</id>
       <properties>
