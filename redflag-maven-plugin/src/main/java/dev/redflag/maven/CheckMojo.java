@@ -24,9 +24,7 @@ public final class CheckMojo extends RedflagMojo {
     }
     List<TestRun> runs = Reactor.runsOf(project);
     BuildResult.of(runs, checked).check(!reactor.writesBaseline(), true);
-    if (reactor.isLastToCheck(project)) {
-      reactor.result(checked).check(false, false);
-    }
+    reactor.moduleDone(project, checked);
   }
 
   /** Without the goal {@code prepare-agent}, only the test reports show that tests ran. */

@@ -58,10 +58,20 @@ final class Reactor {
   }
 
   /**
-   * Records that a module has been checked, and returns true if no other module is left that will
-   * be. Only then is it known whether any class of the build was checked.
+   * Records that a module's check has run or was skipped. After the last module, fails the build if
+   * no class was checked, which is not known earlier.
+   *
+   * @param own the module's options, or null if it is skipped
    */
-  synchronized boolean isLastToCheck(MavenProject module) {
+  synchronized void moduleDone(MavenProject module, @Nullable BuildOptions own)
+      throws BuildException {
+    BuildOptions chosen = own == null ? options : own;
+    if (isLastToCheck(module) && chosen != null) {
+      result(chosen).check(false, false);
+    }
+  }
+
+  private boolean isLastToCheck(MavenProject module) {
     checked.add(module.getId());
     boolean fromPom = hasCheckGoal(module);
     return session.getProjects().stream()

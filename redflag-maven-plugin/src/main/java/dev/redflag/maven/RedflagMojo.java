@@ -80,15 +80,15 @@ public abstract class RedflagMojo extends AbstractMojo {
 
   @Override
   public final void execute() throws MojoFailureException {
-    if (skip || Boolean.parseBoolean(session.getUserProperties().getProperty("redflag.skip"))) {
-      getLog().info("Redflag is skipped.");
-      project.getProperties().setProperty("redflag.argLine", "");
-      if (execution.getGoal().equals("check")) {
-        Reactor.of(session, getLog()).isLastToCheck(project);
-      }
-      return;
-    }
     try {
+      if (skip || Boolean.parseBoolean(session.getUserProperties().getProperty("redflag.skip"))) {
+        getLog().info("Redflag is skipped.");
+        project.getProperties().setProperty("redflag.argLine", "");
+        if (execution.getGoal().equals("check")) {
+          Reactor.of(session, getLog()).moduleDone(project, null);
+        }
+        return;
+      }
       Reactor reactor = Reactor.of(session, getLog());
       Map<String, String> given = Settings.merge(configured(), session, project, execution);
       run(reactor, BuildOptions.of(given, Settings.directories(project), reactor.writesBaseline()));
