@@ -1,7 +1,15 @@
 package dev.redflag.agent.attach;
 
+import dev.redflag.agent.lifecycle.Guarded;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.lifecycle.ModuleAccess;
+import dev.redflag.agent.lifecycle.OwnThread;
+import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.datacollider.Collide;
+import dev.redflag.agent.mode.datacollider.DataColliderMode;
 import dev.redflag.agent.mode.racechaser.Chase;
+import dev.redflag.agent.mode.racechaser.RaceChaserMode;
+import dev.redflag.agent.mode.reweave.ProbeDetectors;
 import dev.redflag.agent.mode.reweave.SiteRun;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.Option;
@@ -14,12 +22,9 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.happensbefore.HiddenState;
-import dev.redflag.happensbefore.UnmodelledMethods;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.text.Plural;
@@ -52,9 +57,6 @@ final class Sampler {
   /** Name of the file that exists if nothing was checked. */
   private static final String NOTHING_CHECKED = "nothing-checked";
 
-  private static final String CHASER = "dev/redflag/detectors/racechaser/";
-  private static final String COLLIDER = "dev/redflag/detectors/datacollider/";
-
   private final Instrumentation instrumentation;
 
   /**
@@ -86,34 +88,6 @@ final class Sampler {
     Sampler made = new Sampler(instrumentation);
     JvmEnd.register(new Guarded(made::end));
     return made;
-  }
-
-  /** The detector of a chase, installed with its hooks. */
-  static RaceChaserDetector chaser() throws IOException {
-    RaceChaserDetector detector = Chase.detector();
-    install(detector, detector.chaser(), CHASER);
-    return detector;
-  }
-
-  /** The detector that samples, installed with its hooks. */
-  static DataColliderDetector collider() throws IOException {
-    DataColliderDetector detector = Collide.detector();
-    install(detector, detector.collider(), COLLIDER);
-    return detector;
-  }
-
-  private static void install(Detector detector, SiteProbe probe, String classes)
-      throws IOException {
-    Detectors.install(detector);
-    SiteProbe.install(probe);
-    RuntimeClasses.initialize(classes, RuntimeClasses.SAMPLING);
-  }
-
-  /** The classes whose accesses are sampled. */
-  static Scope scope(Options options, Suppressions suppressions, HiddenState hidden) {
-    return Scope.of(options.includes(), options.excludes())
-        .withoutMethods(String.join(":", suppressions.unwatchedMethods()))
-        .knowing(hidden, UnmodelledMethods.NONE);
   }
 
   /**
@@ -152,13 +126,13 @@ final class Sampler {
     Values.leaveOut(!options.values());
     report =
         new EndReport(options, suppressions, hidden, coverage, instrumentation, null, null, null);
-    scope = scope(options, suppressions, hidden);
+    scope = DataColliderMode.scope(options, suppressions, hidden);
     run = options.chase() == null ? collide(options, coverage, scope) : chase(options, coverage);
     folder = in;
     stats = options.stats();
     SiteRun begun = run;
     OwnThread.start(
-        "Redflag reweaver",
+        ProbeDetectors.THREAD_NAME,
         () -> {
           begun.run();
           end(begun);
@@ -169,7 +143,7 @@ final class Sampler {
   private SiteRun collide(Options options, Coverage coverage, Scope scope)
       throws OptionException, IOException {
     if (detector == null) {
-      detector = collider();
+      detector = DataColliderMode.installDetector();
     }
     return Collide.begin(
         options.collide(),
@@ -183,7 +157,7 @@ final class Sampler {
 
   private SiteRun chase(Options options, Coverage coverage) throws IOException {
     if (detector == null) {
-      detector = chaser();
+      detector = RaceChaserMode.installDetector();
     }
     return Chase.begin(
         options.chase(),

@@ -1,2 +1,2 @@
-/** How the agent starts in a JVM: what is done in which order before the program's main runs. */
+/** Dynamic attach: serves {@code redflag attach} and {@code redflag dump} in a running JVM. */
 package dev.redflag.agent.attach;

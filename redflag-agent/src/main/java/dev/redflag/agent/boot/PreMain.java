@@ -14,7 +14,7 @@ import java.util.jar.JarFile;
  * <p>Nothing is ever thrown to the JVM: a program must run whatever becomes of us.
  */
 public final class PreMain {
-  private static final String AGENT = "dev.redflag.agent.attach.Agent";
+  private static final String AGENT = "dev.redflag.agent.Agent";
 
   /** What the argument begins with that asks for the findings of an agent that runs. */
   private static final String DUMP = "dump=";

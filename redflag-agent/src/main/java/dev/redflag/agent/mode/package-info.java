@@ -1,5 +1,5 @@
 /**
- * Control of the production detectors. The package {@code reweave} serves those that add and remove
- * hooks.
+ * The ways to instrument a program. Each has an {@link dev.redflag.agent.mode.AgentMode} in its own
+ * package. The package {@code reweave} serves the modes that add and remove hooks.
  */
 package dev.redflag.agent.mode;

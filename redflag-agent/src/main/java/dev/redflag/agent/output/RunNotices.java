@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the notices of this JVM's run. They become part of its report, so that the launcher and
@@ -43,6 +44,13 @@ public final class RunNotices {
   public static void clear() {
     synchronized (NOTICES) {
       NOTICES.clear();
+    }
+  }
+
+  /** Adds the reason why nothing was checked, if there is one. */
+  public static void nothingChecked(@Nullable String sentence) {
+    if (sentence != null) {
+      add(Notice.Kind.NOTHING_CHECKED, sentence);
     }
   }
 }

@@ -141,21 +141,4 @@ final class FastTrackAtomics {
     Site known = Sites.site(site);
     return known != null && known.isAtomic();
   }
-
-  /**
-   * Whether an atomic write races with one of the plain reads, under the location's lock. It takes
-   * none out.
-   */
-  static boolean racesWithRead(ThreadState t, Object base, long slot, Object side, int site) {
-    long r = Memory.U.getLongVolatile(base, Slot.readOffset(slot));
-    if (!Epoch.isShared(r)) {
-      return r != Epoch.NONE && !t.knows(r) && t.prior.set(r, false);
-    }
-    int location = Slot.ordinal(slot);
-    long[] words =
-        side instanceof TableShadow shadow
-            ? shadow.makeReadPlanes().words(location)
-            : SideAccess.get(side, site).get(location);
-    return words != null && isUnknown(t, words, false);
-  }
 }

@@ -1,5 +1,8 @@
 package dev.redflag.detectors.fasttrack;
 
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.thread.ThreadState;
+
 /**
  * How often each rule of FastTrack's figure 3 was applied in one thread. Written by that thread
  * alone, read by anybody: a reader may see a number that is a little old.
@@ -26,6 +29,34 @@ final class FastTrackCounts {
   FastTrackCounts next;
 
   FastTrackCounts previous;
+
+  /** Counts the rule that a read applies to a locked location with these words. */
+  void countRead(ThreadState t, long w, long r) {
+    if (Epoch.isShared(r)) {
+      readShared++;
+    } else if (FastTrackRules.happensBefore(r, t)) {
+      readExclusive++;
+    } else {
+      readShare++;
+    }
+    if (!FastTrackRules.happensBefore(w, t)) {
+      writeReadRaces++;
+    }
+  }
+
+  /** Counts the rule that a write applied to a locked location with these words. */
+  void countWrite(ThreadState t, long w, long r, boolean race) {
+    if (Epoch.isShared(r)) {
+      writeShared++;
+    } else {
+      writeExclusive++;
+    }
+    if (!FastTrackRules.happensBefore(w, t)) {
+      writeWriteRaces++;
+    } else if (race) {
+      readWriteRaces++;
+    }
+  }
 
   void add(FastTrackCounts other) {
     readSameEpoch += other.readSameEpoch;

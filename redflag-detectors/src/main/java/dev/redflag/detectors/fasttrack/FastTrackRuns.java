@@ -29,15 +29,13 @@ final class FastTrackRuns {
   /** Elements taken out one by one after which all runs of a chunk are given up. */
   private static final int MANY = 16;
 
-  private final FastTrackDetector detector;
   private final TableShadow shadow;
   private final ElementRuns runs;
 
   /** Whether an access was entered. */
   boolean entered;
 
-  FastTrackRuns(FastTrackDetector detector, TableShadow shadow, ElementRuns runs) {
-    this.detector = detector;
+  FastTrackRuns(TableShadow shadow, ElementRuns runs) {
     this.shadow = shadow;
     this.runs = runs;
   }
@@ -234,7 +232,7 @@ final class FastTrackRuns {
     long[] words = shadow.words(from);
     long w = words == null ? Epoch.NONE : words[TableShadow.wordIndex(from)];
     long r = words == null ? Epoch.NONE : words[TableShadow.wordIndex(from) + 1];
-    boolean redundant = detector.isRedundantRead(t, w, r);
+    boolean redundant = FastTrackRules.isSameEpochRead(t, w, r);
     if (!redundant && (!isOrdered(t, w) || Epoch.isShared(r) || !isOrdered(t, r))) {
       return from;
     }
@@ -253,7 +251,7 @@ final class FastTrackRuns {
     }
     for (int i = from; i < end && shadow.hasRoom(i); i++) {
       int of = SitePatterns.at(site, i);
-      if (!detector.readExclusive(t, shadow.base(i), TableShadow.slot(i), of, w, r)) {
+      if (!LockFreeRules.tryReadExclusive(t, shadow.base(i), TableShadow.slot(i), of, w, r)) {
         return i; // the element after the last that was read: the caller asks again
       }
     }

@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;

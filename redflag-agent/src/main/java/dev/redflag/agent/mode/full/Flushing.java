@@ -1,5 +1,6 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.mode.full;
 
+import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.runtime.shadow.Sweepable;
 
 /**

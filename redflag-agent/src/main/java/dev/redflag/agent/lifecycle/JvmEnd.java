@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.text.Plural;
@@ -10,7 +10,7 @@ import jdk.internal.access.SharedSecrets;
  * Runs our last work in the JVM's shutdown sequence, after the program's own shutdown hooks, which
  * may race too, and for a limited time, so that it cannot keep the JVM alive.
  */
-final class JvmEnd {
+public final class JvmEnd {
   /** Slots of the sequence, last first; the JDK itself uses 0 to 2. */
   private static final int LAST_SLOT = 9;
 
@@ -28,7 +28,7 @@ final class JvmEnd {
   private JvmEnd() {}
 
   /** Registers a check that may add notices to the final report. */
-  static void beforeReport(Runnable check) {
+  public static void beforeReport(Runnable check) {
     synchronized (CHECKS) {
       CHECKS.add(check);
     }
@@ -61,7 +61,7 @@ final class JvmEnd {
   }
 
   /** Registers the work. Where the JVM has no such sequence, it runs as a shutdown hook. */
-  static void register(Runnable report) {
+  public static void register(Runnable report) {
     Runnable work = new Guarded(() -> runBounded(report));
     for (int slot = LAST_SLOT; slot >= FIRST_SLOT; slot--) {
       try {

@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.boot.PreMain;
 import java.lang.instrument.Instrumentation;
@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** Lets the runtime and the agent see the packages of {@code java.base} that they are built on. */
-final class ModuleAccess {
+public final class ModuleAccess {
   private ModuleAccess() {}
 
   /** Must run before the first class of the runtime is initialized. */
-  static void open(Instrumentation instrumentation) {
+  public static void open(Instrumentation instrumentation) {
     Module boot = PreMain.class.getModule();
     Module agent = ModuleAccess.class.getModule();
     Map<String, Set<Module>> exports =

@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,13 +1,13 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 /**
  * A thread of ours, in the few modes that need one: a daemon in the system's group of threads, with
  * nothing of the program's.
  */
-final class OwnThread {
+public final class OwnThread {
   private OwnThread() {}
 
-  static void start(String name, Runnable work) {
+  public static void start(String name, Runnable work) {
     ThreadGroup group = Thread.currentThread().getThreadGroup();
     while (group.getParent() != null) {
       group = group.getParent();

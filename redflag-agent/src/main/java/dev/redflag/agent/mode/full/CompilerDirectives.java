@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.mode.full;
 
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;

@@ -1,14 +1,14 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 
 /** Work of ours in a thread of the program: with the hooks off, and without an exception. */
-final class Guarded implements Runnable {
+public final class Guarded implements Runnable {
   private final Runnable work;
 
-  Guarded(Runnable work) {
+  public Guarded(Runnable work) {
     this.work = work;
   }
 

@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.output.RunNotices;
@@ -11,11 +11,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reports the include and exclude patterns that matched no class. */
 @NullMarked
-final class UnusedPatterns {
+public final class UnusedPatterns {
   private UnusedPatterns() {}
 
   /** Adds a notice for each such pattern when the JVM shuts down. */
-  static void reportAtEnd(Scope scope, Instrumentation instrumentation) {
+  public static void reportAtEnd(Scope scope, Instrumentation instrumentation) {
     if (!scope.unmatchedPatterns().isEmpty()) {
       JvmEnd.beforeReport(
           () -> {
@@ -27,7 +27,7 @@ final class UnusedPatterns {
   }
 
   /** Returns a sentence for each pattern that has matched no class so far. */
-  static List<String> find(Scope scope, Instrumentation instrumentation) {
+  public static List<String> find(Scope scope, Instrumentation instrumentation) {
     if (!scope.unmatchedPatterns().isEmpty()) {
       // A sampling detector has not asked the scope about every class.
       for (Class<?> c : instrumentation.getAllLoadedClasses()) {

@@ -1,14 +1,14 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.output.StandardError;
 import java.util.function.Consumer;
 
 /** Tells the first class that is not watched; the others only where the user wants to read them. */
-final class Warnings implements Consumer<String> {
+public final class Warnings implements Consumer<String> {
   private final boolean all;
   private boolean told;
 
-  Warnings(boolean all) {
+  public Warnings(boolean all) {
     this.all = all;
   }
 

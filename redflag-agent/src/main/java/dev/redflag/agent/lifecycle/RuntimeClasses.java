@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.boot.AgentLoader;
 import java.io.IOException;
@@ -10,20 +10,25 @@ import java.util.jar.JarFile;
  * Initializes all classes of the runtime before the first hook runs: a hook that came first to a
  * class of ours would load it, and so run the JVM's class loading inside the program's operation.
  */
-final class RuntimeClasses {
+public final class RuntimeClasses {
   private static final String[] PACKAGES = {"java/redflag/", "dev/redflag/runtime/"};
 
   /** Needed only by detectors that sample; it makes the JDK start a thread for virtual threads. */
-  static final String SAMPLING = "dev/redflag/runtime/mode/sampling/";
+  public static final String SAMPLING = "dev/redflag/runtime/mode/sampling/";
 
   private RuntimeClasses() {}
+
+  /** Returns the package of a class in the form that {@link #initialize} takes. */
+  public static String packageOf(Class<?> c) {
+    return c.getPackageName().replace('.', '/') + "/";
+  }
 
   /**
    * Initializes them.
    *
    * @param more names of packages, with slashes, whose classes are among them
    */
-  static void initialize(String... more) throws IOException {
+  public static void initialize(String... more) throws IOException {
     AgentLoader loader = (AgentLoader) RuntimeClasses.class.getClassLoader();
     try (JarFile jar = new JarFile(loader.file(), false)) {
       for (Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements(); ) {

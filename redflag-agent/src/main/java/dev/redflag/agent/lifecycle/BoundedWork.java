@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.lifecycle;
 
 import org.jspecify.annotations.NullMarked;
 

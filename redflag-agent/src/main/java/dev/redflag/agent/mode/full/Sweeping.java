@@ -1,5 +1,6 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent.mode.full;
 
+import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;

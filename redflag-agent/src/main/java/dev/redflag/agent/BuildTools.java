@@ -1,4 +1,4 @@
-package dev.redflag.agent.attach;
+package dev.redflag.agent;
 
 import dev.redflag.report.session.BuildToolMark.Role;
 import java.util.List;

@@ -1,0 +1,72 @@
+package dev.redflag.agent;
+
+import dev.redflag.agent.attach.AttachRequests;
+import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.AgentRun;
+import dev.redflag.agent.mode.caper.CaperMode;
+import dev.redflag.agent.mode.datacollider.DataColliderMode;
+import dev.redflag.agent.mode.full.FullMode;
+import dev.redflag.agent.mode.racechaser.RaceChaserMode;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.OptionReader;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.analysis.suppress.SuppressionException;
+import dev.redflag.report.session.BuildToolMark;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the options, picks a mode and starts it. If the options are wrong, the agent prints the
+ * reason and the program runs unchecked.
+ */
+@NullMarked
+public final class Agent implements BiConsumer<@Nullable String, Instrumentation> {
+  private final AttachRequests requests = new AttachRequests();
+
+  @Override
+  public void accept(@Nullable String argument, Instrumentation instrumentation) {
+    if (argument != null && requests.tryServe(argument, instrumentation)) {
+      return;
+    }
+    try {
+      Options options =
+          Options.of(OptionReader.read(argument, System::getProperty, System::getenv));
+      if (!skipBuildTool(options)) {
+        requests.serveDumpsFrom(AgentRun.start(mode(options), options, instrumentation));
+      }
+    } catch (OptionException | SuppressionException e) {
+      StandardError.say("detection is off: " + e.getMessage() + ".");
+    } catch (IOException e) {
+      StandardError.say("detection is off: the directory of redflag run is gone (" + e + ").");
+    }
+  }
+
+  private static AgentMode mode(Options options) {
+    if (options.caper() != null) {
+      return new CaperMode(options);
+    } else if (options.collide() != null) {
+      return new DataColliderMode(options);
+    } else if (options.chase() != null) {
+      return new RaceChaserMode(options);
+    }
+    return new FullMode(options);
+  }
+
+  /** Returns whether this JVM is a build tool that stays unchecked, and notifies the launcher. */
+  private static boolean skipBuildTool(Options options) throws IOException {
+    if (options.launch() == null || options.reporting().checkBuildTool()) {
+      return false;
+    }
+    BuildToolMark.Role role =
+        BuildTools.roleOf(
+            System.getProperty("sun.java.command", ""), System.getProperty("java.class.path", ""));
+    if (role != null) {
+      BuildToolMark.leave(options.launch(), role);
+    }
+    return role != null;
+  }
+}

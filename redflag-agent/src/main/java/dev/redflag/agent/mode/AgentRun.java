@@ -1,0 +1,145 @@
+package dev.redflag.agent.mode;
+
+import dev.redflag.agent.lifecycle.AttachMark;
+import dev.redflag.agent.lifecycle.Guarded;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.lifecycle.ModuleAccess;
+import dev.redflag.agent.lifecycle.Warnings;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.CostRecording;
+import dev.redflag.agent.output.EndReport;
+import dev.redflag.agent.output.FindingPrinter;
+import dev.redflag.agent.output.Management;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.output.SessionJournal;
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.suppress.SuppressionException;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.happensbefore.HiddenState;
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.report.session.SessionFile;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Values;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The start-up sequence that all modes share. */
+@NullMarked
+public final class AgentRun {
+  private AgentRun() {}
+
+  /** Starts a mode and arranges for the final report, which it returns. */
+  public static EndReport start(AgentMode mode, Options options, Instrumentation instrumentation)
+      throws IOException, OptionException, SuppressionException {
+    Suppressions suppressions = Suppressions.read(options.suppressions());
+    ModuleAccess.open(instrumentation);
+    AgentMode.Installed installed = mode.install(suppressions, instrumentation);
+    ThreadState t = Threads.current();
+    t.inRuntime = true;
+    try {
+      return startInstalled(installed, options, instrumentation);
+    } finally {
+      t.inRuntime = false;
+    }
+  }
+
+  private static EndReport startInstalled(
+      AgentMode.Installed mode, Options options, Instrumentation instrumentation)
+      throws IOException, OptionException {
+    RunContext context =
+        new RunContext(
+            HiddenState.ofTools(),
+            options.reporting().quiet()
+                ? new Coverage()
+                : new Coverage(new Warnings(options.verbose())),
+            new TestFailures(options.reporting().failTests()));
+    Values.leaveOut(!options.values());
+    SessionJournal journal = openJournal(options);
+    SessionFile session = options.launch() == null ? null : SessionFile.enter(options.launch());
+    if (session != null && session.costs() != null) {
+      CostRecording.begin(session.costs());
+    }
+    EndReport report =
+        new EndReport(
+            options,
+            mode.suppressions(),
+            context.hidden(),
+            context.coverage(),
+            instrumentation,
+            session,
+            mode.recording(),
+            journal);
+    try {
+      Races.sink(
+          new FindingPrinter(
+              report.findings(),
+              options.reporting(),
+              journal,
+              context.tests(),
+              afterFinding(options, report)));
+      if (options.mbean()) {
+        registerMBean(report);
+      }
+      Runnable finish = mode.starter().start(context);
+      JvmEnd.register(
+          new Guarded(
+              () -> {
+                finish.run();
+                report.run();
+              }));
+    } catch (OptionException | RuntimeException | Error e) {
+      if (session != null) {
+        // The launcher already counts this JVM as checked, so it must not pass.
+        String cause = e instanceof OptionException ? e.getMessage() : e.toString();
+        RunNotices.add(
+            Notice.Kind.INCOMPLETE, "the agent could not start in a JVM: " + cause + ".");
+        new Guarded(report).run();
+      }
+      throw e;
+    }
+    AttachMark.set();
+    if (options.verbose()) {
+      StandardError.say("attached with " + options + ".");
+    }
+    return report;
+  }
+
+  private static @Nullable SessionJournal openJournal(Options options) throws OptionException {
+    if (options.session() == null) {
+      return null;
+    }
+    try {
+      return SessionJournal.begin(options.session(), options.launch(), EndReport.tool());
+    } catch (IOException e) {
+      throw new OptionException(
+          "cannot write the session '" + options.session() + "' (" + e.getMessage() + ")");
+    }
+  }
+
+  private static void registerMBean(EndReport report) throws OptionException {
+    if (ModuleLayer.boot().findModule("java.management").isEmpty()) {
+      throw new OptionException(
+          "option 'mbean' needs the module java.management, which this JVM is without; drop it");
+    }
+    Management.begin(report::present);
+  }
+
+  private static Consumer<Finding> afterFinding(Options options, EndReport report) {
+    return finding -> {
+      if (options.haltOnRace() && options.reporting().policy().fails(finding)) {
+        report.run();
+        Runtime.getRuntime().halt(Options.RACE_FOUND);
+      }
+      report.writeSession(finding);
+    };
+  }
+}

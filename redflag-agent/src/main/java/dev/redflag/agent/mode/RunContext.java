@@ -1,0 +1,16 @@
+package dev.redflag.agent.mode;
+
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.happensbefore.HiddenState;
+import dev.redflag.instrument.config.Coverage;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a mode shares with the reporting of its run.
+ *
+ * @param hidden the state of compilers and tools, which is not checked
+ * @param coverage collects what was not instrumented
+ * @param tests fails the tests that race
+ */
+@NullMarked
+public record RunContext(HiddenState hidden, Coverage coverage, TestFailures tests) {}

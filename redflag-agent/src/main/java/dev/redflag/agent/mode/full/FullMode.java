@@ -1,0 +1,118 @@
+package dev.redflag.agent.mode.full;
+
+import dev.redflag.agent.lifecycle.RuntimeClasses;
+import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.racechaser.PairSelection;
+import dev.redflag.agent.options.AimFiles;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.options.RuleFiles;
+import dev.redflag.agent.output.Recording;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.detectors.DetectorCatalog;
+import dev.redflag.detectors.litehb.LiteHbDetector;
+import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.config.AnnotatedCode;
+import dev.redflag.instrument.config.Optimization;
+import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.detector.PutOff;
+import dev.redflag.runtime.detector.RuntimeStatistics;
+import dev.redflag.runtime.race.Aims;
+import dev.redflag.runtime.race.Stacks;
+import dev.redflag.runtime.thread.HistorySize;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Instruments all synchronization, and the accesses of all classes in scope. */
+@NullMarked
+public record FullMode(Options options) implements AgentMode {
+  @Override
+  public Installed install(Suppressions read, Instrumentation instrumentation)
+      throws IOException, OptionException {
+    giveCompilerDirectives(instrumentation);
+    AnnotatedCode annotated = new AnnotatedCode(read.annotations());
+    Suppressions suppressions = read.knowing(annotated::of);
+    RuleSet rules = RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
+    RuleSet customRules = RuleFiles.addTo(RuleSet.empty(), options.rules());
+    configureRuntime(suppressions);
+
+    PairSelection pair =
+        options.pair() == null
+            ? null
+            : new PairSelection(options.pair(), options.detector(), RunNotices::nothingChecked);
+    Detector chosen =
+        pair == null
+            ? DetectorCatalog.create(options.detector())
+            : new LiteHbDetector(options.detector(), pair.roles());
+    Recording recording = startRecording(chosen);
+    Detector detector = recording == null ? chosen : recording.detector();
+    Detectors.install(detector);
+    RuntimeClasses.initialize(
+        RuntimeClasses.packageOf(chosen.getClass()), RuntimeClasses.packageOf(detector.getClass()));
+
+    Weaving weaving =
+        new Weaving(options, suppressions, annotated, rules, customRules, detector.layout(), pair);
+    return new Installed(
+        suppressions, recording, context -> start(weaving, recording, context, instrumentation));
+  }
+
+  private static Runnable start(
+      Weaving weaving,
+      @Nullable Recording recording,
+      RunContext context,
+      Instrumentation instrumentation) {
+    weaving.start(context, instrumentation);
+    if (recording != null) {
+      new Flushing(recording.flusher()).start();
+    }
+    Sweeping.begin();
+    PairSelection pair = weaving.pair();
+    return pair == null ? () -> {} : pair::end;
+  }
+
+  private void configureRuntime(Suppressions suppressions) throws OptionException {
+    if (options.stats()) {
+      RuntimeStatistics.request();
+    }
+    HistorySize.want(options.history());
+    if (!options.pruning().has(Optimization.PUT_OFF_RELEASES)) {
+      PutOff.turnOff();
+    }
+    Stacks.aim(aims());
+  }
+
+  private void giveCompilerDirectives(Instrumentation instrumentation) {
+    if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
+      String refusal = CompilerDirectives.give(instrumentation);
+      if (refusal != null && options.verbose()) {
+        StandardError.say("the compilers have no directives, which costs time: " + refusal + ".");
+      }
+    }
+  }
+
+  private Aims aims() throws OptionException {
+    try {
+      return AimFiles.read(options.aim());
+    } catch (IOException e) {
+      throw new OptionException(e.getMessage());
+    }
+  }
+
+  private @Nullable Recording startRecording(Detector detector) throws OptionException {
+    if (options.record() == null) {
+      return null;
+    }
+    try {
+      return Recording.begin(detector, options.record(), options.launch());
+    } catch (IOException e) {
+      throw new OptionException(
+          "cannot write the trace '" + options.record() + "' (" + e.getMessage() + ")");
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package dev.redflag.agent.mode.full;
+
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.lifecycle.UnusedPatterns;
+import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.racechaser.PairSelection;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.TestFrameworks;
+import dev.redflag.agent.transform.HookTransformer;
+import dev.redflag.agent.transform.LoadedClasses;
+import dev.redflag.agent.transform.ReferenceTransformer;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.happensbefore.UnmodelledMethods;
+import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.config.AnnotatedCode;
+import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.jdk.IndirectEffects;
+import dev.redflag.instrument.jdk.JdkArrays;
+import dev.redflag.instrument.jdk.JdkStates;
+import dev.redflag.instrument.jdk.JdkWeaver;
+import dev.redflag.instrument.jdk.OwnRules;
+import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.hook.HiddenClasses;
+import dev.redflag.runtime.hook.IndirectCalls;
+import dev.redflag.runtime.site.Sites;
+import java.lang.instrument.Instrumentation;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the class transformers of a fully instrumented run.
+ *
+ * @param rules the JDK's rules and the custom rules
+ * @param pair the only pair of sites to check, if there is one
+ */
+@NullMarked
+record Weaving(
+    Options options,
+    Suppressions suppressions,
+    AnnotatedCode annotated,
+    RuleSet rules,
+    RuleSet customRules,
+    ShadowLayout layout,
+    @Nullable PairSelection pair) {
+
+  /** Instruments the loaded classes, and all classes that load from now on. */
+  void start(RunContext context, Instrumentation instrumentation) {
+    Sites.filter(
+        (owner, field) ->
+            !context.hidden().hidesField(owner, field) && suppressions.watches(owner, field));
+    OwnRules appliedRules = new OwnRules(StandardError::say);
+    appliedRules.add(customRules);
+    JdkStates states = new JdkStates(rules);
+    CallTables tables = new CallTables(states, new JdkArrays(rules));
+    IndirectCalls.table(new IndirectEffects(tables));
+    Scope scope =
+        Scope.of(options.includes(), options.excludes())
+            .withoutMethods(String.join(":", suppressions.unwatchedMethods()))
+            .knowing(context.hidden(), UnmodelledMethods.of(rules));
+    UnusedPatterns.reportAtEnd(scope, instrumentation);
+    JvmEnd.beforeReport(new IneffectiveRules(rules, customRules, appliedRules, instrumentation));
+
+    Instrumenter instrumenter =
+        new Instrumenter(scope, layout, context.coverage(), tables, options.pruning())
+            .noting(annotated);
+    if (pair != null) {
+      instrumenter = instrumenter.selecting(pair);
+    }
+    JdkWeaver jdkWeaver = new JdkWeaver(rules, states);
+    HookTransformer transformer =
+        new HookTransformer(
+            instrumenter,
+            jdkWeaver,
+            appliedRules,
+            StandardError::say,
+            context.coverage(),
+            options.classDump());
+    transformer.warmUp();
+    instrumentation.addTransformer(transformer, true);
+    TestFrameworks.follow(instrumentation, context.tests());
+    HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
+    new LoadedClasses(instrumentation, jdkWeaver, context.coverage()).weave();
+  }
+}

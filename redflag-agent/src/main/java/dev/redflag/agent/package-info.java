@@ -1,0 +1,2 @@
+/** The agent's entry point, which {@code boot.PreMain} calls. */
+package dev.redflag.agent;

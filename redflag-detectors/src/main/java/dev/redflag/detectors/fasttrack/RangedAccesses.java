@@ -1,0 +1,180 @@
+package dev.redflag.detectors.fasttrack;
+
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.race.Stacks;
+import dev.redflag.runtime.shadow.ElementRuns;
+import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.SitePatterns;
+import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconciles single accesses with ranges. Array elements that were accessed together share one
+ * history (see {@link ElementRuns} and {@link FastTrackRuns}), so a single access first detaches
+ * its element from the range.
+ *
+ * <p>The inlined check may see a word that a range has made stale. If that word is of the thread's
+ * current epoch, the thread made that access, and every later access was checked against it.
+ */
+@NullMarked
+final class RangedAccesses {
+  /** The fewest elements for which a chunk starts to keep ranges. */
+  private static final int MIN_RANGE = 8;
+
+  private RangedAccesses() {}
+
+  /** Returns the {@linkplain ElementRuns#state state} of the ranges of a location's chunk. */
+  static int state(Object side, long slot) {
+    return side instanceof TableShadow shadow ? state(shadow, Slot.ordinal(slot)) : 0;
+  }
+
+  private static int state(TableShadow shadow, int element) {
+    ElementRuns ranges = shadow.runs(element);
+    return ranges == null ? 0 : ranges.state();
+  }
+
+  /** Checks and records an access to a location that may be in a range. True if it races. */
+  static boolean access(
+      ThreadState t,
+      Object base,
+      long slot,
+      Object side,
+      int site,
+      boolean write,
+      @Nullable FastTrackCounts counts) {
+    boolean race = false;
+    int state = state(side, slot);
+    if (!ElementRuns.isOpen(state)) {
+      race = single(t, base, slot, side, site, write, counts);
+      if (state(side, slot) == state) { // otherwise a new range may have missed this access
+        return race;
+      }
+    }
+    ElementRuns locked = detach(t, side, slot, write);
+    if (locked == null) {
+      return race;
+    }
+    try {
+      return single(t, base, slot, side, site, write, counts) || race;
+    } finally {
+      locked.unlock();
+    }
+  }
+
+  private static boolean single(
+      ThreadState t,
+      Object base,
+      long slot,
+      Object side,
+      int site,
+      boolean write,
+      @Nullable FastTrackCounts counts) {
+    return write
+        ? SingleAccesses.write(t, base, slot, side, site, counts)
+        : SingleAccesses.read(t, base, slot, side, site, counts);
+  }
+
+  /**
+   * Checks an access against the recorded plain accesses without recording it. True if it races.
+   */
+  @DontInline
+  static boolean check(
+      ThreadState t, Object base, long slot, Object side, int site, boolean write) {
+    ElementRuns locked =
+        ElementRuns.isOpen(state(side, slot)) ? detach(null, side, slot, write) : null;
+    try {
+      return SingleAccesses.check(t, base, slot, side, site, write);
+    } finally {
+      if (locked != null) {
+        locked.unlock();
+      }
+    }
+  }
+
+  /**
+   * Detaches an element from its range.
+   *
+   * @param t the accessing thread, or null to detach the element in any case
+   * @return the chunk's ranges, locked; null, with no lock held, if the access changes nothing
+   */
+  @DontInline
+  private static @Nullable ElementRuns detach(
+      @Nullable ThreadState t, Object side, long slot, boolean write) {
+    TableShadow shadow = (TableShadow) side;
+    int element = Slot.ordinal(slot);
+    ElementRuns ranges = shadow.makeRuns(element);
+    ranges.lock();
+    boolean detached = false;
+    try {
+      FastTrackRuns all = new FastTrackRuns(shadow, ranges);
+      if (t == null || !all.isRedundant(t, element, write)) {
+        all.takeOut(element);
+        detached = true;
+      }
+    } finally {
+      if (!detached) {
+        ranges.unlock();
+      }
+    }
+    return detached ? ranges : null;
+  }
+
+  /** Records an access to a range. Returns the first element that must be checked singly. */
+  @DontInline
+  static int accessRange(
+      ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
+    int i = from;
+    while (i < to) {
+      int end = Math.min(to, (i | (TableShadow.CHUNK - 1)) + 1);
+      boolean startsNoRange = end - i < MIN_RANGE || isReadShared(shadow, i);
+      if (t.heldReads != null || (startsNoRange && !ElementRuns.isOpen(state(shadow, i)))) {
+        return i;
+      }
+      ElementRuns ranges = shadow.makeRuns(i);
+      FastTrackRuns range = new FastTrackRuns(shadow, ranges);
+      int done;
+      ranges.lock();
+      ranges.open();
+      if (shadow.atomics() != null) {
+        ranges.unlock();
+        return i; // each element must be checked against its atomic accesses
+      }
+      try {
+        done = write ? range.write(t, i, end, site) : range.read(t, i, end, site);
+      } finally {
+        ranges.unlock();
+      }
+      if (range.entered) {
+        rememberStacks(t, site);
+      }
+      if (done < end) {
+        return done;
+      }
+      i = end;
+    }
+    return to;
+  }
+
+  private static boolean isReadShared(TableShadow shadow, int element) {
+    long[] words = shadow.words(element);
+    return words != null && Epoch.isShared(words[TableShadow.wordIndex(element) + 1]);
+  }
+
+  /** Offers each site of a range's pattern to the thread's stack trace history. */
+  private static void rememberStacks(ThreadState t, int pattern) {
+    int previous = 0;
+    for (int i = 0; i < SitePatterns.PERIOD; i++) {
+      int site = SitePatterns.at(pattern, i);
+      if (site != previous) {
+        Stacks.remember(t, site);
+      }
+      if (site == pattern) {
+        return;
+      }
+      previous = site;
+    }
+  }
+}
