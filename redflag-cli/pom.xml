@@ -110,9 +110,9 @@
                     <include>dev/redflag/instrument/config/ObjectsCalls*.class</include>
                     <include>dev/redflag/instrument/config/StateMethods.class</include>
                     <include>dev/redflag/instrument/jdk/JdkStates*.class</include>
-                    <include>dev/redflag/instrument/weave/RecordedMethod*.class</include>
-                    <include>dev/redflag/instrument/weave/StreamUse.class</include>
-                    <include>dev/redflag/instrument/weave/UnsafeModes.class</include>
+                    <include>dev/redflag/instrument/classfile/RecordedMethod*.class</include>
+                    <include>dev/redflag/instrument/flow/StreamUse.class</include>
+                    <include>dev/redflag/instrument/config/UnsafeModes.class</include>
                   </includes>
                 </filter>
                 <filter>

@@ -51,6 +51,9 @@ class ArchitectureTest {
                 "dev.redflag.runtime.jdk..",
                 "dev.redflag.runtime.hook..",
                 "dev.redflag.instrument.jdk..",
+                "dev.redflag.instrument.classfile..",
+                "dev.redflag.instrument.flow..",
+                "dev.redflag.instrument.optimize..",
                 "dev.redflag.instrument.weave..",
                 "dev.redflag.instrument.config.."))
         .should()

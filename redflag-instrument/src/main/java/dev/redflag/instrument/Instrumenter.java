@@ -1,5 +1,7 @@
 package dev.redflag.instrument;
 
+import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.classfile.Members;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
@@ -7,10 +9,10 @@ import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
-import dev.redflag.instrument.weave.ClassPlan;
-import dev.redflag.instrument.weave.ClassShape;
+import dev.redflag.instrument.optimize.MethodPlanner;
+import dev.redflag.instrument.optimize.Optimizer;
 import dev.redflag.instrument.weave.ClassWeaver;
-import dev.redflag.instrument.weave.Members;
+import dev.redflag.instrument.weave.emit.ClassPlan;
 import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Sites;
@@ -256,11 +258,13 @@ public final class Instrumenter {
 
   /** Weaves as much as the limits of the class file allow. */
   private byte[] weave(byte[] bytes, ClassPlan plan, boolean members) {
+    MethodPlanner planner =
+        new Optimizer(plan.context(), bytes, plan.pruning(), plan.isSelective());
     String reason = null;
     for (ClassWeaver.Amount amount : ClassWeaver.Amount.values()) {
       List<Coverage.Lightened> lightened = new ArrayList<>();
       try {
-        byte[] woven = ClassWeaver.weave(bytes, plan, members, amount, tables, lightened);
+        byte[] woven = ClassWeaver.weave(bytes, plan, planner, members, amount, tables, lightened);
         if (reason != null) {
           coverage.untouched(plan.className(), reason);
         }

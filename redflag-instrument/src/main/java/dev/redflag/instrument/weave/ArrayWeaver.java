@@ -8,6 +8,12 @@ import static org.objectweb.asm.Opcodes.DUP_X2;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
+import dev.redflag.instrument.optimize.CountedLoop;
+import dev.redflag.instrument.optimize.FieldArrayPlan;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.ElementStores;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 
@@ -20,15 +26,16 @@ final class ArrayWeaver {
     if (site == 0) {
       return;
     }
-    if (body.bound.containsKey(insn)) {
+    if (body.locals.hasArrayShadow(insn)) {
       Emitter before = Emitter.before(body.code, insn); // array index
       bound(body, before, insn, site, Hooks.READ_ARRAY_BOUND); // array index
       return;
     }
-    FieldArrays.Load load = body.ofFieldArrays.get(insn);
+    FieldArrayPlan.Load load = body.plan.fieldArrays().loadFor(insn);
     if (load != null) {
       Emitter before = Emitter.before(body.code, insn).op(DUP2); // array index array index
-      FieldArrays.access(before, body, load, site, Hooks.READ_ARRAY_OF_FIELD); // array index
+      FieldArrayWeaver.checkAccess(
+          before, body, load, site, Hooks.READ_ARRAY_OF_FIELD); // array index
       return;
     }
     Emitter.before(body.code, insn) //  array index
@@ -47,9 +54,9 @@ final class ArrayWeaver {
       return;
     }
     Emitter before = Emitter.before(body.code, insn);
-    FieldArrays.Load load = body.ofFieldArrays.get(insn);
+    FieldArrayPlan.Load load = body.plan.fieldArrays().loadFor(insn);
     boolean wide = insn.getOpcode() == Opcodes.LASTORE || insn.getOpcode() == Opcodes.DASTORE;
-    if (load != null || body.bound.containsKey(insn)) {
+    if (load != null || body.locals.hasArrayShadow(insn)) {
       if (wide) { //                                         array index value
         before.op(DUP2_X2).op(POP2); //                      value array index
       } else {
@@ -59,7 +66,7 @@ final class ArrayWeaver {
         bound(body, before, insn, site, Hooks.WRITE_ARRAY_BOUND); // value array index
       } else {
         before.op(DUP2); //                                  value array index array index
-        FieldArrays.access(before, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
+        FieldArrayWeaver.checkAccess(before, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
       } //                                                   value array index
       if (wide) {
         before.op(DUP2_X2).op(POP2); //                      array index value
@@ -68,11 +75,7 @@ final class ArrayWeaver {
       }
       return;
     }
-    if (wide) {
-      wideStore(body, before, site);
-    } else {
-      narrowStore(body, before, site);
-    }
+    ElementStores.check(body, before, wide, site);
   }
 
   /** A store that may fail by the element's type: checked when it has not. */
@@ -82,10 +85,10 @@ final class ArrayWeaver {
     before.op(DUP2_X1); //                               array index value array index
     before.op(DUP2_X1).op(POP2); //                      array index array index value
     Emitter after = Emitter.after(body.code, insn); //   array index
-    FieldArrays.Load load = body.ofFieldArrays.get(insn);
+    FieldArrayPlan.Load load = body.plan.fieldArrays().loadFor(insn);
     if (load != null) {
-      FieldArrays.access(after, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
-    } else if (body.bound.containsKey(insn)) {
+      FieldArrayWeaver.checkAccess(after, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
+    } else if (body.locals.hasArrayShadow(insn)) {
       bound(body, after, insn, site, Hooks.WRITE_ARRAY_BOUND); // array index
       after.op(POP2);
     } else {
@@ -95,56 +98,38 @@ final class ArrayWeaver {
 
   /** The site of an access that is checked on the spot; 0 for all others. */
   private static int site(Body body, AbstractInsnNode insn) {
-    if (!body.checked
-        || body.pruned.contains(insn)
-        || body.covered.contains(insn)
-        || body.probes.contains(insn)) {
+    if (!body.isChecked()
+        || body.plan.nonEscaping().contains(insn)
+        || body.plan.redundant().contains(insn)
+        || body.facts.probes.contains(insn)) {
       return 0;
     }
     int site = body.elementSite(typeOf(insn.getOpcode()));
-    CountedLoop.Access later = body.inLoops.get(insn);
-    if (later == null) {
+    if (!body.plan.loops().defers(insn)) {
       return site;
     }
-    later.site = site;
-    later.line = body.line;
+    body.deferCheck(insn, site);
     return 0;
   }
 
   /** The hook of an access whose last array's shadow is kept in a variable. */
   private static void bound(
       Body body, Emitter before, AbstractInsnNode insn, int site, Hooks hook) {
-    int shadow = body.bound.get(insn);
+    int shadow = body.locals.arrayShadow(insn);
     before
         .op(DUP2) //                                           array index array index
         .local(Opcodes.ALOAD, shadow)
         .pushThread(body);
-    CountedLoop loop = body.firstTurns.get(insn);
+    CountedLoop loop = body.plan.loops().loopOfInvariantRead(insn);
     Hooks called = hook;
     if (loop != null) {
-      before.local(Opcodes.ILOAD, loop.counter()).local(Opcodes.ILOAD, loop.start);
+      before.local(Opcodes.ILOAD, loop.counter()).local(Opcodes.ILOAD, body.locals.loopStart(loop));
       called = Hooks.READ_ARRAY_FIRST;
     }
     before
         .push(site) //                     array index array index shadow thread [turn] site
         .call(called) //                                       array index shadow
         .local(Opcodes.ASTORE, shadow); //                      array index
-  }
-
-  /** Ahead of a store of one slot, or a call with such a last argument. */
-  static void narrowStore(Body body, Emitter before, int site) {
-    //                                  array index value
-    before.op(DUP_X2).op(POP); //       value array index
-    before.op(DUP2_X1); //              array index value array index
-    before.push(site).call(body, Hooks.WRITE_ARRAY); // array index value
-  }
-
-  /** Ahead of a store of two slots, or a call with such a last argument. */
-  static void wideStore(Body body, Emitter before, int site) {
-    //                                  array index value
-    before.op(DUP2_X2).op(POP2); //     value array index
-    before.op(DUP2_X2); //              array index value array index
-    before.push(site).call(body, Hooks.WRITE_ARRAY); // array index value
   }
 
   /** The array's type as far as the instruction tells it. */

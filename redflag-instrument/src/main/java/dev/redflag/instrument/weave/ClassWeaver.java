@@ -1,7 +1,15 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.classfile.Members;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.flow.MethodFacts;
+import dev.redflag.instrument.optimize.MethodPlan;
+import dev.redflag.instrument.optimize.MethodPlanner;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.ClassPlan;
 import java.util.List;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -31,7 +39,8 @@ public final class ClassWeaver extends ClassVisitor {
   private final RecordedMethod.Reader reader;
   private final ClassPlan plan;
   private final Amount amount;
-  private final MethodWeaver methods;
+  private final MethodPlanner planner;
+  private final CallTables tables;
   private final List<Coverage.Lightened> lightened;
   private final boolean expanded;
   private boolean wantsFrames;
@@ -50,6 +59,7 @@ public final class ClassWeaver extends ClassVisitor {
   private ClassWeaver(
       RecordedMethod.Reader reader,
       ClassPlan plan,
+      MethodPlanner planner,
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened,
@@ -60,13 +70,15 @@ public final class ClassWeaver extends ClassVisitor {
     this.reader = reader;
     this.plan = plan;
     this.amount = amount;
-    this.methods = new MethodWeaver(tables);
+    this.planner = planner;
+    this.tables = tables;
     this.lightened = lightened;
   }
 
   /**
    * Weaves a class.
    *
+   * @param planner plans each method whose accesses are checked
    * @param members whether the class has the members of its record
    * @param lightened is given the methods that got fewer hooks than they need
    * @return the woven bytes, or null where there was nothing to weave
@@ -74,24 +86,27 @@ public final class ClassWeaver extends ClassVisitor {
   public static byte[] weave(
       byte[] bytes,
       ClassPlan plan,
+      MethodPlanner planner,
       boolean members,
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened) {
-    byte[] woven = pass(bytes, plan, members, amount, tables, lightened, 0);
+    byte[] woven = pass(bytes, plan, planner, members, amount, tables, lightened, 0);
     if (woven != WANTS_FRAMES) {
       return woven;
     }
     lightened.clear();
-    return pass(bytes, plan, members, amount, tables, lightened, ClassReader.EXPAND_FRAMES);
+    return pass(
+        bytes, plan, planner, members, amount, tables, lightened, ClassReader.EXPAND_FRAMES);
   }
 
-  /** Says that the frames must be expanded, see {@link ExitWeaver} and {@link KeptLocals}. */
+  /** Says that the frames must be expanded, see {@link ExitWeaver} and {@link HookLocals}. */
   private static final byte[] WANTS_FRAMES = {};
 
   private static byte[] pass(
       byte[] bytes,
       ClassPlan plan,
+      MethodPlanner planner,
       boolean members,
       Amount amount,
       CallTables tables,
@@ -101,14 +116,14 @@ public final class ClassWeaver extends ClassVisitor {
     plan.code(bytes);
     ClassWriter writer = new FrameKeepingWriter(reader);
     ClassWeaver weaver =
-        new ClassWeaver(reader, plan, amount, tables, lightened, flags != 0, writer);
+        new ClassWeaver(reader, plan, planner, amount, tables, lightened, flags != 0, writer);
     reader.accept(weaver, flags);
     if (weaver.wantsFrames && flags == 0) {
       return WANTS_FRAMES;
     }
     if (members) {
-      weaver.woven |= !Members.names(plan.record()).isEmpty();
-      Members.declare(plan.record(), writer);
+      weaver.woven |= !Members.names(plan.context().record()).isEmpty();
+      Members.declare(plan.context().record(), writer);
     }
     return weaver.woven ? writer.toByteArray() : null;
   }
@@ -127,7 +142,7 @@ public final class ClassWeaver extends ClassVisitor {
 
   @Override
   public void visitSource(String source, String debug) {
-    plan.sourceFile(source);
+    plan.sites().setSourceFile(source);
     super.visitSource(source, debug);
   }
 
@@ -210,10 +225,14 @@ public final class ClassWeaver extends ClassVisitor {
   }
 
   private void weave(MethodNode method, int[] indices, boolean checked, boolean compact) {
-    Body body = new Body(plan, method, checked, expanded, compact);
-    wantsFrames |= plan.version() >= Opcodes.V1_6 && ExitWeaver.reusesThis(body);
-    woven |= methods.weave(body, indices);
-    wantsFrames |= body.wantsFrames;
+    ClassContext context = plan.context();
+    MethodFacts facts =
+        new MethodFacts(context.internalName(), method, expanded, plan.scope().hidden());
+    MethodPlan methodPlan = checked ? planner.plan(facts, compact) : MethodPlan.EMPTY;
+    Body body = new Body(plan, facts, methodPlan, checked, compact);
+    wantsFrames |= context.version() >= Opcodes.V1_6 && ExitWeaver.reusesThis(body);
+    woven |= new MethodWeaver(body, tables).weave(indices);
+    wantsFrames |= body.needsExpandedFrames();
   }
 
   private static MethodNode copy(MethodNode method) {
@@ -229,7 +248,7 @@ public final class ClassWeaver extends ClassVisitor {
     return copy;
   }
 
-  static int sizeOf(MethodNode method) {
+  private static int sizeOf(MethodNode method) {
     CodeSizeEvaluator evaluator = new CodeSizeEvaluator(null);
     method.instructions.accept(evaluator);
     return evaluator.getMaxSize();

@@ -8,6 +8,10 @@ import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.RETURN;
 
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.site.ClassRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +23,8 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
  * Weaves what stands around a whole body: the monitor of a synchronized method, the end of a class
- * initializer, start and end of {@linkplain QuietMethods quiet methods}, and the use of a class at
- * the start of its static methods and constructors.
+ * initializer, start and end of {@linkplain MethodPlan#synchronizationFree quiet methods}, and the
+ * use of a class at the start of its static methods and constructors.
  *
  * <p>The way out by an exception is a handler behind the method's last instruction, the last in its
  * table. Its frame has the exception on the stack, and among the locals at most {@code this}, as an
@@ -39,39 +43,39 @@ final class ExitWeaver {
    */
   ExitWeaver(Body body) {
     this.body = body;
-    boolean instance = body.isSynchronized() && !body.isStatic();
-    this.self = !instance ? -1 : reusesThis(body) ? body.reserveLocal() : 0;
+    boolean instance = body.facts.isSynchronized() && !body.facts.isStatic();
+    this.self = !instance ? -1 : reusesThis(body) ? body.locals.reserve() : 0;
   }
 
   /**
    * Whether a synchronized method has places where the variable of {@code this} does not hold it.
    */
   static boolean reusesThis(Body body) {
-    return body.isSynchronized() && !body.isStatic() && body.losesThis();
+    return body.facts.isSynchronized() && !body.facts.isStatic() && body.facts.losesThis();
   }
 
   /** Weaves start and ends; to be called when all other hooks stand. */
   void weave(AbstractInsnNode[] original) {
-    ClassRecord record = body.plan.record();
+    ClassRecord record = body.context.record();
     boolean locks = locks();
     boolean initializes = initializes();
-    AbstractInsnNode kept = body.keptEnd;
+    AbstractInsnNode kept = body.locals.initializationEnd();
     AbstractInsnNode start = kept == null ? body.code.getFirst() : kept.getNext();
     Emitter entry = kept == null ? Emitter.atStart(body.code) : Emitter.after(body.code, kept);
     if (uses(record)) {
       entry.push(record.number).call(body, Hooks.CLASS_USED);
     }
     if (locks) {
-      if (!body.isStatic()) {
+      if (!body.facts.isStatic()) {
         keepThis(entry);
       }
       pushMonitor(entry); //                      monitor
       entry.push(body.site(null, null, null)); // monitor site
       entry.call(body, Hooks.MONITOR_ENTERED); //
     }
-    if (body.isQuiet) {
+    if (body.plan.synchronizationFree()) {
       entry.pushThread(body).push(record.needsInitialization() ? record.number : 0);
-      entry.call(Hooks.QUIET_BEGINS).local(ASTORE, body.stretch);
+      entry.call(Hooks.QUIET_BEGINS).local(ASTORE, body.locals.region());
     }
     if (handles()) {
       ends(start, original, initializes);
@@ -79,34 +83,34 @@ final class ExitWeaver {
   }
 
   private boolean locks() {
-    return body.isSynchronized() && !body.isInitializer();
+    return body.facts.isSynchronized() && !body.facts.isInitializer();
   }
 
   private boolean initializes() {
-    return body.isInitializer() && body.plan.record().hasInitializer;
+    return body.facts.isInitializer() && body.context.record().hasInitializer;
   }
 
   /** Whether the body gets a handler of ours around all of it. */
   boolean handles() {
-    return locks() || initializes() || body.isQuiet;
+    return locks() || initializes() || body.plan.synchronizationFree();
   }
 
   private boolean uses(ClassRecord record) {
-    return body.isInitializer()
+    return body.facts.isInitializer()
         ? record.inheritsInitializers
-        : record.needsInitialization() && (body.isStatic() || body.isConstructor());
+        : record.needsInitialization() && (body.facts.isStatic() || body.facts.isConstructor());
   }
 
   private void pushMonitor(Emitter emitter) {
     if (self >= 0) {
       emitter.local(ALOAD, self);
     } else {
-      emitter.pushClass(body.plan);
+      emitter.pushClass(body.context);
     }
   }
 
   private void emitInitialized(Emitter emitter) {
-    emitter.push(body.plan.record().number).call(Hooks.INITIALIZER_ENDING);
+    emitter.push(body.context.record().number).call(Hooks.INITIALIZER_ENDING);
   }
 
   /** Keeps {@code this} where it is, or in a variable of its own, which all frames then name. */
@@ -148,7 +152,7 @@ final class ExitWeaver {
         Emitter before = Emitter.before(body.code, insn);
         if (initializes) {
           emitInitialized(before);
-        } else if (body.isQuiet) {
+        } else if (body.plan.synchronizationFree()) {
           before.pushThread(body).call(Hooks.QUIET_ENDS);
           LabelNode ended = new LabelNode();
           before.add(ended);
@@ -165,20 +169,17 @@ final class ExitWeaver {
     body.code.add(to);
     guard(from, to, handler);
     List<Object> locals =
-        body.isQuiet ? body.withKept(List.of()) : self >= 0 ? extended(List.of(), self) : List.of();
+        body.plan.synchronizationFree()
+            ? body.locals.extend(List.of())
+            : self >= 0 ? extended(List.of(), self) : List.of();
     Emitter end = body.handler(handler, locals); //  throwable
-    if (!body.waits.isEmpty()) {
-      end.call(Hooks.WAITED);
-    }
-    if (!body.tries.isEmpty()) {
-      end.push(body.number).call(Hooks.STATE_THROWN);
-    }
+    body.guarded.notifyThrown(end);
     LabelNode exits = new LabelNode();
     end.add(exits);
     if (initializes) {
       emitInitialized(end); //                  throwable
       end.op(ATHROW);
-    } else if (body.isQuiet) {
+    } else if (body.plan.synchronizationFree()) {
       end.pushThread(body).call(Hooks.QUIET_ENDS); //  throwable
       LabelNode ended = new LabelNode();
       end.add(ended).op(ATHROW);
@@ -193,7 +194,7 @@ final class ExitWeaver {
 
   /** Ends a quiet method where the stack has overflowed in its hook, by no call. */
   private void end(Emitter lost) { //          throwable
-    lost.local(ALOAD, body.stretch) //         throwable stretch
+    lost.local(ALOAD, body.locals.region()) //         throwable stretch
         .op(ICONST_0)
         .op(ICONST_0) //                       throwable stretch 0 0
         .op(IASTORE) //                        throwable
@@ -213,7 +214,7 @@ final class ExitWeaver {
   }
 
   private void guard(LabelNode from, LabelNode to, LabelNode handler) {
-    AbstractInsnNode first = Body.nextReal(from);
+    AbstractInsnNode first = Instructions.nextReal(from);
     for (AbstractInsnNode insn = from; insn != to; insn = insn.getNext()) {
       if (insn == first) {
         body.method.tryCatchBlocks.add(new TryCatchBlockNode(from, to, handler, null));

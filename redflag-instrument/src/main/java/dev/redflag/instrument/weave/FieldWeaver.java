@@ -14,6 +14,12 @@ import static org.objectweb.asm.Opcodes.POP2;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.redflag.instrument.classfile.FieldKind;
+import dev.redflag.instrument.classfile.Members;
+import dev.redflag.instrument.optimize.CountedLoop;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.site.FieldRecord;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -23,16 +29,16 @@ final class FieldWeaver {
   private FieldWeaver() {}
 
   static void weave(Body body, FieldInsnNode insn) {
-    ClassPlan.FieldKind kind = body.plan.kind(insn.owner, insn.name, insn.desc);
-    if (body.barred.contains(insn) || body.covered.contains(insn)) {
+    FieldKind kind = body.context.kind(insn.owner, insn.name, insn.desc);
+    if (body.facts.barred.contains(insn) || body.plan.redundant().contains(insn)) {
       return;
     }
     switch (kind) {
       case FINAL -> {}
       case PLAIN -> {
         FieldRecord words =
-            body.compact ? null : body.plan.withWords(insn.owner, insn.name, insn.desc);
-        if (!body.checked) {
+            body.compact ? null : body.context.withShadowWords(insn.owner, insn.name, insn.desc);
+        if (!body.isChecked()) {
           return;
         }
         if (words != null) {
@@ -57,8 +63,8 @@ final class FieldWeaver {
       return;
     }
     boolean shared = Members.areShared(field);
-    if (body.firstWrites.contains(insn)
-        && (!shared || insn == body.firstOfObject)) { // the others find its words
+    if (body.plan.firstWrites().contains(insn)
+        && (!shared || insn == body.plan.earliestWrite())) { // the others find its words
       Emitter after = Emitter.after(body.code, insn);
       told(after, body, Hooks.FIRST_WRITE, insn.owner, field.writeMember(), site);
       if (shared) {
@@ -107,13 +113,13 @@ final class FieldWeaver {
         .op(POP2) //                            value target written target
         .field(GETFIELD, insn.owner, field.readMember(), "J")
         .pushThread(body); //                   value target written read thread
-    CountedLoop loop = body.firstTurns.get(insn);
+    CountedLoop loop = body.plan.loops().loopOfInvariantRead(insn);
     if (loop == null) {
       after.push(site).call(Hooks.READ_FIELD_WORDS); // value
     } else {
       after
           .local(ILOAD, loop.counter())
-          .local(ILOAD, loop.start)
+          .local(ILOAD, body.locals.loopStart(loop))
           .push(site) //                        value target written read thread counter start site
           .call(Hooks.READ_FIELD_FIRST); //     value
     }

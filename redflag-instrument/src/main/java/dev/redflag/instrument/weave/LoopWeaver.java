@@ -1,6 +1,12 @@
 package dev.redflag.instrument.weave;
 
-import dev.redflag.instrument.weave.CountedLoop.Access;
+import dev.redflag.instrument.flow.FrameLocals;
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.optimize.CountedLoop;
+import dev.redflag.instrument.optimize.CountedLoop.Access;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,33 +38,33 @@ final class LoopWeaver {
 
   /** Weaves the loops of a method, after the hooks at its instructions. */
   static void weave(Body body) {
-    for (CountedLoop loop : body.loops) {
+    for (CountedLoop loop : body.plan.loops().all()) {
       new LoopWeaver(body, loop).weave();
     }
   }
 
   private void weave() {
-    List<TryCatchBlockNode> around = body.handlersOf(loop.back);
-    Emitter.before(body.code, loop.head)
+    List<TryCatchBlockNode> around = Instructions.handlersOf(body.method, loop.back());
+    Emitter.before(body.code, loop.head())
         .local(Opcodes.ILOAD, loop.counter())
-        .local(Opcodes.ISTORE, loop.start)
+        .local(Opcodes.ISTORE, body.locals.loopStart(loop))
         .op(Opcodes.ICONST_0)
-        .local(Opcodes.ISTORE, loop.progress);
+        .local(Opcodes.ISTORE, body.locals.loopProgress(loop));
     for (Access access : loop.followed()) {
       follow(access);
     }
     LabelNode from = new LabelNode();
-    body.code.insertBefore(loop.head, from);
-    LabelNode to = body.labelAfter(loop.back);
-    for (Access access : loop.accesses) {
-      Emitter.after(body.code, access.insn)
-          .push(access.ordinal)
-          .local(Opcodes.ISTORE, loop.progress);
+    body.code.insertBefore(loop.head(), from);
+    LabelNode to = body.labelAfter(loop.back());
+    for (Access access : loop.accesses()) {
+      Emitter.after(body.code, access.insn())
+          .push(access.ordinal())
+          .local(Opcodes.ISTORE, body.locals.loopProgress(loop));
     }
-    Emitter.before(body.code, loop.increment)
+    Emitter.before(body.code, loop.increment())
         .op(Opcodes.ICONST_0)
-        .local(Opcodes.ISTORE, loop.progress);
-    for (AbstractInsnNode exit : loop.returns) {
+        .local(Opcodes.ISTORE, body.locals.loopProgress(loop));
+    for (AbstractInsnNode exit : loop.returns()) {
       int line = lineOf(exit);
       Emitter before = Emitter.before(body.code, exit);
       check(before, true);
@@ -68,7 +74,7 @@ final class LoopWeaver {
     body.code.add(outside);
     leadJumps();
     LabelNode handler = new LabelNode();
-    Emitter thrown = body.handler(handler, body.withKept(localsInside(null)));
+    Emitter thrown = body.handler(handler, body.locals.extend(localsInside(null)));
     check(thrown, true);
     thrown.op(Opcodes.ATHROW);
     LabelNode end = new LabelNode();
@@ -83,32 +89,36 @@ final class LoopWeaver {
    * on the spot.
    */
   private void follow(Access access) {
-    Emitter.before(body.code, loop.head)
+    Emitter.before(body.code, loop.head())
         .op(Opcodes.ACONST_NULL)
-        .local(Opcodes.ASTORE, access.array)
+        .local(Opcodes.ASTORE, body.locals.rangeArray(access))
         .local(Opcodes.ILOAD, loop.counter())
-        .local(Opcodes.ISTORE, access.start);
-    Emitter after = Emitter.after(body.code, access.load); // array
-    after.op(Opcodes.DUP).local(Opcodes.ALOAD, access.array); //               array array kept
+        .local(Opcodes.ISTORE, body.locals.rangeStart(loop, access));
+    Emitter after = Emitter.after(body.code, access.load()); // array
+    after
+        .op(Opcodes.DUP)
+        .local(Opcodes.ALOAD, body.locals.rangeArray(access)); //               array array kept
     covered(after, access, false); //                         array array kept from to
     after
         .pushThread(body)
-        .push(access.site) //                                 array array kept from to thread site
-        .call(access.write ? Hooks.FOLLOW_WRITES : Hooks.FOLLOW_READS) // array array
+        .push(
+            body.deferredCheck(access.insn())
+                .site()) //                                 array array kept from to thread site
+        .call(access.write() ? Hooks.FOLLOW_WRITES : Hooks.FOLLOW_READS) // array array
         .op(Opcodes.DUP)
-        .local(Opcodes.ALOAD, access.array)
-        .local(Opcodes.ILOAD, access.start)
+        .local(Opcodes.ALOAD, body.locals.rangeArray(access))
+        .local(Opcodes.ILOAD, body.locals.rangeStart(loop, access))
         .local(Opcodes.ILOAD, loop.counter())
         .call(Hooks.SINCE) //                                 array array start
-        .local(Opcodes.ISTORE, access.start)
-        .local(Opcodes.ASTORE, access.array); //              array
+        .local(Opcodes.ISTORE, body.locals.rangeStart(loop, access))
+        .local(Opcodes.ASTORE, body.locals.rangeArray(access)); //              array
   }
 
   /** Leads the jumps out of the loop over code that checks. */
   private void leadJumps() {
     Map<LabelNode, List<JumpInsnNode>> byTarget = new HashMap<>();
     List<LabelNode> targets = new ArrayList<>(); // in the order of the code
-    for (JumpInsnNode exit : loop.exits) {
+    for (JumpInsnNode exit : loop.exits()) {
       if (!byTarget.containsKey(exit.label)) {
         byTarget.put(exit.label, new ArrayList<>());
         targets.add(exit.label);
@@ -120,12 +130,12 @@ final class LoopWeaver {
       boolean midway = false;
       for (JumpInsnNode exit : byTarget.get(target)) {
         exit.label = by;
-        midway |= body.code.indexOf(exit) > body.code.indexOf(loop.accesses.get(0).insn);
+        midway |= body.code.indexOf(exit) > body.code.indexOf(loop.accesses().get(0).insn());
       }
-      FrameNode there = CountedLoops.frameAt(target);
+      FrameNode there = Instructions.frameAt(target);
       body.code.add(by);
-      if (body.plan.version() >= Opcodes.V1_6) {
-        List<Object> locals = body.withKept(localsInside(there));
+      if (body.context.version() >= Opcodes.V1_6) {
+        List<Object> locals = body.locals.extend(localsInside(there));
         body.code.add(
             new FrameNode(
                 Opcodes.F_NEW,
@@ -142,12 +152,12 @@ final class LoopWeaver {
 
   /** The variables in the loop, and those that the frame at an exit's target has more. */
   private List<Object> localsInside(FrameNode exit) {
-    if (loop.frame == null) {
+    if (loop.frame() == null) {
       return List.of();
     }
     int count = body.method.maxLocals;
-    Object[] types = FrameLocals.slots(loop.frame.local.subList(0, keptFrom()), count);
-    for (int changing : loop.changing) {
+    Object[] types = FrameLocals.slots(loop.frame().local.subList(0, keptFrom()), count);
+    for (int changing : loop.changing()) {
       boolean wide = types[changing] == Opcodes.LONG || types[changing] == Opcodes.DOUBLE;
       types[changing] = Opcodes.TOP;
       if (wide) {
@@ -155,7 +165,7 @@ final class LoopWeaver {
       }
     }
     if (exit != null) {
-      Object[] there = FrameLocals.slots(exit.local, body.freeLocal());
+      Object[] there = FrameLocals.slots(exit.local, body.locals.firstFree());
       for (int i = 0; i < count; i++) {
         if (there[i] != Opcodes.TOP) {
           types[i] = there[i];
@@ -169,8 +179,8 @@ final class LoopWeaver {
   private int keptFrom() {
     int slots = 0;
     int i = 0;
-    for (; i < loop.frame.local.size() && slots < body.method.maxLocals; i++) {
-      Object type = loop.frame.local.get(i);
+    for (; i < loop.frame().local.size() && slots < body.method.maxLocals; i++) {
+      Object type = loop.frame().local.get(i);
       slots += type == Opcodes.LONG || type == Opcodes.DOUBLE ? 2 : 1;
     }
     return i;
@@ -201,51 +211,51 @@ final class LoopWeaver {
     List<Access> leading = loop.leading();
     for (boolean write : new boolean[] {false, true}) {
       for (Access access : leading) {
-        if (access.write == write && access.site != 0) {
-          atLine(emitter, access.line);
+        if (access.write() == write && body.deferredCheck(access.insn()).site() != 0) {
+          atLine(emitter, body.deferredCheck(access.insn()).line());
           range(emitter, access, midway);
         }
       }
     }
-    for (Access read : loop.accesses) {
+    for (Access read : loop.accesses()) {
       Access write = loop.laterWrite(read);
-      if (midway && write != null && read.site != 0) {
-        atLine(emitter, read.line);
+      if (midway && write != null && body.deferredCheck(read.insn()).site() != 0) {
+        atLine(emitter, body.deferredCheck(read.insn()).line());
         lastRead(emitter, read, write);
       }
     }
   }
 
   private void range(Emitter emitter, Access access, boolean midway) {
-    emitter.local(Opcodes.ALOAD, access.array); //            array
+    emitter.local(Opcodes.ALOAD, body.locals.rangeArray(access)); //            array
     covered(emitter, access, midway); //                      array from to
     finish(emitter, access);
   }
 
   private void covered(Emitter emitter, Access access, boolean midway) {
-    int start = loop.startOf(access);
+    int start = body.locals.rangeStart(loop, access);
     if (loop.countsUp()) {
-      index(emitter, start, access.plus);
-      index(emitter, loop.counter(), access.plus); //         array from to
+      index(emitter, start, access.plus());
+      index(emitter, loop.counter(), access.plus()); //         array from to
       if (midway) {
         done(emitter, access);
         emitter.op(Opcodes.IADD);
       }
     } else {
-      index(emitter, loop.counter(), access.plus + 1); //     array from
+      index(emitter, loop.counter(), access.plus() + 1); //     array from
       if (midway) {
         done(emitter, access);
         emitter.op(Opcodes.ISUB);
       }
-      index(emitter, start, access.plus + 1); //              array from to
+      index(emitter, start, access.plus() + 1); //              array from to
     }
   }
 
   /** A read whose element was to be written later in the turn. */
   private void lastRead(Emitter emitter, Access read, Access write) {
-    emitter.local(Opcodes.ALOAD, read.array); //               array
-    index(emitter, loop.counter(), read.plus); //              array from
-    index(emitter, loop.counter(), read.plus); //              array from to
+    emitter.local(Opcodes.ALOAD, body.locals.rangeArray(read)); //               array
+    index(emitter, loop.counter(), read.plus()); //              array from
+    index(emitter, loop.counter(), read.plus()); //              array from to
     done(emitter, read);
     emitter.op(Opcodes.IADD);
     done(emitter, write);
@@ -261,13 +271,18 @@ final class LoopWeaver {
   }
 
   private void done(Emitter emitter, Access access) {
-    emitter.local(Opcodes.ILOAD, loop.progress).push(access.ordinal).call(Hooks.DONE);
+    emitter
+        .local(Opcodes.ILOAD, body.locals.loopProgress(loop))
+        .push(access.ordinal())
+        .call(Hooks.DONE);
   }
 
   private void finish(Emitter emitter, Access access) {
     emitter
         .pushThread(body)
-        .push(access.site) //                                  array from to thread site
-        .call(access.write ? Hooks.WRITE_RUN : Hooks.READ_RUN);
+        .push(
+            body.deferredCheck(access.insn())
+                .site()) //                                  array from to thread site
+        .call(access.write() ? Hooks.WRITE_RUN : Hooks.READ_RUN);
   }
 }

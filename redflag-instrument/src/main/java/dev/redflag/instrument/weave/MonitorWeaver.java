@@ -16,12 +16,16 @@ import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.Prologue;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import java.util.List;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -33,13 +37,13 @@ final class MonitorWeaver {
   private MonitorWeaver() {}
 
   static void enter(Body body, InsnNode insn) {
-    if (body.barred.contains(insn)) {
+    if (body.facts.barred.contains(insn)) {
       return;
     }
     int site = body.site(null, null, null);
     // In a variable: a virtual thread that waits here may go on elsewhere, and the JVM (JDK 24 and
     // newer) then does not keep what lies on the stack below the monitor.
-    int kept = body.freeLocal();
+    int kept = body.locals.firstFree();
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
         .call(body, Hooks.MONITOR_ENTERING) // monitor
@@ -60,7 +64,7 @@ final class MonitorWeaver {
   private static LabelNode guard(Body body, InsnNode insn) {
     LabelNode guarded = null;
     for (AbstractInsnNode next = insn.getNext();
-        next != null && !Body.isReal(next);
+        next != null && !Instructions.isReal(next);
         next = next.getNext()) {
       for (TryCatchBlockNode block : body.method.tryCatchBlocks) {
         if (block.start == next) {
@@ -75,7 +79,7 @@ final class MonitorWeaver {
   }
 
   static void exit(Body body, InsnNode insn) {
-    if (body.barred.contains(insn)) {
+    if (body.facts.barred.contains(insn)) {
       return;
     }
     Emitter.before(body.code, insn) //          monitor
@@ -96,10 +100,10 @@ final class MonitorWeaver {
    */
   static void guardExits(Body body) {
     for (TryCatchBlockNode block : List.copyOf(body.method.tryCatchBlocks)) {
-      AbstractInsnNode exit = exitOf(block.handler);
+      AbstractInsnNode exit = Instructions.monitorExitOf(block.handler);
       if (exit != null
-          && !body.barred.contains(exit)
-          && body.covers(block, Body.nextReal(block.handler))) {
+          && !body.facts.barred.contains(exit)
+          && Instructions.covers(body.code, block, Instructions.nextReal(block.handler))) {
         guardExit(body, block.handler, exit, around(body, exit));
       }
     }
@@ -109,22 +113,22 @@ final class MonitorWeaver {
   private static List<TryCatchBlockNode> around(Body body, AbstractInsnNode exit) {
     AbstractInsnNode thrown = exit;
     while (thrown != null && thrown.getOpcode() != ATHROW) {
-      thrown = Body.nextReal(thrown);
+      thrown = Instructions.nextReal(thrown);
     }
-    return thrown == null ? List.of() : body.handlersOf(thrown);
+    return thrown == null ? List.of() : Instructions.handlersOf(body.method, thrown);
   }
 
   private static void guardExit(
       Body body, LabelNode covered, AbstractInsnNode exit, List<TryCatchBlockNode> around) {
     int monitor = monitorOf(exit);
     List<Object> locals = ExitWeaver.extended(List.of(), monitor);
-    FrameNode frame = CountedLoops.frameAt(covered);
+    FrameNode frame = Instructions.frameAt(covered);
     if (!around.isEmpty() && frame != null) { // they need the variables that the program's has
-      body.wantsFrames |= !body.expanded;
-      locals = body.expanded ? frame.local : locals;
-    } else if (body.isConstructor() && frame != null) {
-      body.wantsFrames |= !body.expanded;
-      locals = body.expanded ? Prologue.localsWithMonitor(frame, monitor) : locals;
+      body.requireExpandedFrames();
+      locals = body.facts.expanded ? frame.local : locals;
+    } else if (body.facts.isConstructor() && frame != null) {
+      body.requireExpandedFrames();
+      locals = body.facts.expanded ? Prologue.localsWithMonitor(frame, monitor) : locals;
     }
     LabelNode end = new LabelNode();
     body.code.insertBefore(exit, end);
@@ -171,38 +175,12 @@ final class MonitorWeaver {
   }
 
   /**
-   * The {@code monitorexit} of a handler that gives a monitor back before all else, as that of a
-   * {@code synchronized} block does; null of others. Hooks may stand there already.
-   */
-  static AbstractInsnNode exitOf(LabelNode handler) {
-    boolean loaded = false;
-    for (AbstractInsnNode i = Body.nextReal(handler); i != null; i = Body.nextReal(i)) {
-      switch (i.getOpcode()) {
-        case ALOAD -> loaded = true;
-        case ASTORE, DUP -> {}
-        case INVOKESTATIC -> {
-          if (!((MethodInsnNode) i).owner.equals(Hooks.OWNER)) {
-            return null;
-          }
-        }
-        case MONITOREXIT -> {
-          return loaded ? i : null;
-        }
-        default -> {
-          return null;
-        }
-      }
-    }
-    return null;
-  }
-
-  /**
    * The variable that holds the monitor which an instruction gives back; another may be loaded for
    * the hook between.
    */
   private static int monitorOf(AbstractInsnNode exit) {
     AbstractInsnNode i = exit;
-    while (i.getOpcode() != ALOAD || Body.nextReal(i).getOpcode() == INVOKESTATIC) {
+    while (i.getOpcode() != ALOAD || Instructions.nextReal(i).getOpcode() == INVOKESTATIC) {
       i = i.getPrevious();
     }
     return ((VarInsnNode) i).var;

@@ -1,5 +1,9 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -79,13 +83,13 @@ final class StampWeaver {
   }
 
   private void follow(MethodInsnNode call) throws AnalyzerException {
-    AbstractInsnNode next = Body.nextReal(call);
+    AbstractInsnNode next = Instructions.nextReal(call);
     if (next.getOpcode() == Opcodes.GOTO) { // s = wanted ? stamp : 0
-      next = Body.nextReal(((JumpInsnNode) next).label);
+      next = Instructions.nextReal(((JumpInsnNode) next).label);
     }
     boolean copied = next.getOpcode() == Opcodes.DUP2; // (s = stamp) != 0
     if (copied) {
-      next = Body.nextReal(next);
+      next = Instructions.nextReal(next);
     }
     boolean unused;
     if (next.getOpcode() == Opcodes.LSTORE) {
@@ -93,7 +97,7 @@ final class StampWeaver {
       unused =
           !validated
               && isConfined(((VarInsnNode) next).var)
-              && (!copied || ignores(Body.nextReal(next)));
+              && (!copied || ignores(Instructions.nextReal(next)));
     } else {
       unused = !copied && ignores(next);
     }
@@ -113,17 +117,17 @@ final class StampWeaver {
     }
     return next.getOpcode() == Opcodes.POP2
         || (next.getOpcode() == Opcodes.LCONST_0
-            && Body.nextReal(next).getOpcode() == Opcodes.LCMP);
+            && Instructions.nextReal(next).getOpcode() == Opcodes.LCMP);
   }
 
   /** Follows a stamp from its store, and returns whether a validation may follow. */
   private boolean follow(int store) throws AnalyzerException {
     if (frames == null) {
-      frames = new Flow().analyze(body.plan.internalName(), body.method);
+      frames = new Flow().analyze(body.context.internalName(), body.method);
     }
     VarInsnNode into = (VarInsnNode) code[store];
     BitSet live = live(into.var);
-    if (live.get(store + 1) && !body.isConstructor()) {
+    if (live.get(store + 1) && !body.facts.isConstructor()) {
       List<AbstractInsnNode> ends = new ArrayList<>();
       for (Edge edge : edges) {
         if (live.get(edge.from) && !live.get(edge.to)) {
@@ -140,10 +144,10 @@ final class StampWeaver {
 
   /** Not in a handler that covers itself, as of {@code finally}: C1 compiles no call there. */
   private AbstractInsnNode placeOfHook(AbstractInsnNode from) {
-    AbstractInsnNode at = Body.isReal(from) ? from : Body.nextReal(from);
-    for (TryCatchBlockNode block : body.handlersOf(at)) {
-      if (Body.nextReal(block.handler) == at && Body.nextReal(block.end) != null) {
-        return Body.nextReal(block.end);
+    AbstractInsnNode at = Instructions.isReal(from) ? from : Instructions.nextReal(from);
+    for (TryCatchBlockNode block : Instructions.handlersOf(body.method, at)) {
+      if (Instructions.nextReal(block.handler) == at && Instructions.nextReal(block.end) != null) {
+        return Instructions.nextReal(block.end);
       }
     }
     return at;
@@ -185,7 +189,7 @@ final class StampWeaver {
   /** Whether each load of a variable is compared with zero, or goes to a method of a lock. */
   private boolean isConfined(int variable) {
     for (AbstractInsnNode insn : code) {
-      if (is(insn, Opcodes.LLOAD, variable) && !usesUp(Body.nextReal(insn))) {
+      if (is(insn, Opcodes.LLOAD, variable) && !usesUp(Instructions.nextReal(insn))) {
         return false;
       }
     }

@@ -2,6 +2,11 @@ package dev.redflag.instrument.weave;
 
 import static org.objectweb.asm.Opcodes.GETSTATIC;
 
+import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.classfile.FieldKind;
+import dev.redflag.instrument.weave.emit.Body;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.site.ClassRecord;
 import org.objectweb.asm.tree.FieldInsnNode;
 
@@ -16,20 +21,20 @@ final class StaticWeaver {
     if (ClassShape.isJdk(insn.owner)) {
       return; // nothing that a program can reach there is plain or volatile but by the JDK's fault
     }
-    ClassPlan.FieldKind kind = body.plan.kind(insn.owner, insn.name, insn.desc);
-    if (body.plan.isOwn(insn.owner) && kind != ClassPlan.FieldKind.UNKNOWN) {
+    FieldKind kind = body.context.kind(insn.owner, insn.name, insn.desc);
+    if (body.context.isOwn(insn.owner) && kind != FieldKind.UNKNOWN) {
       own(body, insn, kind);
     } else {
       foreign(body, insn, kind);
     }
   }
 
-  private static void own(Body body, FieldInsnNode insn, ClassPlan.FieldKind kind) {
+  private static void own(Body body, FieldInsnNode insn, FieldKind kind) {
     switch (kind) {
       case FINAL -> use(body, insn);
       case PLAIN -> {
         use(body, insn);
-        if (body.checked) {
+        if (body.isChecked()) {
           plain(body, insn);
         }
       }
@@ -50,14 +55,14 @@ final class StaticWeaver {
    * methods and constructors acquire that at their start.
    */
   private static void use(Body body, FieldInsnNode insn) {
-    ClassRecord record = body.plan.record();
-    if (record.needsInitialization() && !body.isStatic() && !body.isConstructor()) {
+    ClassRecord record = body.context.record();
+    if (record.needsInitialization() && !body.facts.isStatic() && !body.facts.isConstructor()) {
       Emitter.before(body.code, insn).push(record.number).call(body, Hooks.CLASS_USED);
     }
   }
 
-  private static void foreign(Body body, FieldInsnNode insn, ClassPlan.FieldKind kind) {
-    ClassRecord declaring = body.plan.other(insn.owner);
+  private static void foreign(Body body, FieldInsnNode insn, FieldKind kind) {
+    ClassRecord declaring = body.context.recordOfOther(insn.owner);
     boolean edge = declaring == null || declaring.needsInitialization();
     switch (kind) {
       case FINAL -> {
@@ -68,7 +73,7 @@ final class StaticWeaver {
       case PLAIN -> {
         if (edge) {
           pair(body, insn);
-        } else if (body.checked) {
+        } else if (body.isChecked()) {
           plain(body, insn);
         }
       }

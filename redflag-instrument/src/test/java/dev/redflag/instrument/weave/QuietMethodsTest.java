@@ -3,8 +3,10 @@ package dev.redflag.instrument.weave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
+import dev.redflag.instrument.weave.emit.Hooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,7 @@ class QuietMethodsTest {
       for (MethodInsnNode end : calls(method, "quietEnds")) {
         AbstractInsnNode insn = handlerOf(method, end);
         List<Integer> opcodes = new ArrayList<>();
-        for (; opcodes.size() < 5; insn = Body.nextReal(insn)) {
+        for (; opcodes.size() < 5; insn = Instructions.nextReal(insn)) {
           opcodes.add(insn.getOpcode());
         }
         assertThat(opcodes)
@@ -77,7 +79,7 @@ class QuietMethodsTest {
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
       if (method.instructions.indexOf(block.start) < at
           && at < method.instructions.indexOf(block.end)) {
-        return Body.nextReal(block.handler);
+        return Instructions.nextReal(block.handler);
       }
     }
     throw new AssertionError("no handler in " + method.name);

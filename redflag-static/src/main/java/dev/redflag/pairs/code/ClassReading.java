@@ -1,7 +1,7 @@
 package dev.redflag.pairs.code;
 
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.ObjectsCalls;
-import dev.redflag.instrument.weave.RecordedMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.redflag.pairs.code;
 
-import dev.redflag.instrument.weave.StreamUse;
-import dev.redflag.instrument.weave.UnsafeModes;
+import dev.redflag.instrument.config.UnsafeModes;
+import dev.redflag.instrument.flow.StreamUse;
 import dev.redflag.runtime.handle.AccessModes;
 
 /** Which calls of the JDK access more than the code says that makes them. */

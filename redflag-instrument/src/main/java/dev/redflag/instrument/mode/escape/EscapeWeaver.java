@@ -1,7 +1,7 @@
 package dev.redflag.instrument.mode.escape;
 
-import dev.redflag.instrument.weave.RecordedMethod;
-import dev.redflag.instrument.weave.Uninitialized;
+import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.runtime.site.SiteName;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.mode.escape;
 
-import dev.redflag.instrument.weave.JumpTargets;
+import dev.redflag.instrument.flow.JumpTargets;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;

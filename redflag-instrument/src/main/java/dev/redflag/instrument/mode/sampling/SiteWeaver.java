@@ -1,9 +1,9 @@
 package dev.redflag.instrument.mode.sampling;
 
-import dev.redflag.instrument.weave.AccessShapes;
-import dev.redflag.instrument.weave.LocalObjects;
-import dev.redflag.instrument.weave.RecordedMethod;
-import dev.redflag.instrument.weave.Uninitialized;
+import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.AccessShapes;
+import dev.redflag.instrument.flow.Uninitialized;
+import dev.redflag.instrument.optimize.LocalObjects;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,0 +1,125 @@
+package dev.redflag.instrument.classfile;
+
+import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.FieldRecord;
+import dev.redflag.runtime.site.Sites;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the classes and fields that the code of one class names, as far as that is possible
+ * without loading a class. All class names are internal names.
+ */
+@NullMarked
+public final class ClassContext {
+  private final ClassShape shape;
+  private final @Nullable ClassLoader loader;
+  private final ClassRecord record;
+  private final Map<String, FieldRecord> ownFields = new HashMap<>();
+  private final Map<String, @Nullable ClassRecord> otherClasses = new HashMap<>();
+
+  /** Creates the context of a class; {@code loader} is null for the boot class loader. */
+  public ClassContext(ClassShape shape, @Nullable ClassLoader loader, ClassRecord record) {
+    this.shape = shape;
+    this.loader = loader;
+    this.record = record;
+    for (ClassShape.Field declared : shape.fields) {
+      FieldRecord field = record.field(declared.name(), declared.descriptor());
+      if (field != null && field.access() == declared.access()) {
+        ownFields.put(declared.name() + ':' + declared.descriptor(), field);
+      }
+    }
+  }
+
+  public String internalName() {
+    return shape.internalName;
+  }
+
+  /** Returns the major version of the class file. */
+  public int version() {
+    return shape.version;
+  }
+
+  public ClassRecord record() {
+    return record;
+  }
+
+  /** Whether the class declares {@code finalize()}. */
+  public boolean hasFinalizer() {
+    return shape.hasFinalizer();
+  }
+
+  /** Whether a name denotes this class. */
+  public boolean isOwn(String owner) {
+    return owner.equals(shape.internalName);
+  }
+
+  /** Whether a name denotes the direct superclass. */
+  public boolean isSuperclass(String owner) {
+    return owner.equals(shape.superName);
+  }
+
+  /** Whether the class's loader belongs to the JDK, and so runs no application code. */
+  public boolean isLoadedByJdk() {
+    return loader == null || loader.getClass().getName().startsWith("jdk.internal.loader.");
+  }
+
+  /** Whether a class is known to have no JDK superclass other than {@code Object}. */
+  public boolean extendsObject(String owner) {
+    ClassRecord known = recordOf(owner);
+    return known != null && known.extendsObject;
+  }
+
+  /** Returns the record of this class, or of another class that the same loader has defined. */
+  public @Nullable ClassRecord recordOf(String owner) {
+    return isOwn(owner) ? record : recordOfOther(owner);
+  }
+
+  /**
+   * Returns the record of another class if this class's loader has defined it. Only then is it
+   * certain that the JVM resolves the name to that class.
+   */
+  public @Nullable ClassRecord recordOfOther(String owner) {
+    if (!otherClasses.containsKey(owner)) {
+      otherClasses.put(owner, Sites.classRecord(owner.replace('/', '.'), loader));
+    }
+    return otherClasses.get(owner);
+  }
+
+  /** Returns the field that an instruction names, if its owner is known to declare it. */
+  public @Nullable FieldRecord declared(String owner, String name, String descriptor) {
+    if (isOwn(owner)) {
+      return ownFields.get(name + ':' + descriptor);
+    }
+    ClassRecord declaring = recordOfOther(owner);
+    return declaring == null ? null : declaring.field(name, descriptor);
+  }
+
+  /** Returns the kind of the field that an instruction names. */
+  public FieldKind kind(String owner, String name, String descriptor) {
+    FieldRecord field = declared(owner, name, descriptor);
+    if (field == null) {
+      return FieldKind.UNKNOWN;
+    }
+    if (field.isVolatile()) {
+      return FieldKind.VOLATILE;
+    }
+    return field.isFinal() ? FieldKind.FINAL : FieldKind.PLAIN;
+  }
+
+  /**
+   * Returns the field that an instruction names, if its owner declares both the field and its
+   * shadow words, so that instrumented code can load them directly. Shadow words that all fields of
+   * an object share belong to the topmost class that has any. That is certain to be the owner only
+   * if the owner extends {@code Object}.
+   */
+  public @Nullable FieldRecord withShadowWords(String owner, String name, String descriptor) {
+    FieldRecord field = declared(owner, name, descriptor);
+    boolean hasWords =
+        field != null
+            && (Members.areOf(field) || (Members.areShared(field) && extendsObject(owner)));
+    return hasWords ? field : null;
+  }
+}

@@ -1,0 +1,323 @@
+package dev.redflag.instrument.classfile;
+
+import dev.redflag.instrument.config.ObjectsCalls;
+import dev.redflag.instrument.flow.Elements;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
+
+/**
+ * Finds the fields that {@code equals} and {@code hashCode} of a class compare, where these do
+ * nothing else: they write nothing, take no lock, run no loop, and call no code of the program but
+ * {@code equals} and {@code hashCode} of what is in these fields. So do those of records that
+ * declare none, and most that are written by hand or by a tool. No object with other such methods
+ * may equal one of the class, as those of a subclass do that go by {@code super.equals}: the class
+ * or both methods are final, or objects of another class are told apart by {@code getClass}.
+ */
+final class ComparedFields {
+  /** The longest method that is looked into. */
+  private static final int MAX_INSTRUCTIONS = 400;
+
+  private static final Set<String> VALUES =
+      Set.of(
+          "java/lang/String",
+          "java/lang/Integer",
+          "java/lang/Long",
+          "java/lang/Short",
+          "java/lang/Byte",
+          "java/lang/Character",
+          "java/lang/Boolean",
+          "java/lang/Float",
+          "java/lang/Double",
+          "java/lang/Math");
+
+  private final ClassShape shape;
+
+  /** Names of those that refer to objects. */
+  private final Set<String> found = new LinkedHashSet<>();
+
+  private ComparedFields(ClassShape shape) {
+    this.shape = shape;
+  }
+
+  /**
+   * The names of the fields that are compared and refer to objects; null where a class declares not
+   * both methods, or they may do something else.
+   */
+  static String[] of(ClassReader reader, ClassShape shape) {
+    List<MethodNode> methods = new ArrayList<>();
+    reader.accept(
+        new ClassVisitor(Opcodes.ASM9) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            int special = Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE | Opcodes.ACC_STATIC;
+            if (!isComparing(name, descriptor) || (access & special) != 0) {
+              return null;
+            }
+            MethodNode method =
+                new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions);
+            methods.add(method);
+            return method;
+          }
+        },
+        ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    ComparedFields fields = new ComparedFields(shape);
+    if (methods.size() != 2
+        || !methods.stream().allMatch(fields::compares)
+        || (shape.access & Opcodes.ACC_FINAL) == 0
+            && !methods.stream().allMatch(m -> (m.access & Opcodes.ACC_FINAL) != 0)
+            && !methods.stream().anyMatch(fields::comparesClasses)) {
+      return null;
+    }
+    return fields.found.toArray(new String[0]);
+  }
+
+  /** Whether a method is {@code equals} or {@code hashCode}. */
+  static boolean isComparing(String name, String descriptor) {
+    return name.equals("equals") && descriptor.equals(ObjectsCalls.EQUALS)
+        || name.equals("hashCode") && descriptor.equals(ObjectsCalls.HASH);
+  }
+
+  private boolean compares(MethodNode method) {
+    if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0
+        || !method.tryCatchBlocks.isEmpty()
+        || method.instructions.size() > MAX_INSTRUCTIONS) {
+      return false;
+    }
+    try {
+      Frame<SourceValue>[] frames =
+          new Analyzer<>(new SourceInterpreter()).analyze(shape.internalName, method);
+      for (int i = 0; i < frames.length; i++) {
+        if (frames[i] != null && !compares(method, i, frames[i])) {
+          return false;
+        }
+      }
+      return true;
+    } catch (AnalyzerException notFollowed) {
+      return false;
+    }
+  }
+
+  private boolean compares(MethodNode method, int index, Frame<SourceValue> frame) {
+    AbstractInsnNode insn = method.instructions.get(index);
+    return switch (insn.getOpcode()) {
+      case Opcodes.MONITORENTER,
+          Opcodes.MONITOREXIT,
+          Opcodes.PUTFIELD,
+          Opcodes.PUTSTATIC,
+          Opcodes.GETSTATIC,
+          Opcodes.NEW,
+          Opcodes.NEWARRAY,
+          Opcodes.MULTIANEWARRAY,
+          Opcodes.ATHROW,
+          Opcodes.INVOKESPECIAL,
+          Opcodes.LOOKUPSWITCH,
+          Opcodes.TABLESWITCH,
+          Opcodes.JSR,
+          Opcodes.RET ->
+          false;
+      case Opcodes.GETFIELD -> isCompared((FieldInsnNode) insn);
+      case Opcodes.CHECKCAST, Opcodes.INSTANCEOF ->
+          ((TypeInsnNode) insn).desc.equals(shape.internalName);
+      case Opcodes.ANEWARRAY -> ((TypeInsnNode) insn).desc.equals("java/lang/Object");
+      case Opcodes.AASTORE -> isOfField(top(frame, 0)) && isNewArray(top(frame, 2));
+      case Opcodes.LDC -> {
+        Object constant = ((LdcInsnNode) insn).cst;
+        yield constant instanceof Number || constant instanceof String;
+      }
+      case Opcodes.INVOKEVIRTUAL, Opcodes.INVOKEINTERFACE ->
+          isCallOfField((MethodInsnNode) insn, frame);
+      case Opcodes.INVOKESTATIC -> isComputing((MethodInsnNode) insn, frame);
+      case Opcodes.INVOKEDYNAMIC -> isOfRecord((InvokeDynamicInsnNode) insn);
+      default ->
+          !Elements.isAccess(insn.getOpcode())
+              && !(insn instanceof JumpInsnNode jump
+                  && method.instructions.indexOf(jump.label) < index);
+    };
+  }
+
+  /**
+   * Whether {@code equals} is false of all objects of other classes, by {@code getClass}, before it
+   * looks at a field: no jump goes back, and nothing else that comes before could tell an object of
+   * another class from one of this class.
+   */
+  private boolean comparesClasses(MethodNode method) {
+    if (!method.name.equals("equals")) {
+      return false;
+    }
+    try {
+      Frame<SourceValue>[] frames =
+          new Analyzer<>(new SourceInterpreter()).analyze(shape.internalName, method);
+      for (int i = 0; i < frames.length; i++) {
+        AbstractInsnNode insn = method.instructions.get(i);
+        switch (insn.getOpcode()) {
+          case Opcodes.INSTANCEOF, Opcodes.CHECKCAST, Opcodes.GETFIELD, Opcodes.INVOKESTATIC -> {
+            return false;
+          }
+          case Opcodes.IF_ACMPEQ, Opcodes.IF_ACMPNE -> {
+            if (frames[i] != null && isClass(top(frames[i], 0)) && isClass(top(frames[i], 1))) {
+              boolean jumps = insn.getOpcode() == Opcodes.IF_ACMPNE;
+              return returnsFalse(jumps ? ((JumpInsnNode) insn).label : insn.getNext());
+            }
+          }
+          default -> {}
+        }
+      }
+      return false;
+    } catch (AnalyzerException notFollowed) {
+      return false;
+    }
+  }
+
+  private static boolean isClass(SourceValue value) {
+    for (AbstractInsnNode source : value.insns) {
+      if (!(source instanceof MethodInsnNode call) || !call.name.equals("getClass")) {
+        return false;
+      }
+    }
+    return !value.insns.isEmpty();
+  }
+
+  private static boolean returnsFalse(AbstractInsnNode from) {
+    AbstractInsnNode first = real(from);
+    AbstractInsnNode second = first == null ? null : real(first.getNext());
+    return second != null
+        && first.getOpcode() == Opcodes.ICONST_0
+        && second.getOpcode() == Opcodes.IRETURN;
+  }
+
+  /** The first instruction from there on, past labels and lines; null at the end. */
+  private static AbstractInsnNode real(AbstractInsnNode from) {
+    AbstractInsnNode insn = from;
+    while (insn != null && insn.getOpcode() < 0) {
+      insn = insn.getNext();
+    }
+    return insn;
+  }
+
+  private boolean isCompared(FieldInsnNode insn) {
+    if (!insn.owner.equals(shape.internalName)) {
+      return false;
+    }
+    for (ClassShape.Field field : shape.fields) {
+      if (field.name().equals(insn.name) && field.descriptor().equals(insn.desc)) {
+        note(field);
+        return (field.access() & (Opcodes.ACC_VOLATILE | Opcodes.ACC_STATIC)) == 0;
+      }
+    }
+    return false;
+  }
+
+  private void note(ClassShape.Field field) {
+    if (Type.getType(field.descriptor()).getSort() >= Type.ARRAY) {
+      found.add(field.name());
+    }
+  }
+
+  /** What the JDK makes for a record that declares no such method. */
+  private boolean isOfRecord(InvokeDynamicInsnNode insn) {
+    if (!insn.bsm.getOwner().equals("java/lang/runtime/ObjectMethods")) {
+      return false;
+    }
+    for (ClassShape.Field field : shape.fields) {
+      if ((field.access() & Opcodes.ACC_STATIC) == 0) {
+        note(field);
+      }
+    }
+    return true;
+  }
+
+  private static boolean isCallOfField(MethodInsnNode call, Frame<SourceValue> frame) {
+    String method = call.name + call.desc;
+    if (method.equals("getClass()Ljava/lang/Class;")) {
+      return true;
+    }
+    if (isComparing(call.name, call.desc)) {
+      return isOfField(top(frame, Type.getArgumentTypes(call.desc).length));
+    }
+    return isOfValues(call);
+  }
+
+  private static boolean isComputing(MethodInsnNode call, Frame<SourceValue> frame) {
+    return switch (call.owner) {
+      case "java/util/Objects" ->
+          switch (call.name + call.desc) {
+            case "equals(Ljava/lang/Object;Ljava/lang/Object;)Z" -> isOfField(top(frame, 1));
+            case "hashCode(Ljava/lang/Object;)I" -> isOfField(top(frame, 0));
+            case "hash([Ljava/lang/Object;)I" -> isNewArray(top(frame, 0));
+            default -> false;
+          };
+      case "java/util/Arrays" ->
+          (call.name.equals("equals") || call.name.equals("hashCode"))
+              && call.desc.indexOf('L') < 0;
+      case "kotlin/jvm/internal/Intrinsics" -> // as equals of data classes calls it
+          (call.name + call.desc).equals("areEqual(Ljava/lang/Object;Ljava/lang/Object;)Z")
+              && isOfField(top(frame, 1));
+      default -> isOfValues(call);
+    };
+  }
+
+  /** A method of a number or string that is given no other object. */
+  private static boolean isOfValues(MethodInsnNode call) {
+    if (!VALUES.contains(call.owner)) {
+      return false;
+    }
+    for (Type argument : Type.getArgumentTypes(call.desc)) {
+      if (argument.getSort() >= Type.ARRAY && !VALUES.contains(argument.getInternalName())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * @param depth 0 for the top
+   */
+  private static SourceValue top(Frame<SourceValue> frame, int depth) {
+    return frame.getStack(frame.getStackSize() - 1 - depth);
+  }
+
+  /** Whether a value comes from a field, or is a number of one. */
+  private static boolean isOfField(SourceValue value) {
+    for (AbstractInsnNode source : value.insns) {
+      boolean boxed =
+          source instanceof MethodInsnNode call
+              && call.name.equals("valueOf")
+              && VALUES.contains(call.owner);
+      if (source.getOpcode() != Opcodes.GETFIELD && !boxed) {
+        return false;
+      }
+    }
+    return !value.insns.isEmpty();
+  }
+
+  /** Whether a value is an array that was made just now, or a copy of what lies below it. */
+  private static boolean isNewArray(SourceValue value) {
+    for (AbstractInsnNode source : value.insns) {
+      if (source.getOpcode() != Opcodes.DUP && source.getOpcode() != Opcodes.ANEWARRAY) {
+        return false;
+      }
+    }
+    return !value.insns.isEmpty();
+  }
+}

@@ -1,0 +1,30 @@
+package dev.redflag.instrument.flow;
+
+import org.objectweb.asm.Opcodes;
+
+/** Instructions that access an element of an array, by their opcodes. */
+public final class Elements {
+  private Elements() {}
+
+  public static boolean isLoad(int opcode) {
+    return opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
+  }
+
+  public static boolean isStore(int opcode) {
+    return opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+  }
+
+  public static boolean isAccess(int opcode) {
+    return isLoad(opcode) || isStore(opcode);
+  }
+
+  /** The same, but for a store that may fail by the element's type. */
+  public static boolean isSureAccess(int opcode) {
+    return isAccess(opcode) && opcode != Opcodes.AASTORE;
+  }
+
+  /** How deep on the operand stack the array of an access lies, its top being 1; 0 for others. */
+  public static int depthOfArray(int opcode) {
+    return isLoad(opcode) ? 2 : isStore(opcode) ? 3 : 0;
+  }
+}

@@ -1,0 +1,154 @@
+package dev.redflag.instrument.flow;
+
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.MONITOREXIT;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Queries about the structure of a method's instruction list. */
+@NullMarked
+public final class Instructions {
+  /** Internal name of the class that instrumented code calls. */
+  public static final String HOOK_CLASS = "java/redflag/Hook";
+
+  private Instructions() {}
+
+  /** Whether a node is an executable instruction, and not a label, line number or frame. */
+  public static boolean isReal(AbstractInsnNode insn) {
+    return insn.getOpcode() >= 0;
+  }
+
+  /** Returns the first executable instruction after a node. */
+  public static @Nullable AbstractInsnNode nextReal(AbstractInsnNode insn) {
+    AbstractInsnNode next = insn.getNext();
+    while (next != null && !isReal(next)) {
+      next = next.getNext();
+    }
+    return next;
+  }
+
+  /** Returns the stack map frame at a label. */
+  public static @Nullable FrameNode frameAt(LabelNode label) {
+    for (AbstractInsnNode insn = label; insn != null && !isReal(insn); insn = insn.getNext()) {
+      if (insn instanceof FrameNode frame) {
+        return frame;
+      }
+    }
+    return null;
+  }
+
+  /** Marks the instructions that lie between the target of a backward jump and that jump. */
+  public static boolean[] inLoops(AbstractInsnNode[] code) {
+    Map<LabelNode, Integer> earlierLabels = new HashMap<>();
+    boolean[] inLoop = new boolean[code.length];
+    for (int i = 0; i < code.length; i++) {
+      if (code[i] instanceof LabelNode label) {
+        earlierLabels.put(label, i);
+      }
+      for (LabelNode target : JumpTargets.of(code[i])) {
+        Integer head = earlierLabels.get(target);
+        if (head != null) {
+          Arrays.fill(inLoop, head, i, true);
+        }
+      }
+    }
+    return inLoop;
+  }
+
+  /** Whether an instruction is in the range of an exception handler. */
+  public static boolean covers(InsnList code, TryCatchBlockNode block, AbstractInsnNode insn) {
+    int position = code.indexOf(insn);
+    return code.indexOf(block.start) < position && position < code.indexOf(block.end);
+  }
+
+  /** Returns the handlers that cover an instruction, in the order in which the JVM tries them. */
+  public static List<TryCatchBlockNode> handlersOf(MethodNode method, AbstractInsnNode insn) {
+    List<TryCatchBlockNode> handlers = new ArrayList<>();
+    for (TryCatchBlockNode block : method.tryCatchBlocks) {
+      if (covers(method.instructions, block, insn)) {
+        handlers.add(block);
+      }
+    }
+    return handlers;
+  }
+
+  /**
+   * Returns the {@code monitorexit} of a handler that releases a monitor before it does anything
+   * else, as the handler of a {@code synchronized} block does. The handler may already contain
+   * hooks.
+   */
+  public static @Nullable AbstractInsnNode monitorExitOf(LabelNode handler) {
+    boolean loaded = false;
+    for (AbstractInsnNode i = nextReal(handler); i != null; i = nextReal(i)) {
+      switch (i.getOpcode()) {
+        case ALOAD -> loaded = true;
+        case ASTORE, DUP -> {}
+        case INVOKESTATIC -> {
+          if (!((MethodInsnNode) i).owner.equals(HOOK_CLASS)) {
+            return null;
+          }
+        }
+        case MONITOREXIT -> {
+          return loaded ? i : null;
+        }
+        default -> {
+          return null;
+        }
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Whether local 0 fails to hold {@code this} somewhere in a method. Either the method overwrites
+   * it, or a frame omits it, as frames written by code shrinkers do.
+   */
+  public static boolean losesThis(MethodNode method) {
+    InsnList code = method.instructions;
+    int localCount = Type.getArgumentTypes(method.desc).length + 1; // in the current frame
+    for (AbstractInsnNode insn = code.getFirst(); insn != null; insn = insn.getNext()) {
+      if (insn instanceof VarInsnNode store
+          && store.var == 0
+          && store.getOpcode() >= Opcodes.ISTORE
+          && store.getOpcode() <= Opcodes.ASTORE) {
+        return true;
+      }
+      if (insn instanceof FrameNode frame) {
+        switch (frame.type) {
+          case Opcodes.F_APPEND -> localCount += frame.local.size();
+          case Opcodes.F_CHOP -> localCount -= frame.local.size();
+          case Opcodes.F_FULL, Opcodes.F_NEW -> {
+            localCount = frame.local == null ? 0 : frame.local.size();
+            if (localCount > 0 && Opcodes.TOP.equals(frame.local.get(0))) {
+              return true;
+            }
+          }
+          default -> {} // The locals are those of the previous frame.
+        }
+        if (localCount == 0) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,64 @@
+package dev.redflag.instrument.optimize;
+
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.AbstractInsnNode;
+
+/**
+ * The results of the optional analyses of one method, which the emitters read. Every part may be
+ * empty: with {@link #EMPTY}, each access is checked where it occurs.
+ *
+ * @param shapes what the code does with the value of each access, for classifying findings
+ * @param nonEscaping accesses and calls on objects that do not escape, which need no check
+ * @param iteratorSteps calls on iterators that do not escape, each with the call that created the
+ *     iterator
+ * @param redundant accesses whose races the check of another access finds
+ * @param firstWrites a constructor's writes to its own object, which no other thread can see yet
+ * @param earliestWrite the first of {@code firstWrites} in code order
+ * @param loops the loops whose array accesses are checked as ranges
+ * @param fieldArrays the array accesses that take their shadow from an injected field
+ * @param cached the values that the method keeps in extra locals for its hooks
+ * @param synchronizationFree whether the array accesses of the methods that this one calls are
+ *     deferred until it exits
+ * @param needsExpandedFrames whether a better plan is possible if the class is read again with
+ *     expanded frames
+ */
+@NullMarked
+public record MethodPlan(
+    Map<AbstractInsnNode, Long> shapes,
+    Set<AbstractInsnNode> nonEscaping,
+    Map<AbstractInsnNode, AbstractInsnNode> iteratorSteps,
+    Set<AbstractInsnNode> redundant,
+    Set<AbstractInsnNode> firstWrites,
+    @Nullable AbstractInsnNode earliestWrite,
+    LoopPlan loops,
+    FieldArrayPlan fieldArrays,
+    CachedValues cached,
+    boolean synchronizationFree,
+    boolean needsExpandedFrames) {
+
+  /** The plan that requires no analysis and is valid for every method. */
+  public static final MethodPlan EMPTY =
+      new MethodPlan(
+          Map.of(),
+          Set.of(),
+          Map.of(),
+          Set.of(),
+          Set.of(),
+          null,
+          LoopPlan.NONE,
+          FieldArrayPlan.NONE,
+          CachedValues.NONE,
+          false,
+          false);
+
+  public MethodPlan {
+    shapes = Map.copyOf(shapes);
+    nonEscaping = Set.copyOf(nonEscaping);
+    iteratorSteps = Map.copyOf(iteratorSteps);
+    redundant = Set.copyOf(redundant);
+    firstWrites = Set.copyOf(firstWrites);
+  }
+}

@@ -1,0 +1,123 @@
+package dev.redflag.instrument.optimize;
+
+import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.config.Optimization;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.flow.AccessShapes;
+import dev.redflag.instrument.flow.MethodFacts;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+
+/**
+ * Runs the enabled analyses on the methods of one class. The order matters, because each analysis
+ * ignores the accesses that an earlier one has handled.
+ */
+@NullMarked
+public final class Optimizer implements MethodPlanner {
+  private final ClassContext context;
+  private final Pruning pruning;
+  private final boolean selective;
+  private final QuietCode synchronizationFree;
+
+  /** The stricter test for code whose checks stay deferred for a whole method. */
+  private final QuietCode deferrable;
+
+  /**
+   * Creates the planner for a class.
+   *
+   * @param selective whether only selected accesses are checked, so that no check can stand in for
+   *     another
+   */
+  public Optimizer(ClassContext context, byte[] classFile, Pruning pruning, boolean selective) {
+    this.context = context;
+    this.pruning = pruning;
+    this.selective = selective;
+    this.synchronizationFree = new QuietCode(context, classFile);
+    this.deferrable = synchronizationFree.brief();
+  }
+
+  @Override
+  public MethodPlan plan(MethodFacts facts, boolean compact) {
+    LocalObjects local =
+        pruning.has(Optimization.LOCAL_OBJECTS) || pruning.has(Optimization.LOCAL_ITERATORS)
+            ? LocalObjects.of(facts.method, context.internalName())
+            : LocalObjects.NONE;
+    Set<AbstractInsnNode> nonEscaping =
+        pruning.has(Optimization.LOCAL_OBJECTS) ? local.accesses : Set.of();
+    Set<AbstractInsnNode> firstWrites =
+        pruning.has(Optimization.FIRST_WRITES) ? NewObjects.writes(context, facts) : Set.of();
+
+    Set<AbstractInsnNode> handled = union(nonEscaping, facts.probes);
+    LoopPlan loops =
+        pruning.has(Optimization.COUNTED_LOOPS) && !compact
+            ? LoopPlan.of(CountedLoops.of(context, facts, synchronizationFree, handled))
+            : LoopPlan.NONE;
+
+    handled = union(handled, loops.deferredAccesses());
+    Set<AbstractInsnNode> redundant =
+        pruning.has(Optimization.COVERED_ACCESSES) && !selective
+            ? CoveredAccesses.of(context, facts, synchronizationFree, handled)
+            : Set.of();
+
+    handled = union(handled, union(redundant, loops.invariantReads()));
+    FieldArrayPlan fieldArrays =
+        pruning.has(Optimization.ARRAY_FIELDS) && !compact
+            ? FieldArrays.of(context, facts, handled)
+            : FieldArrayPlan.NONE;
+
+    boolean defersCallees =
+        pruning.has(Optimization.FOOTPRINTS)
+            && !selective
+            && !compact
+            && QuietMethods.isOne(facts, deferrable);
+    CachedValues cached = CachedValues.NONE;
+    if (!compact && !facts.isInitializer()) {
+      Set<AbstractInsnNode> withoutHook =
+          union(union(facts.barred, nonEscaping), union(redundant, loops.deferredAccesses()));
+      boolean required = defersCallees || !loops.all().isEmpty();
+      cached = CachedValues.choose(context, facts, pruning, withoutHook, fieldArrays, required);
+    }
+
+    // Long-lived locals must be added to every frame, which is possible only in expanded frames.
+    boolean needsExpandedFrames = cached.thread() && !facts.expanded && hasFrames(facts);
+    if (needsExpandedFrames) {
+      cached = CachedValues.NONE;
+      loops = LoopPlan.NONE;
+      defersCallees = false;
+    }
+    return new MethodPlan(
+        AccessShapes.of(facts.method),
+        nonEscaping,
+        pruning.has(Optimization.LOCAL_ITERATORS) ? local.steps : Map.of(),
+        redundant,
+        firstWrites,
+        NewObjects.first(firstWrites, facts.original),
+        loops,
+        fieldArrays,
+        cached,
+        defersCallees,
+        needsExpandedFrames);
+  }
+
+  private static boolean hasFrames(MethodFacts facts) {
+    for (AbstractInsnNode insn : facts.original) {
+      if (insn instanceof FrameNode) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Set<AbstractInsnNode> union(Set<AbstractInsnNode> a, Set<AbstractInsnNode> b) {
+    if (a.isEmpty() || b.isEmpty()) {
+      return a.isEmpty() ? b : a;
+    }
+    Set<AbstractInsnNode> union = new HashSet<>(a);
+    union.addAll(b);
+    return union;
+  }
+}

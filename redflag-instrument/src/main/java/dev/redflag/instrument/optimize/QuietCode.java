@@ -1,0 +1,262 @@
+package dev.redflag.instrument.optimize;
+
+import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.classfile.FieldKind;
+import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/**
+ * Tells code of a class that cannot synchronize, nor run code that might: no monitor, no access to
+ * a volatile field, no initialization of a class, and no call but of arithmetic of the JDK and of
+ * methods of the class itself that are so, and that nothing can override.
+ */
+final class QuietCode {
+  /** The longest method that is looked into. */
+  private static final int MAX_CALLED = 200;
+
+  /** Classes of the JDK whose static methods of numbers alone compute. */
+  private static final List<String> ARITHMETIC =
+      List.of(
+          "java/lang/Math",
+          "java/lang/StrictMath",
+          "java/lang/Integer",
+          "java/lang/Long",
+          "java/lang/Double",
+          "java/lang/Float",
+          "java/lang/Character");
+
+  private final ClassContext context;
+  private final byte[] bytes;
+
+  /**
+   * Whether what was accessed may wait for long until it is checked: then no class is asked of a
+   * loader of the program, which may synchronize, and no method is called that has a loop. The
+   * thread is known to have used the class before, by which it synchronizes.
+   */
+  private final boolean brief;
+
+  /** The same code, of which the methods are read; null where they are read here. */
+  private final QuietCode read;
+
+  /** The methods that nothing can override, by name and descriptor; null until one is called. */
+  private Map<String, MethodNode> methods;
+
+  /** Which of them are quiet. What is being looked at is not: it may call itself without end. */
+  private final Map<String, Boolean> quiet = new HashMap<>();
+
+  /** Of a class by its file, which is read only where a method of it is called. */
+  QuietCode(ClassContext context, byte[] bytes) {
+    this.context = context;
+    this.bytes = bytes;
+    this.brief = false;
+    this.read = null;
+  }
+
+  private QuietCode(QuietCode read) {
+    this.context = read.context;
+    this.bytes = read.bytes;
+    this.brief = true;
+    this.read = read;
+  }
+
+  /**
+   * What of the same code cannot synchronize in a thread that has used the class before, nor call a
+   * loader of the program, nor a method that might go on for ever.
+   */
+  QuietCode brief() {
+    return new QuietCode(this);
+  }
+
+  /** Whether an instruction of a method is quiet. */
+  boolean has(MethodNode method, AbstractInsnNode insn) {
+    switch (insn.getOpcode()) {
+      case Opcodes.MONITORENTER,
+          Opcodes.MONITOREXIT,
+          Opcodes.INVOKEDYNAMIC,
+          Opcodes.INVOKEINTERFACE,
+          Opcodes.NEW,
+          Opcodes.MULTIANEWARRAY,
+          Opcodes.ANEWARRAY,
+          Opcodes.JSR,
+          Opcodes.RET -> {
+        return false;
+      }
+      case Opcodes.CHECKCAST, Opcodes.INSTANCEOF -> {
+        String type = ((TypeInsnNode) insn).desc;
+        return type.startsWith("java/lang/") && isAtHand()
+            || context.isOwn(type)
+            || isOfNumbers(type);
+      }
+      case Opcodes.LDC -> {
+        Object constant = ((LdcInsnNode) insn).cst;
+        return constant instanceof Number || constant instanceof String;
+      }
+      case Opcodes.INVOKESTATIC -> {
+        MethodInsnNode call = (MethodInsnNode) insn;
+        return isArithmetic(call) || isInitialized(method) && isOfQuiet(call);
+      }
+      case Opcodes.INVOKEVIRTUAL, Opcodes.INVOKESPECIAL -> {
+        return isOfQuiet((MethodInsnNode) insn);
+      }
+      case Opcodes.GETFIELD, Opcodes.PUTFIELD -> {
+        return isSettled((FieldInsnNode) insn);
+      }
+      case Opcodes.GETSTATIC, Opcodes.PUTSTATIC -> {
+        FieldInsnNode field = (FieldInsnNode) insn;
+        return context.isOwn(field.owner) && isSettled(field) && isInitialized(method);
+      }
+      default -> {
+        return true;
+      }
+    }
+  }
+
+  private boolean isArithmetic(MethodInsnNode call) {
+    return ARITHMETIC.contains(call.owner)
+        && isAtHand()
+        && call.desc.indexOf('L') < 0
+        && call.desc.indexOf('[') < 0;
+  }
+
+  /** Whether the class is initialized, or is being so by this thread, where a method of it runs. */
+  private boolean isInitialized(MethodNode method) {
+    return brief
+        || !context.record().needsInitialization()
+        || (method.access & Opcodes.ACC_STATIC) != 0
+        || method.name.equals("<init>");
+  }
+
+  /** Whether a class of the JDK is found by no code of the program. */
+  private boolean isAtHand() {
+    return !brief || context.isLoadedByJdk();
+  }
+
+  /**
+   * Whether each handler of a method stands behind what it guards, so that it makes no loop, and
+   * what it catches needs no loader of the program.
+   */
+  boolean hasPlainHandlers(MethodNode method) {
+    for (TryCatchBlockNode block : method.tryCatchBlocks) {
+      boolean known =
+          block.type == null
+              || context.isOwn(block.type)
+              || block.type.startsWith("java/lang/") && isAtHand();
+      int end = method.instructions.indexOf(block.end);
+      if (!known || method.instructions.indexOf(block.handler) < end) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean hasLoop(MethodNode method) {
+    for (boolean inLoop : Instructions.inLoops(method.instructions.toArray())) {
+      if (inLoop) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** An array of numbers needs no class to be loaded. */
+  private static boolean isOfNumbers(String type) {
+    return type.startsWith("[") && type.indexOf('L') < 0;
+  }
+
+  private boolean isSettled(FieldInsnNode field) {
+    FieldKind kind = context.kind(field.owner, field.name, field.desc);
+    return kind == FieldKind.PLAIN || kind == FieldKind.FINAL;
+  }
+
+  private boolean isOfQuiet(MethodInsnNode call) {
+    if (!context.isOwn(call.owner) || call.name.startsWith("<")) {
+      return false;
+    }
+    String key = call.name + call.desc;
+    Boolean known = quiet.get(key);
+    if (known != null) {
+      return known;
+    }
+    quiet.put(key, false);
+    MethodNode called = methods().get(key);
+    boolean found = called != null && isQuiet(called);
+    quiet.put(key, found);
+    return found;
+  }
+
+  /** Whether a method is quiet, and writes nothing from which a loop may load its arrays. */
+  private boolean isQuiet(MethodNode method) {
+    if ((method.access & (Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_NATIVE)) != 0
+        || method.instructions.size() > MAX_CALLED
+        || brief && (hasLoop(method) || !hasPlainHandlers(method))) {
+      return false;
+    }
+    for (AbstractInsnNode insn : method.instructions) {
+      int opcode = insn.getOpcode();
+      boolean stores =
+          opcode == Opcodes.AASTORE
+              || (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC)
+                  && ((FieldInsnNode) insn).desc.length() > 1;
+      if (stores || !has(method, insn)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether a call is of a quiet method of the class, which accesses elements of arrays. */
+  boolean accessesElements(MethodInsnNode call) {
+    if (!isOfQuiet(call)) {
+      return false;
+    }
+    for (AbstractInsnNode insn : methods().get(call.name + call.desc).instructions) {
+      if (Elements.isAccess(insn.getOpcode())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Map<String, MethodNode> methods() {
+    if (read != null) {
+      return read.methods();
+    }
+    if (methods != null) {
+      return methods;
+    }
+    methods = new HashMap<>();
+    ClassReader reader = new ClassReader(bytes);
+    boolean sealed = (reader.getAccess() & Opcodes.ACC_FINAL) != 0;
+    int fixed = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_FINAL;
+    reader.accept(
+        new ClassVisitor(Opcodes.ASM9) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            if (!sealed && (access & fixed) == 0) {
+              return null;
+            }
+            MethodNode method =
+                new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions);
+            methods.put(name + descriptor, method);
+            return method;
+          }
+        },
+        ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    return methods;
+  }
+}

@@ -1,0 +1,145 @@
+package dev.redflag.instrument.weave.emit;
+
+import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.config.Pruning;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.runtime.site.ClassRecord;
+import java.nio.charset.StandardCharsets;
+import org.objectweb.asm.tree.MethodNode;
+
+/** What is to be checked in the class that is being woven. */
+public final class ClassPlan {
+  private final ClassContext context;
+  private final ClassSites sites;
+  private final boolean checked;
+  private final Scope scope;
+  private final Pruning pruning;
+
+  /** Where the method reference stands that the class is made for; null for all other classes. */
+  private final StackTraceElement reference;
+
+  /** The accesses that are checked, where not all are; else null. */
+  private Accesses selected;
+
+  /** The class file, until {@link #namesPlainMethods()} has searched it. */
+  private byte[] unsearched;
+
+  private boolean namesPlainMethods;
+
+  /** Some accesses of a class. */
+  public interface Accesses {
+    /** Whether they have the one at that bytecode index of a method. */
+    boolean has(String method, String descriptor, int index);
+  }
+
+  /** A plan for a class, in which accesses are checked or not. */
+  public ClassPlan(
+      ClassShape shape,
+      ClassLoader loader,
+      ClassRecord record,
+      boolean checked,
+      Scope scope,
+      Pruning pruning) {
+    this(shape, loader, record, checked, scope, pruning, null);
+  }
+
+  /**
+   * A plan for the class that the JDK makes for a method reference: only what its method calls is
+   * woven, and stands where the reference does.
+   *
+   * @param host the record of the class that holds the reference
+   * @param reference where it stands
+   */
+  public static ClassPlan ofReference(
+      ClassShape shape,
+      ClassLoader loader,
+      ClassRecord host,
+      boolean checked,
+      Scope scope,
+      StackTraceElement reference) {
+    return new ClassPlan(shape, loader, host, checked, scope, Pruning.OFF, reference);
+  }
+
+  private ClassPlan(
+      ClassShape shape,
+      ClassLoader loader,
+      ClassRecord record,
+      boolean checked,
+      Scope scope,
+      Pruning pruning,
+      StackTraceElement reference) {
+    this.reference = reference;
+    this.scope = scope;
+    this.pruning = pruning;
+    this.checked = checked;
+    this.context = new ClassContext(shape, loader, record);
+    this.sites = new ClassSites(record, reference);
+  }
+
+  /** What is known about the class and about the classes that it names. */
+  public ClassContext context() {
+    return context;
+  }
+
+  /** The registry for the sites of the class. */
+  public ClassSites sites() {
+    return sites;
+  }
+
+  public String className() {
+    return context.record().name;
+  }
+
+  /** Whether a method's accesses are checked. */
+  public boolean checks(String method) {
+    return checked
+        && scope.watches(className(), isReference() ? reference.getMethodName() : method);
+  }
+
+  /** This plan, by which of all accesses these alone are checked. */
+  public ClassPlan of(Accesses accesses) {
+    selected = accesses;
+    return this;
+  }
+
+  /** Whether single accesses are checked, and not all. */
+  public boolean isSelective() {
+    return selected != null;
+  }
+
+  /** Whether an access is checked, where those of its method are. */
+  boolean checks(MethodNode method, int index) {
+    return selected == null || selected.has(method.name, method.desc, index);
+  }
+
+  /** Whether the class is one that the JDK makes for a method reference. */
+  public boolean isReference() {
+    return reference != null;
+  }
+
+  /** What is checked, counted, and left alone. */
+  public Scope scope() {
+    return scope;
+  }
+
+  /** Whether the class may call {@code getPlain} or {@code setPlain}; found when first asked. */
+  public boolean namesPlainMethods() {
+    if (unsearched != null) {
+      String text = new String(unsearched, StandardCharsets.ISO_8859_1); // with the constant pool
+      namesPlainMethods = text.contains("\1\0\10getPlain") || text.contains("\1\0\10setPlain");
+      unsearched = null;
+    }
+    return namesPlainMethods;
+  }
+
+  /** Takes the class file of the class that is about to be woven. */
+  public void code(byte[] bytes) {
+    unsearched = bytes;
+  }
+
+  /** The optimizations that are enabled for the class. */
+  public Pruning pruning() {
+    return pruning;
+  }
+}
