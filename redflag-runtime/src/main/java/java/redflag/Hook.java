@@ -1,17 +1,21 @@
 package java.redflag;
 
-import dev.redflag.runtime.hook.AccessHooks;
+import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.AtomicValueHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
+import dev.redflag.runtime.hook.CloneHooks;
 import dev.redflag.runtime.hook.ElementHooks;
+import dev.redflag.runtime.hook.FieldHooks;
 import dev.redflag.runtime.hook.FinalizerHooks;
+import dev.redflag.runtime.hook.FirstWriteHooks;
 import dev.redflag.runtime.hook.HandleHooks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
+import dev.redflag.runtime.hook.StaticHooks;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.hook.UnmodelledHooks;
 import dev.redflag.runtime.jdk.arrays.BulkCalls;
@@ -63,7 +67,7 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static ThreadState thread() {
-    return AccessHooks.thread();
+    return AccessChecks.thread();
   }
 
   // ---- plain accesses, before the instruction ---------------------------------------------------
@@ -72,14 +76,14 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static void readField(Object target, int site) {
-    AccessHooks.readField(target, site);
+    FieldHooks.readField(target, site);
   }
 
   /** Before a {@code putfield} of a field known not to be volatile. */
   @Hidden
   @ForceInline
   public static void writeField(Object target, int site) {
-    AccessHooks.writeField(target, site);
+    FieldHooks.writeField(target, site);
   }
 
   /**
@@ -94,7 +98,7 @@ public final class Hook {
   @ForceInline
   public static void readField(
       Object target, long written, long read, ThreadState thread, int site) {
-    AccessHooks.readField(target, written, read, thread, site);
+    FieldHooks.readField(target, written, read, thread, site);
   }
 
   /**
@@ -115,7 +119,7 @@ public final class Hook {
       int start,
       int site) {
     if (counter == start) {
-      AccessHooks.readField(target, written, read, thread, site);
+      FieldHooks.readField(target, written, read, thread, site);
     }
   }
 
@@ -123,7 +127,7 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static void writeField(Object target, long written, ThreadState thread, int site) {
-    AccessHooks.writeField(target, written, thread, site);
+    FieldHooks.writeField(target, written, thread, site);
   }
 
   /** The same, where the words are those of the whole object. */
@@ -131,7 +135,7 @@ public final class Hook {
   @ForceInline
   public static void writeField(
       Object target, long written, long read, ThreadState thread, int site) {
-    AccessHooks.writeField(target, written, read, thread, site);
+    FieldHooks.writeField(target, written, read, thread, site);
   }
 
   /**
@@ -143,7 +147,7 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static long firstWrite(Object made, ThreadState thread, int site) {
-    return AccessHooks.firstWrite(made, thread, site);
+    return FirstWriteHooks.firstWrite(made, thread, site);
   }
 
   /**
@@ -154,28 +158,28 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static long firstWriter(Object made, ThreadState thread, int site) {
-    return AccessHooks.firstWriter(made, thread, site);
+    return FirstWriteHooks.firstWriter(made, thread, site);
   }
 
   /** At the end of a constructor with such writes, after which others may have the object. */
   @Hidden
   @ForceInline
   public static void made() {
-    AccessHooks.made();
+    FirstWriteHooks.made();
   }
 
   /** Before a {@code getstatic} of a field known not to be volatile. */
   @Hidden
   @ForceInline
   public static void readStatic(int site) {
-    AccessHooks.readStatic(site);
+    StaticHooks.readStatic(site);
   }
 
   /** Before a {@code putstatic} of a field known not to be volatile. */
   @Hidden
   @ForceInline
   public static void writeStatic(int site) {
-    AccessHooks.writeStatic(site);
+    StaticHooks.writeStatic(site);
   }
 
   /** Before an array load. */
@@ -401,56 +405,56 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static void afterReadField(Object target, int site) {
-    AccessHooks.afterReadField(target, site);
+    FieldHooks.afterReadField(target, site);
   }
 
   /** The same, with the thread's state at hand. */
   @Hidden
   @ForceInline
   public static void afterReadField(Object target, int site, ThreadState thread) {
-    AccessHooks.afterReadField(target, site, thread);
+    FieldHooks.afterReadField(target, site, thread);
   }
 
   /** Before a {@code putfield} of a field that is or may be volatile. */
   @Hidden
   @ForceInline
   public static void beforeWriteField(Object target, int site) {
-    AccessHooks.beforeWriteField(target, site);
+    FieldHooks.beforeWriteField(target, site);
   }
 
   /** The same, with the thread's state at hand. */
   @Hidden
   @ForceInline
   public static void beforeWriteField(Object target, int site, ThreadState thread) {
-    AccessHooks.beforeWriteField(target, site, thread);
+    FieldHooks.beforeWriteField(target, site, thread);
   }
 
   /** After a {@code getstatic} of a field that is or may be volatile, or of another class. */
   @Hidden
   @ForceInline
   public static void afterReadStatic(int site) {
-    AccessHooks.afterReadStatic(site);
+    StaticHooks.afterReadStatic(site);
   }
 
   /** The same, with the thread's state at hand. */
   @Hidden
   @ForceInline
   public static void afterReadStatic(int site, ThreadState thread) {
-    AccessHooks.afterReadStatic(site, thread);
+    StaticHooks.afterReadStatic(site, thread);
   }
 
   /** Before a {@code putstatic} of a field that is or may be volatile, or of another class. */
   @Hidden
   @ForceInline
   public static void beforeWriteStatic(int site) {
-    AccessHooks.beforeWriteStatic(site);
+    StaticHooks.beforeWriteStatic(site);
   }
 
   /** After that {@code putstatic}. */
   @Hidden
   @ForceInline
   public static void afterWriteStatic(int site) {
-    AccessHooks.afterWriteStatic(site);
+    StaticHooks.afterWriteStatic(site);
   }
 
   // ---- bulk accesses ----------------------------------------------------------------------------
@@ -527,7 +531,7 @@ public final class Hook {
    */
   @Hidden
   public static void cloned(Object original, Object clone, int site) {
-    AccessHooks.cloned(original, clone, site);
+    CloneHooks.cloned(original, clone, site);
   }
 
   /**
@@ -577,7 +581,7 @@ public final class Hook {
   @Hidden
   @ForceInline
   public static void iterating(Object iterable, int loop) {
-    if (AccessHooks.isOn()) {
+    if (AccessChecks.isOn()) {
       LocalIterators.asking(iterable, loop);
     }
   }
@@ -587,7 +591,7 @@ public final class Hook {
   @ForceInline
   public static void iteratorStep(
       Object iterator, int loop, int method, int site, ThreadState thread) {
-    if (AccessHooks.isOn()) {
+    if (AccessChecks.isOn()) {
       LocalIterators.step(iterator, loop, method, site, thread);
     }
   }

@@ -15,7 +15,6 @@ import dev.redflag.detectors.racetrack.CountingRaceTrackDetector;
 import dev.redflag.detectors.racetrack.RaceTrackBasicDetector;
 import dev.redflag.detectors.racetrack.RaceTrackDetector;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.RuntimeStatistics;
 
 /**
  * All detectors by name: the one list that options, replay and tests select from.
@@ -92,15 +91,23 @@ public final class DetectorCatalog {
    * @throws IllegalArgumentException where there is a {@link #problem} with the selection
    */
   public static Detector create(String selection) {
+    return create(selection, false);
+  }
+
+  /**
+   * Creates the selected detector.
+   *
+   * @param counting whether it keeps the counters that cost time
+   * @throws IllegalArgumentException if there is a {@link #problem} with the selection
+   */
+  public static Detector create(String selection, boolean counting) {
     String problem = problem(selection);
     if (problem != null) {
       throw new IllegalArgumentException("'" + selection + "' " + problem);
     }
     switch (name(selection)) {
       case "fasttrack":
-        return RuntimeStatistics.requested()
-            ? new CountingFastTrackDetector()
-            : new FastTrackDetector();
+        return counting ? new CountingFastTrackDetector() : new FastTrackDetector();
       case "djit":
         return new DjitDetector();
       case "basicvc":
@@ -115,9 +122,7 @@ public final class DetectorCatalog {
         Ablation ablation = Ablation.of(settings(selection));
         return ablation == Ablation.BASIC
             ? new RaceTrackBasicDetector()
-            : RuntimeStatistics.requested()
-                ? new CountingRaceTrackDetector(ablation)
-                : new RaceTrackDetector(ablation);
+            : counting ? new CountingRaceTrackDetector(ablation) : new RaceTrackDetector(ablation);
       case "alias":
         return new AliasDetector(selection.equals(ALL_ALIASES));
       case "empty":

@@ -2,7 +2,7 @@ package dev.redflag.detectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

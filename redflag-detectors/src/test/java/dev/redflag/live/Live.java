@@ -4,6 +4,7 @@ import dev.redflag.detectors.fasttrack.FastTrackDetector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
@@ -50,7 +51,7 @@ final class Live {
   }
 
   static final ClassRecord RECORD =
-      Sites.register(
+      ClassRecords.register(
           Woven.class.getName(),
           Live.class.getClassLoader(),
           new FieldRecord[] {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
@@ -40,11 +40,11 @@ class SharedFieldsTest {
   }
 
   private static boolean read(ThreadState t, Live.Woven w, int site) {
-    return detector.read(t, w, Sites.binding(site, w).slot, w, site);
+    return detector.read(t, w, SiteBindings.binding(site, w).slot, w, site);
   }
 
   private static boolean write(ThreadState t, Live.Woven w, int site) {
-    return detector.write(t, w, Sites.binding(site, w).slot, w, site);
+    return detector.write(t, w, SiteBindings.binding(site, w).slot, w, site);
   }
 
   @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
-import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.Threads;
 import java.redflag.Hook;
 import java.util.List;
@@ -223,7 +223,8 @@ class SyncHooksTest {
   @Test
   void theEndOfAnInitializerComesBeforeEveryUse() {
     ClassRecord record =
-        Sites.register("p.Used", Live.class.getClassLoader(), new FieldRecord[0], null, true);
+        ClassRecords.register(
+            "p.Used", Live.class.getClassLoader(), new FieldRecord[0], null, true);
     assertThat(
             races(
                 () -> {
@@ -240,7 +241,8 @@ class SyncHooksTest {
   @Test
   void aUseBeforeTheEndOfTheInitializerOrdersNothing() {
     ClassRecord record =
-        Sites.register("p.Early", Live.class.getClassLoader(), new FieldRecord[0], null, true);
+        ClassRecords.register(
+            "p.Early", Live.class.getClassLoader(), new FieldRecord[0], null, true);
     assertThat(
             races(
                 () -> {

@@ -98,13 +98,9 @@ class BytecodeTest {
   void theFastPathsAreSmall() {
     assertThat(sizes("dev/redflag/detectors/fasttrack/FastTrackDetector", "read", "write"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(90));
-    assertThat(
-            sizes(
-                "dev/redflag/runtime/hook/AccessHooks",
-                "readField",
-                "writeField",
-                "readStatic",
-                "writeStatic"))
+    assertThat(sizes("dev/redflag/runtime/hook/FieldHooks", "readField", "writeField"))
+        .allSatisfy((m, size) -> assertThat(size).isLessThan(120));
+    assertThat(sizes("dev/redflag/runtime/hook/StaticHooks", "readStatic", "writeStatic"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(120));
     assertThat(sizes("dev/redflag/runtime/hook/ElementHooks", "readArray", "writeArray"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(120));

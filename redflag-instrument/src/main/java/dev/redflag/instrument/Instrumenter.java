@@ -13,9 +13,9 @@ import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.optimize.Optimizer;
 import dev.redflag.instrument.weave.ClassWeaver;
 import dev.redflag.instrument.weave.emit.ClassPlan;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.ClassRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -132,7 +132,7 @@ public final class Instrumenter {
   public byte[] instrumentReference(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
     String className = host.getName();
     Scope.Verdict verdict = scope.of(className);
-    ClassRecord record = Sites.classRecord(className, host.getClassLoader());
+    ClassRecord record = ClassRecords.classRecord(className, host.getClassLoader());
     ClassReader reader = new ClassReader(bytes);
     if (verdict == Scope.Verdict.UNTOUCHED || record == null || !isReference(reader, className)) {
       return null;
@@ -225,7 +225,7 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       boolean checked) {
-    ClassRecord known = Sites.classRecord(shape.className(), loader);
+    ClassRecord known = ClassRecords.classRecord(shape.className(), loader);
     if (known != null) {
       return known;
     }
@@ -236,14 +236,14 @@ public final class Instrumenter {
             selection == null ? (name, descriptor) -> checked : selection::mayAccess,
             addMembers && redefined == null);
     ClassRecord made =
-        Sites.register(
+        ClassRecords.register(
             shape.className(),
             loader,
             planned.fields(),
             planned.sideMember(),
             shape.traits(),
             shape.comparedFields(reader));
-    if (redefined != null && Sites.isInitialized(redefined)) {
+    if (redefined != null && ClassRecords.isInitialized(redefined)) {
       made.initialised = true;
     }
     coverage.woven(checked);
@@ -253,7 +253,7 @@ public final class Instrumenter {
   /** Whether a class was given its members when it was loaded. */
   private static boolean hasMembers(Class<?> loaded, ClassRecord record) {
     List<String> names = Members.names(record);
-    return !names.isEmpty() && Sites.hasMember(loaded, names.get(0));
+    return !names.isEmpty() && ClassRecords.hasMember(loaded, names.get(0));
   }
 
   /** Weaves as much as the limits of the class file allow. */

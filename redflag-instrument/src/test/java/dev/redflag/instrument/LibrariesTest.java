@@ -10,7 +10,7 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.testing.Recorder;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,7 +8,7 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.WovenLoader;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.reflect.Modifier;

@@ -15,7 +15,7 @@ import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.testing.Prologues;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import java.lang.reflect.Method;
@@ -84,7 +85,7 @@ class SitesTest {
   void namesAsAStackTraceHasThem() {
     WovenLoader loader = new WovenLoader();
     loader.initialized("subject.Golden");
-    ClassRecord record = Sites.classRecord("subject.Golden", loader);
+    ClassRecord record = ClassRecords.classRecord("subject.Golden", loader);
     int[] sites = Sites.sitesOf(record);
     Site site = Sites.site(sites[0]);
     assertThat(site.frame()).hasToString("subject.Golden.<init>(Golden.java:" + site.line() + ")");
@@ -114,7 +115,7 @@ class SitesTest {
 
   private static Site lastSite(WovenLoader loader) {
     loader.initialized("subject.StaticFields");
-    int[] sites = Sites.sitesOf(Sites.classRecord("subject.StaticFields", loader));
+    int[] sites = Sites.sitesOf(ClassRecords.classRecord("subject.StaticFields", loader));
     return Sites.site(sites[sites.length - 1]);
   }
 
@@ -122,12 +123,12 @@ class SitesTest {
   void wovenAgainTheyKeepTheirNumbers() {
     WovenLoader loader = new WovenLoader();
     Class<?> loaded = loader.initialized("subject.Golden");
-    int before = Sites.sitesOf(Sites.classRecord("subject.Golden", loader)).length;
+    int before = Sites.sitesOf(ClassRecords.classRecord("subject.Golden", loader)).length;
     assertThat(before).isPositive();
     new Instrumenter(
-            Scope.standard(), dev.redflag.runtime.detector.ShadowLayout.WORDS, new Coverage())
+            Scope.standard(), dev.redflag.runtime.config.ShadowLayout.WORDS, new Coverage())
         .instrument(
             loader, "subject/Golden", loaded, false, WovenLoader.original("subject.Golden"));
-    assertThat(Sites.sitesOf(Sites.classRecord("subject.Golden", loader))).hasSize(before);
+    assertThat(Sites.sitesOf(ClassRecords.classRecord("subject.Golden", loader))).hasSize(before);
   }
 }

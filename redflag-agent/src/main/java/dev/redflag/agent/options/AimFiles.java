@@ -11,7 +11,7 @@ import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.binary.SessionReader;
 import dev.redflag.report.json.JsonInput;
-import dev.redflag.runtime.race.Aims;
+import dev.redflag.runtime.config.Aims;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SiteNameException;
 import java.io.IOException;

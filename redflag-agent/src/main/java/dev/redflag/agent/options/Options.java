@@ -8,8 +8,8 @@ import dev.redflag.detectors.litehb.LiteHbDetector;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
+import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.site.SitePair;
-import dev.redflag.runtime.thread.HistorySize;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.Spelling;
 import java.io.File;
@@ -324,11 +324,11 @@ public record Options(
 
   private static int history(String text) throws OptionException {
     if (text == null) {
-      return HistorySize.DEFAULT;
+      return RuntimeConfig.DEFAULT_HISTORY_SIZE;
     }
     try {
       int accesses = Integer.parseInt(text);
-      if (accesses >= 1 && accesses <= HistorySize.MOST) {
+      if (accesses >= 1 && accesses <= RuntimeConfig.MAX_HISTORY_SIZE) {
         return accesses;
       }
     } catch (NumberFormatException e) {
@@ -338,7 +338,7 @@ public record Options(
         "option 'history' is '"
             + Excerpt.of(text)
             + "', but must be a number of accesses from 1 to "
-            + HistorySize.MOST);
+            + RuntimeConfig.MAX_HISTORY_SIZE);
   }
 
   private static int exitCode(String text) throws OptionException {

@@ -1,8 +1,8 @@
 package dev.redflag.analysis.finding;
 
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
-import dev.redflag.runtime.site.Sites;
 import java.util.List;
 import java.util.Set;
 
@@ -48,7 +48,7 @@ final class ImmutableTypes {
     if (JDK.contains(name) || name.startsWith("java.time.")) {
       return true;
     }
-    List<ClassRecord> records = Sites.classRecords(name);
+    List<ClassRecord> records = ClassRecords.classRecords(name);
     if (records.isEmpty()) {
       return false;
     }

@@ -18,7 +18,6 @@ import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.RuntimeStatistics;
 import dev.redflag.runtime.site.SiteNameException;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.trace.event.Names;
@@ -124,9 +123,6 @@ public final class TraceReplay {
     } catch (SuppressionException e) {
       throw wrongUse(e.getMessage());
     }
-    if (settings.stats()) {
-      RuntimeStatistics.request();
-    }
     try {
       roles =
           pair == null
@@ -137,7 +133,7 @@ public final class TraceReplay {
     }
     detector =
         roles == null
-            ? DetectorCatalog.create(settings.detector())
+            ? DetectorCatalog.create(settings.detector(), settings.stats())
             : new LiteHbDetector(settings.detector(), roles);
   }
 

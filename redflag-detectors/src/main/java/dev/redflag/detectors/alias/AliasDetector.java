@@ -1,7 +1,7 @@
 package dev.redflag.detectors.alias;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
 

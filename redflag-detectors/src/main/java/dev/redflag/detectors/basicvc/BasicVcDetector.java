@@ -1,7 +1,7 @@
 package dev.redflag.detectors.basicvc;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**

@@ -1,7 +1,8 @@
 package dev.redflag.detectors.empty;
 
+import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
@@ -11,6 +12,11 @@ import dev.redflag.runtime.thread.ThreadState;
  */
 public final class EmptyDetector extends Detector {
   @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withSynchronization(false);
+  }
+
+  @Override
   public String name() {
     return "empty";
   }
@@ -18,11 +24,6 @@ public final class EmptyDetector extends Detector {
   @Override
   public ShadowLayout layout() {
     return ShadowLayout.NONE;
-  }
-
-  @Override
-  public boolean wantsOrder() {
-    return false;
   }
 
   @Override

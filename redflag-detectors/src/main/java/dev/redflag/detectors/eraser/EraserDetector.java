@@ -3,8 +3,8 @@ package dev.redflag.detectors.eraser;
 import dev.redflag.detectors.eraser.EraserVarState.State;
 import dev.redflag.detectors.state.LockSet;
 import dev.redflag.detectors.state.ThreadMark;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
 

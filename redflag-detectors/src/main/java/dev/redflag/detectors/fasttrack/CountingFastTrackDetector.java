@@ -1,5 +1,6 @@
 package dev.redflag.detectors.fasttrack;
 
+import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -22,6 +23,11 @@ public final class CountingFastTrackDetector extends FastTrackDetector {
 
   @SuppressWarnings("unused") // through LOCK
   private volatile int lock;
+
+  @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withInlinedFirstWrites(false) /* so that they are counted */;
+  }
 
   @Override
   FastTrackCounts counts(ThreadState t) {
@@ -63,11 +69,6 @@ public final class CountingFastTrackDetector extends FastTrackDetector {
       return false;
     }
     return writeSlow(t, base, slot, side, site);
-  }
-
-  @Override
-  public boolean entersFirstWrites() {
-    return false; // so that they are counted
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.redflag.detectors.fasttrack;
 
+import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
-import dev.redflag.runtime.detector.PutOff;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
@@ -37,12 +39,23 @@ import org.jspecify.annotations.Nullable;
  * rules can ignore them, because a later atomic access was checked against the word.
  */
 @NullMarked
-public class FastTrackDetector extends HappensBeforeDetector {
-  private static final boolean LAZY_RELEASES = PutOff.isOn();
+public class FastTrackDetector extends HappensBeforeDetector implements FastPath {
+  /** A separate class, because the detector is created before the settings are installed. */
+  private static final class Settings {
+    static final boolean LAZY_RELEASES = RuntimeConfig.get().lazyReleases();
+  }
 
   /** Returns the thread's rule counters, or null if rules are not counted. */
   @Nullable FastTrackCounts counts(ThreadState t) {
     return null;
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return super.capabilities()
+        .withInlinedFirstWrites(true)
+        .withSeparateAtomics(true)
+        .withVolatileChecks(true);
   }
 
   @Override
@@ -53,21 +66,6 @@ public class FastTrackDetector extends HappensBeforeDetector {
   @Override
   public ShadowLayout layout() {
     return ShadowLayout.WORDS;
-  }
-
-  @Override
-  public boolean entersFirstWrites() {
-    return true;
-  }
-
-  @Override
-  public boolean keepsAtomicApart() {
-    return true;
-  }
-
-  @Override
-  public boolean checksVolatiles() {
-    return true;
   }
 
   @Override
@@ -180,7 +178,7 @@ public class FastTrackDetector extends HappensBeforeDetector {
 
   @Override
   public void releaseHeld(ThreadState t, SyncObject lock) {
-    boolean deferred = LAZY_RELEASES && putOff(t, lock);
+    boolean deferred = Settings.LAZY_RELEASES && putOff(t, lock);
     if (!deferred) {
       super.releaseHeld(t, lock);
     }

@@ -2,8 +2,8 @@ package dev.redflag.detectors.goldilocks;
 
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;

@@ -2,8 +2,9 @@ package dev.redflag.detectors.litehb;
 
 import dev.redflag.detectors.racechaser.PassCounter;
 import dev.redflag.detectors.state.VarState;
+import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -18,7 +19,7 @@ import dev.redflag.runtime.thread.ThreadState;
  * <p>LiteHB enters what threads release and acquire only while {@link FirstPasses} says that it
  * matters; FullHB always. Threads that start and end are followed in either case.
  */
-public final class LiteHbDetector extends HappensBeforeDetector {
+public final class LiteHbDetector extends HappensBeforeDetector implements FastPath {
   /** The name by which an option selects the one that tracks order where it must. */
   public static final String LITE = "litehb";
 

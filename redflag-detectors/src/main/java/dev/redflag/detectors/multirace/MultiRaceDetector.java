@@ -2,8 +2,8 @@ package dev.redflag.detectors.multirace;
 
 import dev.redflag.detectors.multirace.MultiRaceVarState.State;
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.sync.EdgeKind;

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.racetrack;
 
+import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -21,11 +22,6 @@ abstract class ConcurrencyDetector extends Detector {
 
   /** The last id that was given to a thread. Guarded likewise. */
   private int lastId;
-
-  @Override
-  public final boolean needsSignals() {
-    return true;
-  }
 
   /** What is kept of a thread, made at its first use. */
   final RaceTrackThread of(ThreadState t) {
@@ -50,6 +46,11 @@ abstract class ConcurrencyDetector extends Detector {
       case BARRIER, EDGE, SIGNAL -> true;
       case EXCLUSIVE_LOCK, SHARED_LOCK, VOLATILE -> false;
     };
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withSignals(true);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.racetrack;
 
+import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -10,6 +11,11 @@ import dev.redflag.runtime.thread.ThreadState;
 public final class CountingRaceTrackDetector extends RaceTrackDetector {
   public CountingRaceTrackDetector(Ablation ablation) {
     super(ablation);
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withInlinedFirstWrites(false) /* so that they are counted */;
   }
 
   @Override
@@ -24,11 +30,6 @@ public final class CountingRaceTrackDetector extends RaceTrackDetector {
 
   @Override
   public boolean isRedundantWrite(ThreadState t, long written, long read) {
-    return false; // so that the writes are counted
-  }
-
-  @Override
-  public boolean entersFirstWrites() {
     return false; // so that the writes are counted
   }
 

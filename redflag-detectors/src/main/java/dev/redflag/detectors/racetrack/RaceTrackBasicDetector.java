@@ -1,6 +1,6 @@
 package dev.redflag.detectors.racetrack;
 
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
 

@@ -2,14 +2,16 @@ package dev.redflag.detectors.racetrack;
 
 import dev.redflag.detectors.racetrack.StateMachine.Outcome;
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import dev.redflag.runtime.site.SideAccess;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -28,7 +30,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * accesses, and of an array with more than {@code 3 * }{@value #M} elements all but the first,
  * middle and last {@value #M} (section 3.5).
  */
-public class RaceTrackDetector extends ConcurrencyDetector {
+public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   /** How many elements are tracked at each of three places of a long array. */
   public static final int M = 128;
 
@@ -57,6 +59,11 @@ public class RaceTrackDetector extends ConcurrencyDetector {
   public RaceTrackDetector(Ablation ablation) {
     this.ablation = ablation;
     this.machine = new StateMachine(ablation != Ablation.LOCKSET);
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withInlinedFirstWrites(ablation == Ablation.GRANULARITY);
   }
 
   @Override
@@ -155,15 +162,10 @@ public class RaceTrackDetector extends ConcurrencyDetector {
     if (!isRefined(written, target)) {
       return false;
     }
-    long slot = Sites.slot(site);
+    long slot = SiteBindings.slot(site);
     long offset = Slot.writeOffset(slot);
     int location = Slot.ordinal(slot);
     return slot > 0 && isSettledWithin(t, target, offset, target, site, location, written, write);
-  }
-
-  @Override
-  public boolean entersFirstWrites() {
-    return ablation == Ablation.GRANULARITY;
   }
 
   @Override

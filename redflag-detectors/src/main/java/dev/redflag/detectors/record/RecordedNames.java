@@ -1,11 +1,14 @@
 package dev.redflag.detectors.record;
 
+import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
-import dev.redflag.runtime.shadow.ShadowMode;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
+import dev.redflag.runtime.site.FieldResolver;
 import dev.redflag.runtime.site.MemberOffsets;
 import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.site.Site;
@@ -112,7 +115,10 @@ final class RecordedNames {
       define(n, LocationKind.FIELD, ofFields, owner.getClass(), 0);
     }
     object = n.number;
-    long key = ShadowMode.objects() ? Slot.ordinal(slot) : Slot.writeOffset(slot);
+    long key =
+        RuntimeConfig.get().layout() == ShadowLayout.OBJECT
+            ? Slot.ordinal(slot)
+            : Slot.writeOffset(slot);
     ordinal = n.type.ordinal(key);
     if (ordinal < 0) {
       ordinal = n.type.add(key);
@@ -162,7 +168,7 @@ final class RecordedNames {
           return;
         }
         n.type = new RecordedClass(null, 0);
-        ClassRecord record = Sites.ofStatics(shadow);
+        ClassRecord record = ClassRecords.ofStatics(shadow);
         defineClass(n.type, LocationKind.STATIC, record == null ? "?" : record.name);
         defineObject(n, shadow.length());
       }
@@ -199,7 +205,7 @@ final class RecordedNames {
   /** The field of a class's instances whose shadow lies at a slot, with its declaring class. */
   private static String field(Class<?> of, long slot) {
     for (Class<?> c = of; c != null; c = c.getSuperclass()) {
-      ClassRecord record = Sites.classRecord(c.getName(), c.getClassLoader());
+      ClassRecord record = ClassRecords.classRecord(c.getName(), c.getClassLoader());
       if (record == null) {
         continue;
       }
@@ -217,10 +223,10 @@ final class RecordedNames {
   private static String inTable(TableShadow shadow, int location) {
     Object of = shadow.get();
     if (of == null) {
-      ClassRecord record = Sites.ofStatics(shadow);
+      ClassRecord record = ClassRecords.ofStatics(shadow);
       return record == null ? "?" : name(record.name, record.fields[location]);
     }
-    Field field = Sites.unwovenField(of, location);
+    Field field = FieldResolver.unwovenField(of, location);
     return field == null
         ? "?"
         : field.getDeclaringClass().getName().concat(".").concat(field.getName());

@@ -1,7 +1,8 @@
 package dev.redflag.detectors.record;
 
+import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Sweepable;
@@ -74,6 +75,14 @@ public final class Recorder extends Detector {
   }
 
   @Override
+  public Capabilities capabilities() {
+    return super.capabilities()
+        .withNames(true)
+        .withSignals(true)
+        .withSeparateAtomics(detector.capabilities().separatesAtomics());
+  }
+
+  @Override
   public String name() {
     return detector.name();
   }
@@ -82,16 +91,6 @@ public final class Recorder extends Detector {
   public ShadowLayout layout() {
     ShadowLayout wanted = detector.layout();
     return wanted == ShadowLayout.NONE ? ShadowLayout.REFERENCE : wanted; // else none is told
-  }
-
-  @Override
-  public boolean needsNames() {
-    return true;
-  }
-
-  @Override
-  public boolean needsSignals() {
-    return true;
   }
 
   // ---- the trace's end -------------------------------------------------------------------------
@@ -202,12 +201,6 @@ public final class Recorder extends Detector {
     } finally {
       unlock();
     }
-  }
-
-  /** A trace tells atomic accesses by their sites. */
-  @Override
-  public boolean keepsAtomicApart() {
-    return detector.keepsAtomicApart();
   }
 
   @Override

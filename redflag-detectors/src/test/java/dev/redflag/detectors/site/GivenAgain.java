@@ -2,6 +2,7 @@ package dev.redflag.detectors.site;
 
 import dev.redflag.runtime.shadow.Sweeper;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
@@ -35,7 +36,8 @@ public final class GivenAgain {
       System.gc();
     }
     Sweeper.sweep();
-    Sites.register("p.Next", null, new FieldRecord[0], null, false); // lets go of what is gone
+    ClassRecords.register(
+        "p.Next", null, new FieldRecord[0], null, false); // lets go of what is gone
     gone.accept(number);
     for (int i = 0; i < MANY; i++) {
       if (Sites.register(site("next", null)) == number) {
@@ -46,7 +48,7 @@ public final class GivenAgain {
   }
 
   private static int first(Loader loader) {
-    ClassRecord record = Sites.register("p.Gone", loader, new FieldRecord[0], null, false);
+    ClassRecord record = ClassRecords.register("p.Gone", loader, new FieldRecord[0], null, false);
     int number = Sites.register(site("first", record));
     for (int i = 0; i < MANY; i++) {
       Sites.register(site("other", record));

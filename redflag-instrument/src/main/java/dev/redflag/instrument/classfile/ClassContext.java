@@ -1,8 +1,8 @@
 package dev.redflag.instrument.classfile;
 
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
-import dev.redflag.runtime.site.Sites;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -83,7 +83,7 @@ public final class ClassContext {
    */
   public @Nullable ClassRecord recordOfOther(String owner) {
     if (!otherClasses.containsKey(owner)) {
-      otherClasses.put(owner, Sites.classRecord(owner.replace('/', '.'), loader));
+      otherClasses.put(owner, ClassRecords.classRecord(owner.replace('/', '.'), loader));
     }
     return otherClasses.get(owner);
   }

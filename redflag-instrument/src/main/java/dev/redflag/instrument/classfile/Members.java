@@ -1,6 +1,6 @@
 package dev.redflag.instrument.classfile;
 
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.HashMap;

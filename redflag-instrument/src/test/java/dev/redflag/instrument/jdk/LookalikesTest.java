@@ -11,7 +11,7 @@ import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.Recorder;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

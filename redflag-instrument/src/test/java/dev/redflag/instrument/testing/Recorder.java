@@ -1,11 +1,13 @@
 package dev.redflag.instrument.testing;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -98,7 +100,7 @@ public final class Recorder extends Detector {
           ? "[" + Slot.ordinal(slot) + "]"
           : "#" + Slot.ordinal(slot);
     }
-    Sites.Binding b = Sites.binding(site);
+    Binding b = SiteBindings.binding(site);
     boolean table = side instanceof TableShadow && !b.field.isStatic();
     String owner = b.declaringName.substring(b.declaringName.lastIndexOf('.') + 1);
     return owner + "." + b.field.name() + (table ? " in table" : "");

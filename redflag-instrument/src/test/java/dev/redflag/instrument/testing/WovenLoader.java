@@ -8,7 +8,7 @@ import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.jdk.JdkArrays;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -14,9 +14,9 @@ import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
 import dev.redflag.instrument.weave.emit.ClassPlan;
 import dev.redflag.instrument.weave.emit.Hooks;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.ClassRecords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,7 +82,7 @@ class EmptyPlanTest {
     // The instrumenter registers the class and its injected fields.
     new Instrumenter(scope, ShadowLayout.WORDS, new Coverage())
         .instrument(loader, name.replace('.', '/'), null, true, original);
-    ClassRecord record = Sites.classRecord(name, loader);
+    ClassRecord record = ClassRecords.classRecord(name, loader);
     ClassShape shape = ClassShape.read(new ClassReader(original), new AnnotatedCode(List.of()));
     ClassPlan plan = new ClassPlan(shape, loader, record, true, scope, Pruning.ON);
     return ClassWeaver.weave(

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.detector;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;

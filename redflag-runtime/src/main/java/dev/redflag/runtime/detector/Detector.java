@@ -1,12 +1,12 @@
 package dev.redflag.runtime.detector;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadObserver;
 import dev.redflag.runtime.thread.ThreadState;
-import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * A race detector, fed with the events of a run by the hooks or by a replayed trace.
@@ -37,20 +37,9 @@ public abstract class Detector implements ThreadObserver {
   /** Where the shadow of a location lies. */
   public abstract ShadowLayout layout();
 
-  /**
-   * Whether the shadows of JDK objects, and of arrays that they keep, shall tell how reports name
-   * them; see {@code TableShadow.name}.
-   */
-  public boolean needsNames() {
-    return false;
-  }
-
-  /**
-   * Whether it takes order from notifying and waiting by themselves, or from finalization: else
-   * {@link dev.redflag.runtime.sync.EdgeKind#SIGNAL} and {@link #finalization} may not be told.
-   */
-  public boolean needsSignals() {
-    return false;
+  /** Returns which events this detector needs. A detector may also implement {@link FastPath}. */
+  public Capabilities capabilities() {
+    return Capabilities.DEFAULT;
   }
 
   /**
@@ -65,15 +54,6 @@ public abstract class Detector implements ThreadObserver {
    * @return whether this access races with an earlier one, then told in {@code t.prior}
    */
   public abstract boolean read(ThreadState t, Object base, long slot, Object side, int site);
-
-  /**
-   * Whether an access at a site changes nothing and finds no race now, whatever it is to: asked
-   * before its location's shadow is looked for. May depend on what the thread itself did, but not
-   * on the location.
-   */
-  public boolean ignores(int site, boolean write) {
-    return false;
-  }
 
   /**
    * Checks a read that was made a while ago against the writes before, without remembering it;
@@ -104,23 +84,6 @@ public abstract class Detector implements ThreadObserver {
   /** A thread writes a location; parameters and result as of {@link #read}. */
   public abstract boolean write(ThreadState t, Object base, long slot, Object side, int site);
 
-  /**
-   * Whether the detector keeps atomic accesses apart from plain ones, so that it is told them by
-   * {@link #readAtomic} and {@link #writeAtomic} and reports no race of two atomic ones. Where not,
-   * they are told as any others, and who tells them drops what races with another atomic one.
-   */
-  public boolean keepsAtomicApart() {
-    return false;
-  }
-
-  /**
-   * Whether it wants the accesses to volatile fields that may be accessed plainly as well, by a
-   * handle. Only one that keeps atomic accesses apart can.
-   */
-  public boolean checksVolatiles() {
-    return false;
-  }
-
   /** A thread reads a location atomically; parameters and result as of {@link #read}. */
   public boolean readAtomic(ThreadState t, Object base, long slot, Object side, int site) {
     return read(t, base, slot, side, site);
@@ -129,20 +92,6 @@ public abstract class Detector implements ThreadObserver {
   /** A thread writes a location atomically; parameters and result as of {@link #read}. */
   public boolean writeAtomic(ThreadState t, Object base, long slot, Object side, int site) {
     return write(t, base, slot, side, site);
-  }
-
-  /**
-   * Whether a write to a location that nobody accessed before, nor can access now, does nothing but
-   * set its write word to the thread's epoch and the site; the caller then does that itself. In the
-   * object layout that goes into the read word, and {@link #firstState} into the write word.
-   */
-  public boolean entersFirstWrites() {
-    return false;
-  }
-
-  /** The write word of an object, in the object layout, once a thread has made it. */
-  public long firstState(ThreadState t, int site) {
-    throw new UnsupportedOperationException("keeps no state of objects");
   }
 
   /**
@@ -160,71 +109,6 @@ public abstract class Detector implements ThreadObserver {
     return from;
   }
 
-  /**
-   * Whether a read changes nothing and finds no race, told from the words of its location alone.
-   * Asked before {@link #read} in the words layout, where the caller has the words at hand: it is
-   * the part of the detector that is compiled into the program.
-   *
-   * @param written the location's write word
-   * @param read its read word
-   */
-  public boolean isRedundantRead(ThreadState t, long written, long read) {
-    return false;
-  }
-
-  /** Whether a write changes nothing and finds no race; see {@link #isRedundantRead}. */
-  public boolean isRedundantWrite(ThreadState t, long written) {
-    return false;
-  }
-
-  /** As {@link #isRedundantWrite(ThreadState, long)}, where the read word is at hand too. */
-  @ForceInline
-  public boolean isRedundantWrite(ThreadState t, long written, long read) {
-    return isRedundantWrite(t, written);
-  }
-
-  /**
-   * Whether a read of a location of a table changes nothing, in the words layout; false where
-   * nothing of its chunk was touched yet. At a location that is none the answer does not matter:
-   * the access fails.
-   */
-  @ForceInline
-  public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
-    long[] words = shadow.words(location);
-    int i = TableShadow.wordIndex(location);
-    return words != null && i + 1 < words.length && isRedundantRead(t, words[i], words[i + 1]);
-  }
-
-  /** The same of a write. */
-  @ForceInline
-  public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
-    long[] words = shadow.words(location);
-    int i = TableShadow.wordIndex(location);
-    return words != null && i + 1 < words.length && isRedundantWrite(t, words[i], words[i + 1]);
-  }
-
-  /**
-   * Whether an access to one field of an object changes nothing, in the object layout, where the
-   * object's words do not tell ({@link #isRedundantRead(ThreadState, long, long)}).
-   *
-   * @param target the object
-   * @param written its write word
-   * @param site where the field is accessed; maybe not bound yet
-   */
-  public boolean isRedundantPart(
-      ThreadState t, Object target, long written, int site, boolean write) {
-    return false;
-  }
-
-  /**
-   * Whether the detector wants acquires and releases. Where not, the hooks of monitors, volatile
-   * fields, atomic variables and initializers drop them before they look for a sync object. What
-   * the rules of JDK methods do, and the coming and going of threads, is told in any case.
-   */
-  public boolean wantsOrder() {
-    return true;
-  }
-
   /** After a thread acquired. Called for the outermost acquire of a lock only. */
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {}
 
@@ -238,14 +122,6 @@ public abstract class Detector implements ThreadObserver {
    */
   public void releaseHeld(ThreadState t, SyncObject lock) {
     release(t, lock, EdgeKind.EXCLUSIVE_LOCK);
-  }
-
-  /**
-   * Whether what an acquire taught a thread can be taken back, by the clock that the thread had
-   * before: for a lock that the JDK takes for itself, which orders one access and nothing else.
-   */
-  public boolean forgets() {
-    return false;
   }
 
   /**

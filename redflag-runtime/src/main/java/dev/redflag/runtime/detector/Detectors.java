@@ -1,7 +1,8 @@
 package dev.redflag.runtime.detector;
 
+import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.shadow.ShadowMode;
 import dev.redflag.runtime.thread.Threads;
 
 /**
@@ -18,10 +19,10 @@ public final class Detectors {
     if (installed != null) {
       throw new IllegalStateException("a detector is installed already: " + installed.name());
     }
-    switch (detector.layout()) {
-      case REFERENCE -> ShadowMode.useReferences();
-      case OBJECT -> ShadowMode.useObjects();
-      case WORDS, NONE -> {}
+    ShadowLayout layout = detector.layout();
+    if (layout != ShadowLayout.NONE && layout != RuntimeConfig.get().layout()) {
+      throw new IllegalStateException(
+          "the runtime is not configured for the layout ".concat(layout.name()));
     }
     Threads.observe(detector);
     Races.detector(detector.name());

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.detector;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**

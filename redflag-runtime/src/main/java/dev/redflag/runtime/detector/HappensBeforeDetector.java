@@ -16,6 +16,11 @@ import dev.redflag.runtime.thread.ThreadState;
  */
 public abstract class HappensBeforeDetector extends Detector {
   @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withUndoableAcquires(true);
+  }
+
+  @Override
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {
     if (kind == EdgeKind.SIGNAL) {
       return;
@@ -56,11 +61,6 @@ public abstract class HappensBeforeDetector extends Detector {
       return false;
     }
     t.history.published(lock, EdgeKind.EXCLUSIVE_LOCK, Epoch.clock(t.epoch));
-    return true;
-  }
-
-  @Override
-  public boolean forgets() {
     return true;
   }
 

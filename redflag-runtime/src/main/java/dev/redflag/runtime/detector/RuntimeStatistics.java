@@ -10,24 +10,9 @@ import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.Threads;
 
-/**
- * The counters of the runtime, for {@code --stats}. Those that cost something to keep are kept only
- * where they were asked for before the detector was made.
- */
+/** The counters of the runtime, for {@code --stats}. */
 public final class RuntimeStatistics {
-  private static volatile boolean requested;
-
   private RuntimeStatistics() {}
-
-  /** Asks for the counters that cost something; before the detector is made. */
-  public static void request() {
-    requested = true;
-  }
-
-  /** Whether they were asked for. */
-  public static boolean requested() {
-    return requested;
-  }
 
   /** Pairs of name and value: first the detector's, then the runtime's. */
   public static String[] pairs() {

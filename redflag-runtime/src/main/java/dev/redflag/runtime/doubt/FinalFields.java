@@ -1,8 +1,8 @@
 package dev.redflag.runtime.doubt;
 
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
-import dev.redflag.runtime.site.Sites;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ public final class FinalFields {
     if (className.equals(type)) {
       return null; // a field of the object under construction itself
     }
-    for (ClassRecord record : Sites.classRecords(className)) {
+    for (ClassRecord record : ClassRecords.classRecords(className)) {
       for (FieldRecord field : record.fields) {
         if (field.isFinal() && !field.isStatic() && mayHold(field.descriptor(), type)) {
           return className.concat(".").concat(field.name());

@@ -1,6 +1,6 @@
 package dev.redflag.runtime.handle;
 
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.Binding;
 import java.lang.ref.WeakReference;
 
 /**
@@ -37,7 +37,7 @@ public final class HandleTarget {
   public final Kind kind;
 
   /** The field; null for other kinds. */
-  public final Sites.Binding field;
+  public final Binding field;
 
   /** The class that the first coordinate is an instance of, or that declares the static field. */
   private final WeakReference<Class<?>> owner;
@@ -48,7 +48,7 @@ public final class HandleTarget {
   /** The mode, where the handle has one; see {@link AccessModes}. */
   public final int mode;
 
-  HandleTarget(Kind kind, Sites.Binding field, Class<?> owner, int bytes, int mode) {
+  HandleTarget(Kind kind, Binding field, Class<?> owner, int bytes, int mode) {
     this.kind = kind;
     this.field = field;
     this.owner = owner == null ? null : new WeakReference<>(owner);

@@ -4,7 +4,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.NamedField;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.SiteBindings;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
@@ -93,7 +93,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
   private static HandleTarget ofField(Field f) {
     HandleTarget.Kind kind =
         Modifier.isStatic(f.getModifiers()) ? HandleTarget.Kind.STATIC : HandleTarget.Kind.INSTANCE;
-    return new HandleTarget(kind, Sites.binding(f), f.getDeclaringClass(), 0, 0);
+    return new HandleTarget(kind, SiteBindings.binding(f), f.getDeclaringClass(), 0, 0);
   }
 
   /** Whether a method handle is the getter or setter of a field, or may be made of a VarHandle. */
@@ -194,7 +194,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
     for (Class<?> c = receiver; c != null; c = c.getSuperclass()) {
       for (Field f : c.getDeclaredFields()) {
         if (!Modifier.isStatic(f.getModifiers()) && Memory.U.objectFieldOffset(f) == offset) {
-          return new HandleTarget(HandleTarget.Kind.INSTANCE, Sites.binding(f), c, 0, 0);
+          return new HandleTarget(HandleTarget.Kind.INSTANCE, SiteBindings.binding(f), c, 0, 0);
         }
       }
     }
@@ -206,7 +206,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
     if (base instanceof Class<?> c) {
       for (Field f : c.getDeclaredFields()) {
         if (Modifier.isStatic(f.getModifiers()) && Memory.U.staticFieldOffset(f) == offset) {
-          return new HandleTarget(HandleTarget.Kind.STATIC, Sites.binding(f), c, 0, 0);
+          return new HandleTarget(HandleTarget.Kind.STATIC, SiteBindings.binding(f), c, 0, 0);
         }
       }
     }

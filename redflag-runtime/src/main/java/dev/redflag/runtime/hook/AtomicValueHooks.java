@@ -37,8 +37,8 @@ public final class AtomicValueHooks {
   public static final int READ_OR_UPDATE = 3;
 
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON = AccessHooks.isOn();
-  private static final boolean APART = ON && DETECTOR.keepsAtomicApart();
+  private static final boolean ON = AccessChecks.isOn();
+  private static final boolean APART = ON && DETECTOR.capabilities().separatesAtomics();
 
   private static final Class<?>[] SCALARS = {
     atomic("Boolean"), atomic("Integer"), atomic("Long"), atomic("Reference")
@@ -125,12 +125,12 @@ public final class AtomicValueHooks {
       TableShadow shadow = t.arrays.stateOf(receiver);
       String name = SCALARS[type].getName();
       shadow.name(name);
-      if (AccessHooks.checkTable(t, shadow, 0, site, write, atomic)) {
+      if (AccessChecks.checkTable(t, shadow, 0, site, write, atomic)) {
         Races.state(t, receiver, name, site, write);
       }
     } else {
       Object array = Memory.U.getReference(receiver, ELEMENTS[type]);
-      if (AccessHooks.checkElement(t, array, index, site, write, atomic)) {
+      if (AccessChecks.checkElement(t, array, index, site, write, atomic)) {
         Races.element(t, array, index, site, write);
       }
     }

@@ -26,7 +26,8 @@ import jdk.internal.vm.annotation.DontInline;
  */
 public final class CellHooks {
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON = DETECTOR != null && DETECTOR.wantsOrder();
+  private static final boolean ON =
+      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
 
   private CellHooks() {}
 

@@ -1,9 +1,9 @@
 package dev.redflag.runtime.hook;
 
-import static dev.redflag.runtime.hook.AccessHooks.DETECTOR;
-import static dev.redflag.runtime.hook.AccessHooks.ON;
-import static dev.redflag.runtime.hook.AccessHooks.WORDS;
-import static dev.redflag.runtime.hook.AccessHooks.check;
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+import static dev.redflag.runtime.hook.AccessChecks.ON;
+import static dev.redflag.runtime.hook.AccessChecks.WORDS;
+import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
@@ -12,8 +12,8 @@ import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.MemberOffsets;
-import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
@@ -47,7 +47,7 @@ public final class ElementHooks {
       return;
     }
     TableShadow shadow = WORDS ? t.arrays.cached(array) : null;
-    if (shadow == null || !DETECTOR.isRedundantRead(t, shadow, index)) {
+    if (shadow == null || !FAST_PATH.isRedundantRead(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.READ);
     }
   }
@@ -73,7 +73,7 @@ public final class ElementHooks {
       return;
     }
     TableShadow shadow = WORDS ? t.arrays.cached(array) : null;
-    if (shadow == null || !DETECTOR.isRedundantWrite(t, shadow, index)) {
+    if (shadow == null || !FAST_PATH.isRedundantWrite(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
     }
   }
@@ -87,7 +87,7 @@ public final class ElementHooks {
   private static void checkFound(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
-      if (!DETECTOR.ignores(site, moment.writes())
+      if (!FAST_PATH.ignores(site, moment.writes())
           && !RangeHooks.isPutOff(array, index, t, site, moment)) {
         TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
         checkNow(array, shadow, index, t, site, moment);
@@ -108,7 +108,7 @@ public final class ElementHooks {
       return null;
     }
     if (isShadowOf(array, lastShadow)) {
-      if (!DETECTOR.isRedundantRead(t, lastShadow, index)) {
+      if (!FAST_PATH.isRedundantRead(t, lastShadow, index)) {
         checkElement(array, lastShadow, index, t, site, Moment.READ);
       }
       return lastShadow;
@@ -140,7 +140,7 @@ public final class ElementHooks {
       return null;
     }
     if (isShadowOf(array, lastShadow)) {
-      if (!DETECTOR.isRedundantWrite(t, lastShadow, index)) {
+      if (!FAST_PATH.isRedundantWrite(t, lastShadow, index)) {
         checkElement(array, lastShadow, index, t, site, Moment.BEFORE_WRITE);
       }
       return lastShadow;
@@ -174,8 +174,8 @@ public final class ElementHooks {
 
   private static boolean isRedundant(ThreadState t, TableShadow shadow, int index, Moment moment) {
     return moment.writes()
-        ? DETECTOR.isRedundantWrite(t, shadow, index)
-        : DETECTOR.isRedundantRead(t, shadow, index);
+        ? FAST_PATH.isRedundantWrite(t, shadow, index)
+        : FAST_PATH.isRedundantRead(t, shadow, index);
   }
 
   /**
@@ -189,7 +189,7 @@ public final class ElementHooks {
     if (ON
         && (shadow == null
             || !shadow.refersTo(array)
-            || !DETECTOR.isRedundantRead(t, shadow, index))) {
+            || !FAST_PATH.isRedundantRead(t, shadow, index))) {
       checkKept(array, index, holder, shadow, t, field, site, Moment.READ);
     }
   }
@@ -202,7 +202,7 @@ public final class ElementHooks {
     if (ON
         && (shadow == null
             || !shadow.refersTo(array)
-            || !DETECTOR.isRedundantWrite(t, shadow, index))) {
+            || !FAST_PATH.isRedundantWrite(t, shadow, index))) {
       checkKept(array, index, holder, shadow, t, field, site, Moment.BEFORE_WRITE);
     }
   }
@@ -251,7 +251,7 @@ public final class ElementHooks {
       Moment moment) {
     try {
       if (array == null
-          || DETECTOR.ignores(site, moment.writes())
+          || FAST_PATH.ignores(site, moment.writes())
           || RangeHooks.isPutOff(array, index, t, site, moment)) {
         return;
       }
@@ -274,7 +274,7 @@ public final class ElementHooks {
     if (!shadow.isKept() || shadow.isLarge() || !ShadowTable.mayHold()) {
       return;
     }
-    MemberOffsets offsets = Sites.classRecord((int) (field >>> 32)).offsetsIn(holder);
+    MemberOffsets offsets = ClassRecords.classRecord((int) (field >>> 32)).offsetsIn(holder);
     long offset = offsets == null ? -1 : offsets.shadow((int) field);
     if (offset >= 0) {
       Memory.U.putReferenceRelease(holder, offset, shadow);

@@ -4,10 +4,10 @@ import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.FieldSide;
 import dev.redflag.runtime.site.MemberOffsets;
-import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 
@@ -16,7 +16,7 @@ public final class FinalizerHooks {
   private static final String FINALIZER = "java.lang.ref.Finalizer$FinalizerThread";
 
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON = DETECTOR != null && DETECTOR.needsSignals();
+  private static final boolean ON = DETECTOR != null && DETECTOR.capabilities().needsSignals();
 
   private FinalizerHooks() {}
 
@@ -46,7 +46,7 @@ public final class FinalizerHooks {
   /** By the first field that has a shadow, of the object's class or those above it. */
   private static void tell(ThreadState t, Object object) {
     for (Class<?> c = object.getClass(); c != null; c = c.getSuperclass()) {
-      ClassRecord record = Sites.classRecord(c.getName(), c.getClassLoader());
+      ClassRecord record = ClassRecords.classRecord(c.getName(), c.getClassLoader());
       if (record == null) {
         continue;
       }

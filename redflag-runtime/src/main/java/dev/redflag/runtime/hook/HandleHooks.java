@@ -13,6 +13,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.Cells;
@@ -43,10 +44,10 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class HandleHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      DETECTOR != null && (DETECTOR.wantsOrder() || AccessHooks.isOn());
+      DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
 
   /** Whether the detector tells atomic accesses from plain ones by itself. */
-  private static final boolean APART = ON && DETECTOR.keepsAtomicApart();
+  private static final boolean APART = ON && DETECTOR.capabilities().separatesAtomics();
 
   private HandleHooks() {}
 
@@ -195,7 +196,7 @@ public final class HandleHooks {
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
     if (ON
         && handle != null
-        && !(AccessHooks.EPOCHS
+        && !(AccessChecks.EPOCHS
             && isPlainRead(mode)
             && isRedundantRead(handle, target, index, site))) {
       accessed(wrote, handle, target, index, mode, site);
@@ -378,7 +379,7 @@ public final class HandleHooks {
   static SyncObject sync(HandleTarget place, Object target, long index, boolean make) {
     switch (place.kind) {
       case INSTANCE -> {
-        Sites.Binding b = place.field;
+        Binding b = place.field;
         if (b.field.isFinal()) {
           return null;
         }
@@ -387,7 +388,7 @@ public final class HandleHooks {
             : cell(target, b.location, make);
       }
       case STATIC -> {
-        Sites.Binding b = place.field;
+        Binding b = place.field;
         if (b.field.isFinal()) {
           return null;
         }
@@ -448,7 +449,7 @@ public final class HandleHooks {
           if (VolatileChecks.races(t, place.field, target, number, write, apart)) {
             Races.field(t, place.field, number, write);
           }
-        } else if (AccessHooks.checkField(t, place.field, target, number, write, apart)
+        } else if (AccessChecks.checkField(t, place.field, target, number, write, apart)
             && (apart || !bothAtomic(t, mode))) {
           Races.field(t, place.field, number, write);
         }
@@ -483,7 +484,7 @@ public final class HandleHooks {
     for (long i = from; i < from + count; i++) {
       if (i >= 0
           && i <= Integer.MAX_VALUE
-          && AccessHooks.checkElement(t, array, (int) i, number, write, apart)
+          && AccessChecks.checkElement(t, array, (int) i, number, write, apart)
           && (apart || !bothAtomic(t, mode))) {
         Races.element(t, array, (int) i, number, write);
       }

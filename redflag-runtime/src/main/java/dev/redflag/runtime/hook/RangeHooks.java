@@ -1,10 +1,11 @@
 package dev.redflag.runtime.hook;
 
-import static dev.redflag.runtime.hook.AccessHooks.DETECTOR;
-import static dev.redflag.runtime.hook.AccessHooks.EPOCHS;
-import static dev.redflag.runtime.hook.AccessHooks.ON;
-import static dev.redflag.runtime.hook.AccessHooks.WORDS;
-import static dev.redflag.runtime.hook.AccessHooks.check;
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+import static dev.redflag.runtime.hook.AccessChecks.DETECTOR;
+import static dev.redflag.runtime.hook.AccessChecks.EPOCHS;
+import static dev.redflag.runtime.hook.AccessChecks.ON;
+import static dev.redflag.runtime.hook.AccessChecks.WORDS;
+import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
@@ -242,8 +243,8 @@ public final class RangeHooks {
         int w = TableShadow.wordIndex(i);
         boolean redundant =
             write
-                ? DETECTOR.isRedundantWrite(t, words[w], words[w + 1])
-                : DETECTOR.isRedundantRead(t, words[w], words[w + 1]);
+                ? FAST_PATH.isRedundantWrite(t, words[w], words[w + 1])
+                : FAST_PATH.isRedundantRead(t, words[w], words[w + 1]);
         if (!redundant) {
           return i;
         }

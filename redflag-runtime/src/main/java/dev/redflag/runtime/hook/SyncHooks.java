@@ -6,7 +6,7 @@ import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.jdk.sync.ReferenceSteps;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.UnorderedUses;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -25,10 +25,11 @@ import jdk.internal.vm.annotation.Hidden;
  */
 public final class SyncHooks {
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON = DETECTOR != null && DETECTOR.wantsOrder();
+  private static final boolean ON =
+      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
 
   /** Whether notifying orders for the detector. */
-  private static final boolean SIGNALS = DETECTOR != null && DETECTOR.needsSignals();
+  private static final boolean SIGNALS = DETECTOR != null && DETECTOR.capabilities().needsSignals();
 
   private SyncHooks() {}
 
@@ -332,7 +333,7 @@ public final class SyncHooks {
     }
     try {
       ThreadState t = Threads.current();
-      ClassRecord record = Sites.classRecord(classNumber);
+      ClassRecord record = ClassRecords.classRecord(classNumber);
       DETECTOR.release(t, record.initialization, EdgeKind.EDGE);
       record.initialised = true;
       classUsedFirst(t, classNumber);
@@ -395,7 +396,7 @@ public final class SyncHooks {
       return;
     }
     try {
-      ClassRecord record = Sites.classRecord(c);
+      ClassRecord record = ClassRecords.classRecord(c);
       if (record != null && record.needsInitialization()) {
         classUsed(record.number);
       }
@@ -411,7 +412,7 @@ public final class SyncHooks {
       if (t.inRuntime) {
         return;
       }
-      ClassRecord record = Sites.classRecord(classNumber);
+      ClassRecord record = ClassRecords.classRecord(classNumber);
       boolean known = acquireInitializer(t, record);
       if (record.inheritsInitializers) {
         Class<?> used = Class.forName(record.name, false, record.loader());
@@ -449,14 +450,14 @@ public final class SyncHooks {
       ThreadState t, Class<?> superclass, Class<?>[] interfaces) {
     boolean known = true;
     if (superclass != null) {
-      ClassRecord record = Sites.classRecord(superclass);
+      ClassRecord record = ClassRecords.classRecord(superclass);
       if (record != null) {
         known = acquireInitializer(t, record);
       }
       known &= acquireInherited(t, superclass.getSuperclass(), superclass.getInterfaces());
     }
     for (Class<?> i : interfaces) {
-      ClassRecord record = Sites.classRecord(i);
+      ClassRecord record = ClassRecords.classRecord(i);
       if (record != null && record.hasDefaultMethods) {
         known &= acquireInitializer(t, record);
       }

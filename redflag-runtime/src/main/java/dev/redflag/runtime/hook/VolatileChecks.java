@@ -1,10 +1,14 @@
 package dev.redflag.runtime.hook;
 
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.Binding;
+import dev.redflag.runtime.site.FieldResolver;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncObject;
@@ -20,24 +24,24 @@ import dev.redflag.runtime.thread.ThreadState;
 final class VolatileChecks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      AccessHooks.isOn() && DETECTOR != null && DETECTOR.checksVolatiles();
+      AccessChecks.isOn() && DETECTOR != null && DETECTOR.capabilities().checksVolatiles();
 
   private VolatileChecks() {}
 
   /** A field has a handle now. */
-  static void begin(Sites.Binding b) {
+  static void begin(Binding b) {
     if (ON && b.slot == Slot.VOLATILE && b.declaring != null && !b.declaring.hasHandle(b.field)) {
-      Sites.noteHandle(b);
+      FieldResolver.noteHandle(b);
     }
   }
 
   /** Whether the accesses to a field are checked. */
-  static boolean isChecked(Sites.Binding b) {
+  static boolean isChecked(Binding b) {
     return ON && b.declaring != null && b.declaring.hasHandle(b.field);
   }
 
   /** Checks an access by an instruction to a field that is checked. */
-  static void check(ThreadState t, Sites.Binding b, Object target, int number, boolean write) {
+  static void check(ThreadState t, Binding b, Object target, int number, boolean write) {
     Site site = Sites.site(number);
     if (site != null && site.checked() && races(t, b, target, number, write, true)) {
       Races.field(t, number, write);
@@ -45,16 +49,16 @@ final class VolatileChecks {
   }
 
   /** Whether a plain read of an instance field changes nothing. */
-  static boolean isRedundantRead(ThreadState t, Sites.Binding b, Object target) {
+  static boolean isRedundantRead(ThreadState t, Binding b, Object target) {
     SyncObject sync = ON && b.syncOffset >= 0 ? VolatileHooks.find(target, b) : null;
     return sync != null
         && sync.detectorState instanceof TableShadow shadow
-        && DETECTOR.isRedundantRead(t, shadow, 0);
+        && FAST_PATH.isRedundantRead(t, shadow, 0);
   }
 
   /** Checks an access; whether it races. */
   static boolean races(
-      ThreadState t, Sites.Binding b, Object target, int site, boolean write, boolean atomic) {
+      ThreadState t, Binding b, Object target, int site, boolean write, boolean atomic) {
     if (!isChecked(b) || b.staticSync == null && b.syncOffset < 0) {
       return false;
     }

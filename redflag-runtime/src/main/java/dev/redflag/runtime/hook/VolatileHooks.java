@@ -6,8 +6,9 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
@@ -31,7 +32,7 @@ import jdk.internal.vm.annotation.DontInline;
 final class VolatileHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      DETECTOR != null && (DETECTOR.wantsOrder() || AccessHooks.isOn());
+      DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
 
   private VolatileHooks() {}
 
@@ -45,14 +46,14 @@ final class VolatileHooks {
       if (t.inRuntime) {
         return;
       }
-      Sites.Binding b = Sites.binding(site, target);
+      Binding b = SiteBindings.binding(site, target);
       if (b != null && b.slot == Slot.VOLATILE) {
         acquire(t, find(target, b));
         if (VolatileChecks.isChecked(b)) {
           VolatileChecks.check(t, b, target, site, false);
         }
       } else {
-        AccessHooks.readField(target, site);
+        FieldHooks.readField(target, site);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
@@ -79,7 +80,7 @@ final class VolatileHooks {
       if (t.inRuntime) {
         return;
       }
-      Sites.Binding b = Sites.binding(site, target);
+      Binding b = SiteBindings.binding(site, target);
       if (b == null) {
         return;
       }
@@ -89,7 +90,7 @@ final class VolatileHooks {
         }
         DETECTOR.release(t, get(target, b), EdgeKind.VOLATILE);
       } else {
-        AccessHooks.writeField(target, site);
+        FieldHooks.writeField(target, site);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
@@ -108,7 +109,7 @@ final class VolatileHooks {
       if (t.inRuntime) {
         return;
       }
-      Sites.Binding b = Sites.binding(site);
+      Binding b = SiteBindings.binding(site);
       if (b != null && b.staticSync != null) {
         if (VolatileChecks.isChecked(b)) {
           VolatileChecks.check(t, b, null, site, true);
@@ -132,7 +133,7 @@ final class VolatileHooks {
       if (t.inRuntime) {
         return;
       }
-      Sites.Binding b = Sites.binding(site);
+      Binding b = SiteBindings.binding(site);
       if (b == null) {
         return;
       }
@@ -142,9 +143,9 @@ final class VolatileHooks {
       }
       if (b.slot > 0) {
         if (write) {
-          AccessHooks.wroteStatic(site);
+          StaticHooks.wroteStatic(site);
         } else {
-          AccessHooks.readStatic(site);
+          StaticHooks.readStatic(site);
         }
       } else if (b.staticSync != null && !write) {
         acquire(t, b.staticSync);
@@ -159,7 +160,7 @@ final class VolatileHooks {
   }
 
   /** The sync object of a volatile field, or null where nobody wrote it yet. */
-  static SyncObject find(Object target, Sites.Binding b) {
+  static SyncObject find(Object target, Binding b) {
     if (b.syncOffset >= 0) {
       return (SyncObject) Memory.U.getReferenceAcquire(target, b.syncOffset);
     }
@@ -167,7 +168,7 @@ final class VolatileHooks {
   }
 
   /** The sync object of a volatile field, made now where there is none. */
-  static SyncObject get(Object target, Sites.Binding b) {
+  static SyncObject get(Object target, Binding b) {
     if (b.syncOffset < 0) {
       return SyncTable.VOLATILES.get(target);
     }

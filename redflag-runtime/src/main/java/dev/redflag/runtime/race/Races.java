@@ -5,9 +5,11 @@ import dev.redflag.runtime.doubt.Doubts;
 import dev.redflag.runtime.doubt.FinalFields;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
+import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.PriorAccess;
@@ -125,7 +127,7 @@ public final class Races {
     }
     t.inRuntime = true;
     try {
-      Sites.Binding b = Sites.binding(site);
+      Binding b = SiteBindings.binding(site);
       LocationKind kind = b.field.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
       String variable = b.declaringName + "." + b.field.name();
       record(t, kind, variable, -1, site, moment.writes(), target, moment);
@@ -143,7 +145,7 @@ public final class Races {
     }
     t.inRuntime = true;
     try {
-      Sites.Binding b = Sites.binding(site);
+      Binding b = SiteBindings.binding(site);
       field(t, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
@@ -171,7 +173,7 @@ public final class Races {
   }
 
   /** The detector found a race on a field that is accessed by a handle. */
-  public static void field(ThreadState t, Sites.Binding b, int site, boolean write) {
+  public static void field(ThreadState t, Binding b, int site, boolean write) {
     if (t.inRuntime) {
       return;
     }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.race;
 
+import dev.redflag.runtime.config.Aims;
+import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
@@ -31,11 +33,18 @@ public final class Stacks {
    */
   private static boolean watching;
 
-  /** The places that are aimed at; null where there are none. Set before the first access. */
-  private static Aims aims;
+  /** The places that are aimed at; null where there are none. */
+  private static final Aims aims = RuntimeConfig.get().aims();
 
   private static long taken;
   private static long skipped;
+
+  static {
+    if (aims != null) {
+      watching = true;
+      History.tellPasses();
+    }
+  }
 
   private Stacks() {}
 
@@ -99,15 +108,6 @@ public final class Stacks {
   public static boolean isWanted(int site) {
     byte[] w = watched;
     return watching && (site < w.length && w[site] > 0 || aims != null && isAimed(site));
-  }
-
-  /** Takes the places whose accesses are remembered from the start. Called before the first. */
-  public static void aim(Aims at) {
-    if (at != null) {
-      watching = true;
-      History.tellPasses();
-    }
-    aims = at;
   }
 
   /** Whether there are places that are aimed at. */

@@ -2,9 +2,11 @@ package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.site.AccessShape;
+import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldContent;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.ThreadState;
@@ -142,7 +144,7 @@ public final class Values {
   }
 
   private static String field(Object target, int site) {
-    Sites.Binding b = Sites.binding(site, target);
+    Binding b = SiteBindings.binding(site, target);
     if (b == null || b.field == null || b.declaring == null) {
       return null;
     }

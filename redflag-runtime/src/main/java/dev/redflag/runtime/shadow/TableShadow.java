@@ -1,5 +1,7 @@
 package dev.redflag.runtime.shadow;
 
+import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -43,10 +45,10 @@ public final class TableShadow extends IdentityEntry {
   private static final int RUNS_WEIGHT = 128;
 
   /** Whether the installed detector keeps words. */
-  private static final boolean WORDS = ShadowMode.words();
+  private static final boolean WORDS = RuntimeConfig.get().layout() != ShadowLayout.REFERENCE;
 
   /** Whether it keeps two words for all locations. */
-  private static final boolean OBJECTS = ShadowMode.objects();
+  private static final boolean OBJECTS = RuntimeConfig.get().layout() == ShadowLayout.OBJECT;
 
   /** What the locations are. */
   public enum Holds {

@@ -152,7 +152,7 @@ public final class ClassRecord {
   public MemberOffsets offsetsIn(Object holder) {
     MemberOffsets found = offsets;
     Class<?> c = found == null ? holder.getClass() : null;
-    while (c != null && Sites.classRecord(c.getName(), c.getClassLoader()) != this) {
+    while (c != null && ClassRecords.classRecord(c.getName(), c.getClassLoader()) != this) {
       c = c.getSuperclass();
     }
     return c == null ? found : offsets(c);

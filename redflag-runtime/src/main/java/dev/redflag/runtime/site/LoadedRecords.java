@@ -38,7 +38,7 @@ final class LoadedRecords extends IdentityTable<LoadedRecords.Entry> {
     Entry entry = TABLE.get(c);
     ClassRecord known = entry.record;
     if (known == null) {
-      known = Sites.classRecord(c.getName(), c.getClassLoader());
+      known = ClassRecords.classRecord(c.getName(), c.getClassLoader());
       if (known != null) {
         entry.record = known;
       }

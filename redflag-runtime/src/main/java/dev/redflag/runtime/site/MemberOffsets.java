@@ -1,7 +1,8 @@
 package dev.redflag.runtime.site;
 
+import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.shadow.ShadowMode;
 import dev.redflag.runtime.shadow.Slot;
 
 /**
@@ -41,7 +42,7 @@ public final class MemberOffsets {
   private long objectRead = -1;
 
   MemberOffsets(Class<?> c, ClassRecord record) {
-    above = ShadowMode.objects() ? above(c) : null;
+    above = RuntimeConfig.get().layout() == ShadowLayout.OBJECT ? above(c) : null;
     firstOrdinal = above == null ? 0 : above.endOrdinal;
     endOrdinal = firstOrdinal + record.fields.length;
     side = above != null ? above.side : offset(c, record.sideMember);
@@ -62,7 +63,7 @@ public final class MemberOffsets {
 
   private static MemberOffsets above(Class<?> c) {
     for (Class<?> s = c.getSuperclass(); s != null; s = s.getSuperclass()) {
-      ClassRecord record = Sites.classRecord(s.getName(), s.getClassLoader());
+      ClassRecord record = ClassRecords.classRecord(s.getName(), s.getClassLoader());
       if (record != null) {
         MemberOffsets offsets = record.offsets(s);
         if (offsets.side >= 0) {
@@ -91,7 +92,7 @@ public final class MemberOffsets {
     if (read < 0 || side < 0) {
       return Slot.TABLE;
     }
-    if (!ShadowMode.objects()) {
+    if (RuntimeConfig.get().layout() != ShadowLayout.OBJECT) {
       return Slot.of(write, read, f.ordinal());
     }
     if (above == null) {

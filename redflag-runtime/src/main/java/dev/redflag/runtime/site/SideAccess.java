@@ -55,6 +55,6 @@ public final class SideAccess {
   }
 
   private static long offset(Object side, int site) {
-    return side instanceof FieldSide field ? field.offset : Sites.sideOffset(site);
+    return side instanceof FieldSide field ? field.offset : SiteBindings.sideOffset(site);
   }
 }

@@ -52,7 +52,7 @@ public final class UnorderedUses {
     if (superclass == null || isJdk(superclass)) {
       return false;
     }
-    ClassRecord record = Sites.classRecord(superclass);
+    ClassRecord record = ClassRecords.classRecord(superclass);
     return record == null
         || record.hasInitializer
         || mayOrder(superclass.getSuperclass())
@@ -64,7 +64,7 @@ public final class UnorderedUses {
       if (isJdk(i)) {
         continue;
       }
-      ClassRecord record = Sites.classRecord(i);
+      ClassRecord record = ClassRecords.classRecord(i);
       if (record == null
           || record.hasDefaultMethods && record.hasInitializer
           || mayOrder(i.getInterfaces())) {

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.thread;
 
+import dev.redflag.runtime.config.RuntimeConfig;
+
 /**
  * How far back the call chains of a thread reach. Asked for before the first thread state is made,
  * and constant from then on.
@@ -7,32 +9,17 @@ package dev.redflag.runtime.thread;
  * <p>A larger history is filled faster too: a thread takes the chains of more passes through a
  * site, and may spend a larger share of its time on them.
  */
-public final class HistorySize {
-  /** Accesses of a thread whose call chains are kept, unless another number is asked for. */
-  public static final int DEFAULT = 128;
-
-  /** The most that can be asked for. */
-  public static final int MOST = 4096;
+final class HistorySize {
+  private static final int DEFAULT = RuntimeConfig.DEFAULT_HISTORY_SIZE;
 
   /** Of the time of a thread it may spend one part in that many, with the default size. */
   private static final int SHARE = 50;
 
-  private static int wanted = DEFAULT;
-
   private HistorySize() {}
-
-  /**
-   * Asks for another size.
-   *
-   * @param accesses from 1 to {@link #MOST}; rounded up to a power of two
-   */
-  public static void want(int accesses) {
-    wanted = accesses;
-  }
 
   /** Accesses kept of one thread: a power of two. */
   static int entries() {
-    return Math.max(1, Integer.highestOneBit(wanted - 1) << 1);
+    return Math.max(1, Integer.highestOneBit(RuntimeConfig.get().historySize() - 1) << 1);
   }
 
   /** How often the passes through a site that are remembered are doubled. */

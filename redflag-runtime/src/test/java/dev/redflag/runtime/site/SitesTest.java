@@ -56,7 +56,7 @@ class SitesTest {
   private static final ClassLoader LOADER = SitesTest.class.getClassLoader();
 
   private static final ClassRecord RECORD =
-      Sites.register(Woven.class.getName(), LOADER, FIELDS, "side", false);
+      ClassRecords.register(Woven.class.getName(), LOADER, FIELDS, "side", false);
 
   private static int site(Class<?> owner, String field, boolean isStatic) {
     return Sites.register(
@@ -67,10 +67,10 @@ class SitesTest {
   @Test
   void aSiteIsUnboundUntilItRuns() {
     int site = site(Woven.class, "count", false);
-    assertThat(Sites.slot(site)).isEqualTo(Slot.UNBOUND);
-    Sites.Binding b = Sites.binding(site, new Woven());
-    assertThat(Sites.slot(site)).isEqualTo(b.slot);
-    assertThat(Sites.binding(site)).isSameAs(b);
+    assertThat(SiteBindings.slot(site)).isEqualTo(Slot.UNBOUND);
+    Binding b = SiteBindings.binding(site, new Woven());
+    assertThat(SiteBindings.slot(site)).isEqualTo(b.slot);
+    assertThat(SiteBindings.binding(site)).isSameAs(b);
     assertThat(b.declaring).isSameAs(RECORD);
     assertThat(Slot.writeOffset(b.slot)).isEqualTo(Memory.U.objectFieldOffset(Woven.class, "w0"));
     assertThat(Slot.readOffset(b.slot)).isEqualTo(Memory.U.objectFieldOffset(Woven.class, "r0"));
@@ -80,17 +80,18 @@ class SitesTest {
   @Test
   void anInheritedFieldBindsToItsDeclaringClass() {
     int site = site(Heir.class, "count", false);
-    assertThat(Sites.binding(site, new Heir()).declaringName).isEqualTo(Woven.class.getName());
+    assertThat(SiteBindings.binding(site, new Heir()).declaringName)
+        .isEqualTo(Woven.class.getName());
     int named = site(Heir.class, "count", false);
-    assertThat(Sites.binding(named).slot).isEqualTo(Sites.binding(site).slot);
+    assertThat(SiteBindings.binding(named).slot).isEqualTo(SiteBindings.binding(site).slot);
   }
 
   @Test
   void finalAndVolatileFieldsHaveNoWords() {
     int constant = site(Woven.class, "constant", false);
-    assertThat(Sites.binding(constant, new Woven()).slot).isEqualTo(Slot.UNTRACKED);
+    assertThat(SiteBindings.binding(constant, new Woven()).slot).isEqualTo(Slot.UNTRACKED);
     int flag = site(Woven.class, "flag", false);
-    Sites.Binding b = Sites.binding(flag, new Woven());
+    Binding b = SiteBindings.binding(flag, new Woven());
     assertThat(b.slot).isEqualTo(Slot.VOLATILE);
     assertThat(b.syncOffset).isEqualTo(Memory.U.objectFieldOffset(Woven.class, "v1"));
   }
@@ -98,12 +99,12 @@ class SitesTest {
   @Test
   void staticFieldsHaveTheirShadowInTheRecord() {
     int total = site(Heir.class, "total", true);
-    Sites.Binding b = Sites.binding(total);
+    Binding b = SiteBindings.binding(total);
     assertThat(b.statics).isSameAs(RECORD.statics);
     assertThat(Slot.ordinal(b.slot)).isEqualTo(3);
-    assertThat(Sites.statics(total)).isSameAs(RECORD.statics);
+    assertThat(SiteBindings.statics(total)).isSameAs(RECORD.statics);
     int mode = site(Woven.class, "mode", true);
-    assertThat(Sites.binding(mode).staticSync).isSameAs(RECORD.staticSyncs[4]).isNotNull();
+    assertThat(SiteBindings.binding(mode).staticSync).isSameAs(RECORD.staticSyncs[4]).isNotNull();
   }
 
   @Test
@@ -111,14 +112,14 @@ class SitesTest {
     PlainHeir target = new PlainHeir();
     List<Integer> locations = new ArrayList<>();
     for (String field : List.of("a", "b")) {
-      Sites.Binding b = Sites.binding(site(PlainHeir.class, field, false), target);
+      Binding b = SiteBindings.binding(site(PlainHeir.class, field, false), target);
       assertThat(b.slot).isEqualTo(Slot.TABLE);
       assertThat(b.declaringName).isEqualTo(Plain.class.getName());
       locations.add(b.location);
     }
-    locations.add(Sites.binding(site(PlainHeir.class, "c", false), target).location);
+    locations.add(SiteBindings.binding(site(PlainHeir.class, "c", false), target).location);
     assertThat(locations).doesNotHaveDuplicates();
-    Sites.Binding s = Sites.binding(site(PlainHeir.class, "s", true));
+    Binding s = SiteBindings.binding(site(PlainHeir.class, "s", true));
     assertThat(s.statics).isSameAs(ShadowTable.UNWOVEN.get(Plain.class));
   }
 
@@ -126,24 +127,24 @@ class SitesTest {
   void aSiteWhoseClassCannotBeFoundStaysUnbound() {
     int site =
         Sites.register(new Site("Code", "m", null, 1, 0, RECORD, "no.such.Class", "f", "I", false));
-    assertThat(Sites.binding(site)).isNull();
-    assertThat(Sites.slot(site)).isEqualTo(Slot.UNBOUND);
+    assertThat(SiteBindings.binding(site)).isNull();
+    assertThat(SiteBindings.slot(site)).isEqualTo(Slot.UNBOUND);
   }
 
   @Test
   void siteZeroIsUntracked() {
-    assertThat(Sites.slot(0)).isEqualTo(Slot.UNTRACKED);
-    assertThat(Sites.binding(0)).isNull();
+    assertThat(SiteBindings.slot(0)).isEqualTo(Slot.UNTRACKED);
+    assertThat(SiteBindings.binding(0)).isNull();
     assertThat(Sites.site(0)).isNull();
   }
 
   @Test
   void aClassWovenAgainKeepsItsRecord() {
-    assertThat(Sites.register(Woven.class.getName(), LOADER, FIELDS, "side", false))
+    assertThat(ClassRecords.register(Woven.class.getName(), LOADER, FIELDS, "side", false))
         .isSameAs(RECORD);
-    assertThat(Sites.classRecord(Woven.class.getName(), LOADER)).isSameAs(RECORD);
-    assertThat(Sites.classRecord(RECORD.number)).isSameAs(RECORD);
-    assertThat(Sites.classRecord(Woven.class.getName(), null)).isNull();
+    assertThat(ClassRecords.classRecord(Woven.class.getName(), LOADER)).isSameAs(RECORD);
+    assertThat(ClassRecords.classRecord(RECORD.number)).isSameAs(RECORD);
+    assertThat(ClassRecords.classRecord(Woven.class.getName(), null)).isNull();
   }
 
   /** A loader with the nastiest identity that a program could give it. */
@@ -163,17 +164,17 @@ class SitesTest {
   void loadersAreToldApartByIdentity() {
     Hostile one = new Hostile();
     Hostile other = new Hostile();
-    ClassRecord a = Sites.register("p.Same", one, new FieldRecord[0], null, false);
-    ClassRecord b = Sites.register("p.Same", other, new FieldRecord[0], null, false);
+    ClassRecord a = ClassRecords.register("p.Same", one, new FieldRecord[0], null, false);
+    ClassRecord b = ClassRecords.register("p.Same", other, new FieldRecord[0], null, false);
     assertThat(a).isNotSameAs(b);
-    assertThat(Sites.classRecord("p.Same", one)).isSameAs(a);
+    assertThat(ClassRecords.classRecord("p.Same", one)).isSameAs(a);
     assertThat(a.loader()).isSameAs(one);
   }
 
   @Test
   void theRecordsOfALoaderGoWithIt() {
     ClassLoader loader = new Hostile();
-    ClassRecord record = Sites.register("p.Gone", loader, new FieldRecord[0], null, false);
+    ClassRecord record = ClassRecords.register("p.Gone", loader, new FieldRecord[0], null, false);
     int number = record.number;
     int site =
         Sites.register(
@@ -182,11 +183,11 @@ class SitesTest {
     loader = null;
     Garbage.collect();
     Sweeper.sweep();
-    Sites.register("p.Any", LOADER, new FieldRecord[0], null, false); // clears up on the way
-    assertThat(Sites.classRecord(number)).isNull();
+    ClassRecords.register("p.Any", LOADER, new FieldRecord[0], null, false); // clears up on the way
+    assertThat(ClassRecords.classRecord(number)).isNull();
     assertThat(Sites.site(site).frame()).hasToString("p.Gone.run(Gone.java:7)");
     assertThat(Sites.site(site).owner()).isNull();
-    assertThat(Sites.slot(site)).isEqualTo(Slot.UNTRACKED);
+    assertThat(SiteBindings.slot(site)).isEqualTo(Slot.UNTRACKED);
   }
 
   @Test
@@ -196,7 +197,7 @@ class SitesTest {
     int each = 5_000;
     for (int i = 0; i < rounds; i++) {
       ClassLoader loader = new Hostile();
-      ClassRecord record = Sites.register("p.Many", loader, new FieldRecord[0], null, false);
+      ClassRecord record = ClassRecords.register("p.Many", loader, new FieldRecord[0], null, false);
       for (int k = 0; k < each; k++) {
         Sites.register(new Site("p.Many", "m", null, k, k, record, "p.Many", "f", "I", false));
       }

@@ -35,7 +35,7 @@ class UnorderedUsesTest {
   private static final class OfUnknown implements Unknown {}
 
   private static ClassRecord record(Class<?> c, int traits) {
-    return Sites.register(c.getName(), c.getClassLoader(), new FieldRecord[0], null, traits);
+    return ClassRecords.register(c.getName(), c.getClassLoader(), new FieldRecord[0], null, traits);
   }
 
   private static boolean isFound(Class<?> c) {
@@ -63,7 +63,9 @@ class UnorderedUsesTest {
     assertThat(isFound(Middle.class)).isFalse();
     assertThat(isFound(BelowMiddle.class)).isFalse();
     assertThat(isFound(OfReady.class)).isFalse();
-    assertThat(UnorderedUses.find(Sites.classRecord(Loud.class.getName(), loader()), Loud.class))
+    assertThat(
+            UnorderedUses.find(
+                ClassRecords.classRecord(Loud.class.getName(), loader()), Loud.class))
         .isFalse();
   }
 

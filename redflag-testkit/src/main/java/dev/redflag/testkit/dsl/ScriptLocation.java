@@ -1,7 +1,7 @@
 package dev.redflag.testkit.dsl;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
 import java.util.TreeMap;

@@ -4,8 +4,8 @@ import static dev.redflag.testkit.dsl.Script.RACE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.thread.ThreadState;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package dev.redflag.trace.replay;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.DetachedShadow;
 import dev.redflag.runtime.detector.Detector;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import dev.redflag.runtime.sync.EdgeKind;

@@ -14,16 +14,14 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.litehb.LiteHbDetector;
+import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.Optimization;
+import dev.redflag.runtime.config.Aims;
+import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.detector.PutOff;
-import dev.redflag.runtime.detector.RuntimeStatistics;
-import dev.redflag.runtime.race.Aims;
-import dev.redflag.runtime.race.Stacks;
-import dev.redflag.runtime.thread.HistorySize;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.NullMarked;
@@ -40,7 +38,7 @@ public record FullMode(Options options) implements AgentMode {
     Suppressions suppressions = read.knowing(annotated::of);
     RuleSet rules = RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     RuleSet customRules = RuleFiles.addTo(RuleSet.empty(), options.rules());
-    configureRuntime(suppressions);
+    Aims aims = aims();
 
     PairSelection pair =
         options.pair() == null
@@ -48,10 +46,19 @@ public record FullMode(Options options) implements AgentMode {
             : new PairSelection(options.pair(), options.detector(), RunNotices::nothingChecked);
     Detector chosen =
         pair == null
-            ? DetectorCatalog.create(options.detector())
+            ? DetectorCatalog.create(options.detector(), options.stats())
             : new LiteHbDetector(options.detector(), pair.roles());
     Recording recording = startRecording(chosen);
     Detector detector = recording == null ? chosen : recording.detector();
+    HiddenState hidden = HiddenState.ofTools();
+    RuntimeConfig.install(
+        new RuntimeConfig(
+            detector.layout(),
+            options.history(),
+            options.pruning().has(Optimization.PUT_OFF_RELEASES),
+            aims,
+            (owner, field) ->
+                !hidden.hidesField(owner, field) && suppressions.watches(owner, field)));
     Detectors.install(detector);
     RuntimeClasses.initialize(
         RuntimeClasses.packageOf(chosen.getClass()), RuntimeClasses.packageOf(detector.getClass()));
@@ -76,17 +83,6 @@ public record FullMode(Options options) implements AgentMode {
     return pair == null ? () -> {} : pair::end;
   }
 
-  private void configureRuntime(Suppressions suppressions) throws OptionException {
-    if (options.stats()) {
-      RuntimeStatistics.request();
-    }
-    HistorySize.want(options.history());
-    if (!options.pruning().has(Optimization.PUT_OFF_RELEASES)) {
-      PutOff.turnOff();
-    }
-    Stacks.aim(aims());
-  }
-
   private void giveCompilerDirectives(Instrumentation instrumentation) {
     if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       String refusal = CompilerDirectives.give(instrumentation);
@@ -96,7 +92,7 @@ public record FullMode(Options options) implements AgentMode {
     }
   }
 
-  private Aims aims() throws OptionException {
+  private @Nullable Aims aims() throws OptionException {
     try {
       return AimFiles.read(options.aim());
     } catch (IOException e) {

@@ -22,10 +22,9 @@ import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
-import dev.redflag.runtime.detector.ShadowLayout;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
-import dev.redflag.runtime.site.Sites;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +47,6 @@ record Weaving(
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(RunContext context, Instrumentation instrumentation) {
-    Sites.filter(
-        (owner, field) ->
-            !context.hidden().hidesField(owner, field) && suppressions.watches(owner, field));
     OwnRules appliedRules = new OwnRules(StandardError::say);
     appliedRules.add(customRules);
     JdkStates states = new JdkStates(rules);

@@ -7,8 +7,11 @@ import dev.redflag.detectors.litehb.NamedRoles;
 import dev.redflag.detectors.litehb.PairRoles;
 import dev.redflag.instrument.Selection;
 import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.runtime.site.Sites;
@@ -153,7 +156,7 @@ public final class PairSelection implements Selection {
 
   private void checkFields() {
     for (AccessSite access : selected) {
-      for (ClassRecord record : Sites.classRecords(access.className())) {
+      for (ClassRecord record : ClassRecords.classRecords(access.className())) {
         for (int number : Sites.sitesOf(record)) {
           checkField(access, number);
         }
@@ -169,7 +172,7 @@ public final class PairSelection implements Selection {
         || !access.field().equals(site.field())) {
       return;
     }
-    Sites.Binding b = Sites.binding(number);
+    Binding b = SiteBindings.binding(number);
     if (b != null && b.field != null && (b.field.isVolatile() || b.field.isFinal())) {
       excluded.add(access);
       if (named.conflictsWithout(excluded)) {

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.arrays;
 
-import dev.redflag.runtime.hook.AccessHooks;
+import dev.redflag.runtime.hook.AccessChecks;
+import dev.redflag.runtime.hook.CloneHooks;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
@@ -148,7 +149,7 @@ public final class BulkCalls {
     }
     try {
       if (runsJdks(CLONE, original.getClass())) {
-        AccessHooks.cloned(original, clone, site);
+        CloneHooks.cloned(original, clone, site);
       }
     } catch (Throwable error) {
       Faults.caught("clone", error);
@@ -248,7 +249,7 @@ public final class BulkCalls {
       return null;
     }
     try {
-      if (Threads.current().inRuntime || !AccessHooks.isOn()) {
+      if (Threads.current().inRuntime || !AccessChecks.isOn()) {
         return null;
       }
       int length = Array.getLength(array);

@@ -3,7 +3,7 @@ package dev.redflag.runtime.jdk.arrays;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.hook.AccessHooks;
+import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
@@ -28,10 +28,11 @@ import java.util.Map;
  */
 public final class LockedArrays {
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ORDERS = DETECTOR != null && DETECTOR.wantsOrder();
+  private static final boolean ORDERS =
+      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
 
   /** Whether a lock is held for the access alone; where not, it orders as any other. */
-  private static final boolean FORGETS = ORDERS && DETECTOR.forgets();
+  private static final boolean FORGETS = ORDERS && DETECTOR.capabilities().canUndoAcquire();
 
   /** In place of a count: all elements. */
   public static final int WHOLE = -1;
@@ -92,7 +93,7 @@ public final class LockedArrays {
 
   /** Before a call that may lead to such a method. */
   public static void lend(Object array, int site) {
-    if (array == null || site == 0 || !AccessHooks.isOn()) {
+    if (array == null || site == 0 || !AccessChecks.isOn()) {
       return;
     }
     ThreadState t = Threads.current();

@@ -1,7 +1,7 @@
 package dev.redflag.runtime.jdk.objects;
 
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.Set;
@@ -94,7 +94,7 @@ final class MapKeys {
       Class<?> declaring = c.getMethod("equals", Object.class).getDeclaringClass();
       String[] names =
           c.getMethod("hashCode").getDeclaringClass() == declaring
-              ? Sites.compared(declaring)
+              ? ClassRecords.compared(declaring)
               : null;
       if (names == null) {
         return BY_CODE;

@@ -1,8 +1,10 @@
 package dev.redflag.runtime.jdk.objects;
 
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.detector.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
@@ -32,7 +34,7 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class StateCalls {
   private static final Detector DETECTOR = Detectors.installed();
   static final boolean ON = DETECTOR != null && DETECTOR.layout() != ShadowLayout.NONE;
-  private static final boolean NAMES = ON && DETECTOR.needsNames();
+  private static final boolean NAMES = ON && DETECTOR.capabilities().needsNames();
 
   /** Whether the detector can tell from a location's words alone that an access changes nothing. */
   static final boolean WORDS =
@@ -40,7 +42,7 @@ public final class StateCalls {
 
   /** Whether that an access changes nothing says that the thread made one in its present epoch. */
   static final boolean EPOCHS =
-      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.entersFirstWrites();
+      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.capabilities().inlinesFirstWrites();
 
   /** Set in a number where the method of the class that the call names runs. */
   static final int EXACT = 1 << 30;
@@ -109,7 +111,7 @@ public final class StateCalls {
     Object owner = call.through() < 0 ? receiver : Memory.U.getReference(receiver, call.through());
     TableShadow shadow = t.arrays.cached(owner);
     int location = call.ofElement() ? index : 0;
-    return shadow != null && DETECTOR.isRedundantRead(t, shadow, location);
+    return shadow != null && FAST_PATH.isRedundantRead(t, shadow, location);
   }
 
   /** Whether a call has to do with no state, by what the site met first. */
@@ -780,8 +782,8 @@ public final class StateCalls {
   static boolean isRedundant(ThreadState t, TableShadow shadow, int location, boolean write) {
     return WORDS
         && (write
-            ? DETECTOR.isRedundantWrite(t, shadow, location)
-            : DETECTOR.isRedundantRead(t, shadow, location));
+            ? FAST_PATH.isRedundantWrite(t, shadow, location)
+            : FAST_PATH.isRedundantRead(t, shadow, location));
   }
 
   @DontInline

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.jdk.objects;
 
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.doubt.OpaqueKeys;
@@ -72,9 +74,9 @@ public final class ValueCalls {
       return false;
     }
     if (call.way() == CallEffect.Way.READ) { // of a map whose values are one
-      return DETECTOR.isRedundantRead(t, state, 0);
+      return FAST_PATH.isRedundantRead(t, state, 0);
     }
-    return DETECTOR.isRedundantWrite(t, state, 0) || isRedundant(t, receiver, state, key);
+    return FAST_PATH.isRedundantWrite(t, state, 0) || isRedundant(t, receiver, state, key);
   }
 
   private static boolean isRedundant(ThreadState t, Object map, TableShadow state, Object key) {
@@ -84,12 +86,12 @@ public final class ValueCalls {
       return false;
     }
     if (place == MapPlaces.NONE) {
-      return DETECTOR.isRedundantRead(t, state, 0);
+      return FAST_PATH.isRedundantRead(t, state, 0);
     }
     for (ValueShadow level = values; level != null; level = level.next()) {
       int location = level.find(place);
       if (location >= 0) {
-        return DETECTOR.isRedundantRead(t, level.locations(), location);
+        return FAST_PATH.isRedundantRead(t, level.locations(), location);
       }
     }
     return false;
@@ -427,7 +429,7 @@ public final class ValueCalls {
 
   /** Whether the thread has written the structure in its present epoch. */
   private static boolean isCovered(ThreadState t, TableShadow state) {
-    return StateCalls.EPOCHS && DETECTOR.isRedundantWrite(t, state, 0);
+    return StateCalls.EPOCHS && FAST_PATH.isRedundantWrite(t, state, 0);
   }
 
   private static void at(

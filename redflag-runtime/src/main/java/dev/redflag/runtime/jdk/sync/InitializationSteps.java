@@ -3,7 +3,7 @@ package dev.redflag.runtime.jdk.sync;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
@@ -26,7 +26,7 @@ final class InitializationSteps {
     public void run(ThreadState t, CallFrame f) {
       String m = f.self instanceof NoClassDefFoundError e ? message(e) : null;
       if (m != null && m.startsWith(PREFIX)) {
-        for (ClassRecord record : Sites.classRecords(m.substring(PREFIX.length()))) {
+        for (ClassRecord record : ClassRecords.classRecords(m.substring(PREFIX.length()))) {
           if (record.initialised) {
             DETECTOR.acquire(t, record.initialization, EdgeKind.EDGE);
           }

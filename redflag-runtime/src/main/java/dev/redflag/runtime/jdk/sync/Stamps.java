@@ -185,7 +185,7 @@ public final class Stamps {
   }
 
   private static boolean races(ThreadState t, HeldReads held, Read r, boolean validated) {
-    if (validated || r.epoch != t.epoch || !Detectors.installed().forgets()) {
+    if (validated || r.epoch != t.epoch || !Detectors.installed().capabilities().canUndoAcquire()) {
       return check(t, held, r, validated);
     }
     // What the thread has acquired since the read does not order the read.

@@ -1,4 +1,4 @@
-package dev.redflag.runtime.race;
+package dev.redflag.runtime.config;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +16,7 @@ public final class Aims {
   }
 
   /** Whether that line of a method was added. */
-  boolean contains(String className, String method, int line) {
+  public boolean contains(String className, String method, int line) {
     return places.containsKey(place(className, method, line));
   }
 

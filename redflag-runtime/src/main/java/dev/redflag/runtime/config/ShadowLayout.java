@@ -1,4 +1,4 @@
-package dev.redflag.runtime.detector;
+package dev.redflag.runtime.config;
 
 /** How the shadow of a location is laid out; chosen with the detector. */
 public enum ShadowLayout {

@@ -1,4 +1,4 @@
-package dev.redflag.runtime.site;
+package dev.redflag.runtime.config;
 
 /**
  * Tells the fields that the user does not want watched. This can hide a race; the report says which

@@ -1,0 +1,83 @@
+package dev.redflag.runtime.detector;
+
+import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The part of a detector that is compiled into the program: it recognizes the accesses that need no
+ * further work. By default it recognizes none.
+ */
+@NullMarked
+public interface FastPath {
+  /** The fast path of a detector that must see every access. */
+  FastPath NONE = new FastPath() {};
+
+  /**
+   * Returns whether an access at a site can be skipped before its shadow is looked up. The answer
+   * may depend on the current thread, but not on the location.
+   */
+  default boolean ignores(int site, boolean write) {
+    return false;
+  }
+
+  /**
+   * Returns whether a read changes nothing and finds no race, given the two words of its location.
+   */
+  default boolean isRedundantRead(ThreadState t, long written, long read) {
+    return false;
+  }
+
+  /**
+   * Returns whether a read of a location of a table shadow is redundant. The answer does not matter
+   * if the location is out of bounds, because the access then fails.
+   */
+  @ForceInline
+  default boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
+    long[] words = shadow.words(location);
+    int i = TableShadow.wordIndex(location);
+    return words != null && i + 1 < words.length && isRedundantRead(t, words[i], words[i + 1]);
+  }
+
+  /**
+   * Returns whether a write changes nothing and finds no race, given the write word of its
+   * location.
+   */
+  default boolean isRedundantWrite(ThreadState t, long written) {
+    return false;
+  }
+
+  /**
+   * Returns whether a write changes nothing and finds no race, given the two words of its location.
+   */
+  @ForceInline
+  default boolean isRedundantWrite(ThreadState t, long written, long read) {
+    return isRedundantWrite(t, written);
+  }
+
+  /** Returns whether a write to a location of a table shadow is redundant. */
+  @ForceInline
+  default boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
+    long[] words = shadow.words(location);
+    int i = TableShadow.wordIndex(location);
+    return words != null && i + 1 < words.length && isRedundantWrite(t, words[i], words[i + 1]);
+  }
+
+  /**
+   * Returns whether an access to one field is redundant in the object layout, when the object's own
+   * words do not show it.
+   *
+   * @param written the object's write word
+   * @param site the site, which may not be bound yet
+   */
+  default boolean isRedundantPart(
+      ThreadState t, Object target, long written, int site, boolean write) {
+    return false;
+  }
+
+  /** Returns the write word of a new object in the object layout. */
+  default long firstState(ThreadState t, int site) {
+    throw new UnsupportedOperationException("keeps no state of objects");
+  }
+}

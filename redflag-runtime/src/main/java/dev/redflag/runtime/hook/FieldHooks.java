@@ -1,0 +1,228 @@
+package dev.redflag.runtime.hook;
+
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+import static dev.redflag.runtime.hook.AccessChecks.DETECTOR;
+import static dev.redflag.runtime.hook.AccessChecks.EPOCHS;
+import static dev.redflag.runtime.hook.AccessChecks.ON;
+import static dev.redflag.runtime.hook.AccessChecks.ORDER;
+import static dev.redflag.runtime.hook.AccessChecks.PARTS;
+import static dev.redflag.runtime.hook.AccessChecks.WORDS;
+import static dev.redflag.runtime.hook.AccessChecks.check;
+import static dev.redflag.runtime.hook.AccessChecks.thread;
+
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.Moment;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Values;
+import dev.redflag.runtime.shadow.ShadowTable;
+import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.site.Binding;
+import dev.redflag.runtime.site.SiteBindings;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The hooks of instance fields: they find the shadow, ask the detector and report a race. */
+@NullMarked
+public final class FieldHooks {
+  private FieldHooks() {}
+
+  /** Checks a read of a field that is not volatile. */
+  @ForceInline
+  public static void readField(@Nullable Object target, int site) {
+    if (!ON || target == null) {
+      return;
+    }
+    ThreadState t = Threads.current();
+    long slot = WORDS ? SiteBindings.slot(site) : Slot.UNBOUND;
+    if (slot <= 0
+        || !isRedundantRead(
+            target,
+            Memory.U.getLong(target, Slot.writeOffset(slot)),
+            Memory.U.getLong(target, Slot.readOffset(slot)),
+            t,
+            site)) {
+      checkRead(target, t, site);
+    }
+  }
+
+  /** Checks a read of a field whose shadow words the caller has loaded. */
+  @ForceInline
+  public static void readField(Object target, long written, long read, ThreadState t, int site) {
+    if (EPOCHS
+        ? !t.hasRead(written, read)
+        : ON && !(WORDS && isRedundantRead(target, written, read, t, site))) {
+      checkRead(target, t, site);
+    }
+  }
+
+  /** Checks a write of a field that is not volatile, before the instruction. */
+  @ForceInline
+  public static void writeField(@Nullable Object target, int site) {
+    if (!ON || target == null) {
+      return;
+    }
+    ThreadState t = Threads.current();
+    long slot = WORDS ? SiteBindings.slot(site) : Slot.UNBOUND;
+    if (slot <= 0
+        || !isRedundantWrite(target, Memory.U.getLong(target, Slot.writeOffset(slot)), t, site)) {
+      checkWrite(target, t, site, Moment.BEFORE_WRITE);
+    }
+  }
+
+  /** Checks a write of a field whose write word the caller has loaded. */
+  @ForceInline
+  public static void writeField(Object target, long written, ThreadState t, int site) {
+    if (EPOCHS
+        ? !t.isPresent(written)
+        : ON && !(WORDS && isRedundantWrite(target, written, t, site))) {
+      checkWrite(target, t, site, Moment.AFTER_WRITE);
+    }
+  }
+
+  /** Checks a write of a field that shares the words of its object, which the caller has loaded. */
+  @ForceInline
+  public static void writeField(Object target, long written, long read, ThreadState t, int site) {
+    if (ON
+        && !(WORDS && FAST_PATH.isRedundantWrite(t, written, read))
+        && !(PARTS && FAST_PATH.isRedundantPart(t, target, written, site, true))) {
+      checkWrite(target, t, site, Moment.AFTER_WRITE);
+    }
+  }
+
+  /** Handles a read of a field that may be volatile. */
+  @ForceInline
+  public static void afterReadField(@Nullable Object target, int site) {
+    if (SiteBindings.slot(site) != Slot.UNTRACKED) {
+      afterReadField(target, site, thread());
+    }
+  }
+
+  /** Handles a read of a field that may be volatile, given the thread's state. */
+  @ForceInline
+  public static void afterReadField(@Nullable Object target, int site, @Nullable ThreadState t) {
+    long slot = SiteBindings.slot(site);
+    if ((!ON && !ORDER) || t == null || target == null || slot == Slot.UNTRACKED) {
+      return;
+    }
+    if (slot <= 0) {
+      VolatileHooks.afterRead(t, target, site);
+    } else if (WORDS) {
+      long written = Memory.U.getLong(target, Slot.writeOffset(slot));
+      readField(target, written, Memory.U.getLong(target, Slot.readOffset(slot)), t, site);
+    } else if (ON) {
+      checkRead(target, t, site);
+    }
+  }
+
+  /** Handles a write of a field that may be volatile. */
+  @ForceInline
+  public static void beforeWriteField(@Nullable Object target, int site) {
+    beforeWriteField(target, site, thread());
+  }
+
+  /** Handles a write of a field that may be volatile, given the thread's state. */
+  @ForceInline
+  public static void beforeWriteField(@Nullable Object target, int site, @Nullable ThreadState t) {
+    long slot = SiteBindings.slot(site);
+    if ((!ON && !ORDER) || t == null || target == null || slot == Slot.UNTRACKED) {
+      return;
+    }
+    if (slot <= 0) {
+      VolatileHooks.beforeWriteOrBind(t, target, site);
+    } else if (ON
+        && !(WORDS
+            && isRedundantWrite(
+                target, Memory.U.getLong(target, Slot.writeOffset(slot)), t, site))) {
+      checkWrite(target, t, site, Moment.BEFORE_WRITE);
+    }
+  }
+
+  @ForceInline
+  private static boolean isRedundantRead(
+      Object target, long written, long read, ThreadState t, int site) {
+    return FAST_PATH.isRedundantRead(t, written, read)
+        || (PARTS && FAST_PATH.isRedundantPart(t, target, written, site, false));
+  }
+
+  @ForceInline
+  private static boolean isRedundantWrite(Object target, long written, ThreadState t, int site) {
+    return FAST_PATH.isRedundantWrite(t, written)
+        || (PARTS && FAST_PATH.isRedundantPart(t, target, written, site, true));
+  }
+
+  @DontInline
+  private static void checkRead(Object target, ThreadState t, int site) {
+    try {
+      if (FAST_PATH.ignores(site, false)) {
+        return;
+      }
+      int added = t.history.added();
+      recordRead(t, target, site);
+      Values.note(t, added, target, -1, site, Moment.READ);
+    } catch (Throwable error) {
+      Faults.caught("read of a field", error);
+    }
+  }
+
+  @DontInline
+  static void checkWrite(Object target, ThreadState t, int site, Moment moment) {
+    try {
+      if (FAST_PATH.ignores(site, true)) {
+        return;
+      }
+      int added = t.history.added();
+      recordWrite(t, target, site, moment);
+      Values.note(t, added, target, -1, site, moment);
+    } catch (Throwable error) {
+      Faults.caught("write of a field", error);
+    }
+  }
+
+  private static void recordRead(ThreadState t, Object target, int site) {
+    long slot = SiteBindings.slot(site);
+    if (slot <= 0) {
+      checkUnbound(t, target, site, Moment.READ);
+    } else if (DETECTOR.read(t, target, slot, target, site)) {
+      Races.field(t, target, site, Moment.READ);
+    }
+  }
+
+  private static void recordWrite(ThreadState t, Object target, int site, Moment moment) {
+    long slot = SiteBindings.slot(site);
+    if (slot <= 0) {
+      checkUnbound(t, target, site, moment);
+    } else if (DETECTOR.write(t, target, slot, target, site)) {
+      Races.field(t, target, site, moment);
+    }
+  }
+
+  /** Checks a field whose site is not bound yet, or whose shadow is not in the object. */
+  @DontInline
+  private static void checkUnbound(ThreadState t, Object target, int site, Moment moment) {
+    long slot = SiteBindings.slot(site);
+    if (slot == Slot.UNTRACKED || slot == Slot.VOLATILE) {
+      return;
+    }
+    if (t.inRuntime) {
+      return;
+    }
+    Binding b = SiteBindings.binding(site, target);
+    if (b == null || b.slot == Slot.UNTRACKED || b.slot == Slot.VOLATILE) {
+      return;
+    }
+    boolean race;
+    if (b.slot > 0) {
+      race = check(t, target, b.slot, target, site, moment.writes());
+    } else {
+      race = check(t, ShadowTable.UNWOVEN.get(target), b.location, site, moment.writes());
+    }
+    if (race) {
+      Races.field(t, target, site, moment);
+    }
+  }
+}

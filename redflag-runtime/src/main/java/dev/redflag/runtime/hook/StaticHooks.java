@@ -1,0 +1,154 @@
+package dev.redflag.runtime.hook;
+
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+import static dev.redflag.runtime.hook.AccessChecks.ON;
+import static dev.redflag.runtime.hook.AccessChecks.ORDER;
+import static dev.redflag.runtime.hook.AccessChecks.WORDS;
+import static dev.redflag.runtime.hook.AccessChecks.check;
+import static dev.redflag.runtime.hook.AccessChecks.thread;
+
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.Moment;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Values;
+import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.Binding;
+import dev.redflag.runtime.site.SiteBindings;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The hooks of static fields: they find the shadow, ask the detector and report a race. */
+@NullMarked
+public final class StaticHooks {
+  private StaticHooks() {}
+
+  /** Checks a read of a field that is not volatile. */
+  @ForceInline
+  public static void readStatic(int site) {
+    if (!ON) {
+      return;
+    }
+    TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
+    if (statics != null) {
+      int field = Slot.ordinal(SiteBindings.slot(site));
+      if (FAST_PATH.isRedundantRead(Threads.current(), statics, field)) {
+        return;
+      }
+    }
+    checkStatic(site, Moment.READ);
+  }
+
+  /** Checks a write of a field that is not volatile, before the instruction. */
+  @ForceInline
+  public static void writeStatic(int site) {
+    writeStatic(site, Moment.BEFORE_WRITE);
+  }
+
+  @ForceInline
+  private static void writeStatic(int site, Moment moment) {
+    if (!ON) {
+      return;
+    }
+    TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
+    if (statics != null) {
+      int field = Slot.ordinal(SiteBindings.slot(site));
+      if (FAST_PATH.isRedundantWrite(Threads.current(), statics, field)) {
+        return;
+      }
+    }
+    checkStatic(site, moment);
+  }
+
+  /** Checks a write of a field that is not volatile, after the instruction. */
+  static void wroteStatic(int site) {
+    writeStatic(site, Moment.AFTER_WRITE);
+  }
+
+  /** Releases before a write, if the field is volatile. */
+  @ForceInline
+  public static void beforeWriteStatic(int site) {
+    if (SiteBindings.slot(site) <= 0) {
+      VolatileHooks.beforeWriteStatic(site);
+    }
+  }
+
+  /** Acquires the initialization of the class, and then checks the write. */
+  public static void afterWriteStatic(int site) {
+    VolatileHooks.afterStatic(site, true);
+  }
+
+  /** Acquires the initialization of the class, and then checks the read. */
+  @ForceInline
+  public static void afterReadStatic(int site) {
+    afterReadStatic(site, thread());
+  }
+
+  /**
+   * Acquires the initialization of the class, and then checks the read, given the thread's state.
+   */
+  @ForceInline
+  public static void afterReadStatic(int site, @Nullable ThreadState t) {
+    if ((ON || ORDER) && t != null && !isRedundantStatic(t, site)) {
+      VolatileHooks.afterStatic(site, false);
+    }
+  }
+
+  /** Returns whether a read neither synchronizes nor changes a shadow. */
+  @ForceInline
+  private static boolean isRedundantStatic(ThreadState t, int site) {
+    int used = SiteBindings.usedClass(site);
+    if (used == 0 || (used != SiteBindings.NO_CLASS && !SyncHooks.hasUsed(t, used))) {
+      return false;
+    }
+    long slot = SiteBindings.slot(site);
+    if (slot <= 0) {
+      return slot == Slot.UNTRACKED;
+    }
+    TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
+    return statics != null && FAST_PATH.isRedundantRead(t, statics, Slot.ordinal(slot));
+  }
+
+  @DontInline
+  private static void checkStatic(int site, Moment moment) {
+    try {
+      if (FAST_PATH.ignores(site, moment.writes())) {
+        return;
+      }
+      ThreadState t = Threads.current();
+      int added = t.history.added();
+      TableShadow statics = SiteBindings.statics(site);
+      long slot = SiteBindings.slot(site);
+      if (statics == null || slot <= 0) {
+        checkUnbound(t, site, moment);
+      } else if (check(t, statics, Slot.ordinal(slot), site, moment.writes())) {
+        Races.field(t, null, site, moment);
+      }
+      Values.note(t, added, null, -1, site, moment);
+    } catch (Throwable error) {
+      Faults.caught("access to a static field", error);
+    }
+  }
+
+  /** Checks a field whose site is not bound yet, or that has no shadow. */
+  private static void checkUnbound(ThreadState t, int site, Moment moment) {
+    long slot = SiteBindings.slot(site);
+    if (slot == Slot.UNTRACKED || slot == Slot.VOLATILE) {
+      return;
+    }
+    if (t.inRuntime) {
+      return;
+    }
+    Binding b = SiteBindings.binding(site);
+    if (b != null
+        && b.slot > 0
+        && b.statics != null
+        && check(t, b.statics, b.location, site, moment.writes())) {
+      Races.field(t, null, site, moment);
+    }
+  }
+}
