@@ -20,10 +20,18 @@ import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.hook.UnmodelledHooks;
 import dev.redflag.runtime.jdk.arrays.BulkCalls;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
-import dev.redflag.runtime.jdk.objects.CallReceivers;
-import dev.redflag.runtime.jdk.objects.LocalIterators;
-import dev.redflag.runtime.jdk.objects.StateCalls;
-import dev.redflag.runtime.jdk.objects.ValueCalls;
+import dev.redflag.runtime.jdk.objects.buffers.BufferCalls;
+import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
+import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
+import dev.redflag.runtime.jdk.objects.calls.CountingCalls;
+import dev.redflag.runtime.jdk.objects.calls.LocalIterators;
+import dev.redflag.runtime.jdk.objects.calls.MovingCalls;
+import dev.redflag.runtime.jdk.objects.calls.ResultEffects;
+import dev.redflag.runtime.jdk.objects.calls.StateCalls;
+import dev.redflag.runtime.jdk.objects.calls.StreamCalls;
+import dev.redflag.runtime.jdk.objects.calls.SynchronizedCalls;
+import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
+import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
@@ -605,33 +613,33 @@ public final class Hook {
   @ForceInline
   public static void stateAfter(
       Object receiver, Object argument, int result, int method, int site) {
-    StateCalls.after(receiver, argument, result, method, site);
+    ResultEffects.after(receiver, argument, result, method, site);
   }
 
   /** After such a call that returns an object, which is null or is not. */
   @Hidden
   @ForceInline
   public static void stateAfter(Object receiver, Object result, int method, int site) {
-    StateCalls.after(receiver, null, result == null ? 0 : 1, method, site);
+    ResultEffects.after(receiver, null, result == null ? 0 : 1, method, site);
   }
 
   /** After such a call that writes where it does not throw. */
   @Hidden
   @ForceInline
   public static void stateReturned(Object receiver, int method, int site) {
-    StateCalls.returned(receiver, method, site);
+    ResultEffects.afterReturn(receiver, method, site);
   }
 
   /** Before such a call that is known by what the object holds afterwards. */
   @Hidden
   public static int stateCount(Object receiver, int method, int site) {
-    return StateCalls.count(receiver, method, site);
+    return CountingCalls.before(receiver, method, site);
   }
 
   /** After that. */
   @Hidden
   public static void stateGrown(Object receiver, Object result, int count, int method, int site) {
-    StateCalls.grown(receiver, result, count, method, site);
+    CountingCalls.after(receiver, result, count, method, site);
   }
 
   /** Before a call that may read or write the value under a key, of a map. */
@@ -677,19 +685,19 @@ public final class Hook {
    */
   @Hidden
   public static int stateTrying(Object receiver, Object copy, int method, int site, int body) {
-    return StateCalls.trying(receiver, copy, method, site, body);
+    return ThrowingCalls.before(receiver, copy, method, site, body);
   }
 
   /** After such a call. */
   @Hidden
   public static void stateTried(int call) {
-    StateCalls.tried(call);
+    ThrowingCalls.afterReturn(call);
   }
 
   /** Where an exception came to that such a call may have thrown. */
   @Hidden
   public static void stateThrown(int body) {
-    StateCalls.thrown(body);
+    ThrowingCalls.afterThrow(body);
   }
 
   /**
@@ -699,13 +707,13 @@ public final class Hook {
    */
   @Hidden
   public static void stateLooked(Object by, Object argument, int result, int method, int site) {
-    StateCalls.looked(by, argument, result, method, site);
+    ArgumentEffects.after(by, argument, result, method, site);
   }
 
   /** After a call that was given objects whose state it reads or writes. */
   @Hidden
   public static void stateGiven(int site) {
-    StateCalls.given(site);
+    SynchronizedCalls.afterCallWithArguments(site);
   }
 
   /**
@@ -722,19 +730,19 @@ public final class Hook {
   @Hidden
   public static void bufferRange(
       Object buffer, int index, Object other, int offset, int length, int how, int site) {
-    StateCalls.range(buffer, index, other, offset, length, how, site);
+    BufferCalls.beforeRange(buffer, index, other, offset, length, how, site);
   }
 
   /** Before such a call that moves elements. */
   @Hidden
   public static Object stateChanging(Object receiver, int method, int site) {
-    return StateCalls.changing(receiver, method, site);
+    return MovingCalls.before(receiver, method, site);
   }
 
   /** After that. */
   @Hidden
   public static void stateChanged(Object receiver, Object copy, int method, int site) {
-    StateCalls.changed(receiver, copy, method, site);
+    MovingCalls.after(receiver, copy, method, site);
   }
 
   // ---- objects that become unreachable ----------------------------------------------------------
@@ -825,7 +833,7 @@ public final class Hook {
    */
   @Hidden
   public static void streamed(Object stream, boolean some, int site) {
-    StateCalls.streamed(stream, some, site);
+    StreamCalls.beforeTraversal(stream, some, site);
   }
 
   /**
@@ -1393,13 +1401,13 @@ public final class Hook {
    */
   @Hidden
   public static int stateSite(Object wrapper) {
-    return StateCalls.wrapped(wrapper);
+    return SynchronizedCalls.takeSite(wrapper);
   }
 
   /** In a synchronized method of the JDK, once it has its lock: what it does to an argument. */
   @Hidden
   public static void stateLocked(Object self, Object argument, int method) {
-    StateCalls.locked(self, argument, method);
+    SynchronizedCalls.insideSynchronizedMethod(self, argument, method);
   }
 
   /** In a method of the JDK, once it has its lock: it reads elements of an array. */
@@ -1429,6 +1437,6 @@ public final class Hook {
   /** The same before a call that hands out an iterator, or its like, which no lock guards. */
   @Hidden
   public static void stateIterated(Object wrapper, Object receiver, int method) {
-    StateCalls.iterated(wrapper, receiver, method);
+    SynchronizedCalls.beforeUnlockedTraversal(wrapper, receiver, method);
   }
 }

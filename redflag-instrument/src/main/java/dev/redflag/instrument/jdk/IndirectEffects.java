@@ -11,10 +11,15 @@ import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.jdk.arrays.BulkCalls;
 import dev.redflag.runtime.jdk.arrays.Comparison;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
-import dev.redflag.runtime.jdk.objects.CallReceivers;
-import dev.redflag.runtime.jdk.objects.StateCalls;
 import dev.redflag.runtime.jdk.objects.StateTable;
-import dev.redflag.runtime.jdk.objects.ValueCalls;
+import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
+import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
+import dev.redflag.runtime.jdk.objects.calls.CountingCalls;
+import dev.redflag.runtime.jdk.objects.calls.MovingCalls;
+import dev.redflag.runtime.jdk.objects.calls.ResultEffects;
+import dev.redflag.runtime.jdk.objects.calls.StateCalls;
+import dev.redflag.runtime.jdk.objects.calls.SynchronizedCalls;
+import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
@@ -107,9 +112,9 @@ public final class IndirectEffects implements IndirectCalls.Table {
         if (has(StateMethods.KEYED)) {
           keyed(kept, receiver, key(given), site);
         } else if (has(StateMethods.MOVED)) {
-          kept.state = StateCalls.changing(receiver, number, site);
+          kept.state = MovingCalls.before(receiver, number, site);
         } else if (has(StateMethods.COUNTED)) {
-          kept.count = StateCalls.count(receiver, number, site);
+          kept.count = CountingCalls.before(receiver, number, site);
         } else {
           int index = has(StateMethods.INDEXED) ? number(given[0]) : -1;
           StateCalls.call(receiver, index, number, site);
@@ -143,9 +148,9 @@ public final class IndirectEffects implements IndirectCalls.Table {
           }
         }
       } else if ((of & StateMethods.MOVED) != 0) {
-        kept.arguments[i] = StateCalls.changing(given[i], method, site);
+        kept.arguments[i] = MovingCalls.before(given[i], method, site);
       } else if ((of & StateMethods.COUNTED) != 0) {
-        kept.counts[i] = StateCalls.count(given[i], method, site);
+        kept.counts[i] = CountingCalls.before(given[i], method, site);
       } else if (of != 0) {
         StateCalls.call(given[i], -1, method, site);
       }
@@ -183,15 +188,15 @@ public final class IndirectEffects implements IndirectCalls.Table {
       for (int i = 0; arguments != null && i < given.length; i++) {
         int method = arguments[i] & ~StateMethods.FLAGS;
         if ((arguments[i] & StateMethods.MOVED) != 0) {
-          StateCalls.changed(given[i], kept.arguments[i], method, site);
+          MovingCalls.after(given[i], kept.arguments[i], method, site);
         } else if ((arguments[i] & StateMethods.COUNTED) != 0) {
-          StateCalls.grown(given[i], null, kept.counts[i], method, site);
+          CountingCalls.after(given[i], null, kept.counts[i], method, site);
         } else if ((arguments[i] & StateMethods.LOOKED) != 0) {
           looked(receiver, given, i, number(result), method, site);
         }
       }
       if (arguments != null) {
-        StateCalls.given(site);
+        SynchronizedCalls.afterCallWithArguments(site);
       }
     }
 
@@ -199,7 +204,7 @@ public final class IndirectEffects implements IndirectCalls.Table {
       boolean ofTwo = asks == 0 && i == 0 && given.length > 1;
       int told = asks == 0 ? site : CallReceivers.site(receiver, asks, site);
       if (asks != 0 || i == 0) { // one hook for both arguments of a static method
-        StateCalls.looked(ofTwo ? given[1] : receiver, given[i], result, method, told);
+        ArgumentEffects.after(ofTwo ? given[1] : receiver, given[i], result, method, told);
       }
     }
 
@@ -209,16 +214,16 @@ public final class IndirectEffects implements IndirectCalls.Table {
         int told = isReference ? 0 : number(result);
         ValueCalls.returned(receiver, key(given), object, told, kept.structure, number, site);
       } else if (has(StateMethods.RETURNED)) {
-        StateCalls.returned(receiver, number, site);
+        ResultEffects.afterReturn(receiver, number, site);
       } else if (has(StateMethods.MOVED)) {
-        StateCalls.changed(receiver, kept.state, number, site);
+        MovingCalls.after(receiver, kept.state, number, site);
       } else if (has(StateMethods.COUNTED)) {
-        StateCalls.grown(receiver, isReference ? result : null, kept.count, number, site);
+        CountingCalls.after(receiver, isReference ? result : null, kept.count, number, site);
       } else if (isReference) {
-        StateCalls.after(receiver, null, result == null ? 0 : 1, number, site);
+        ResultEffects.after(receiver, null, result == null ? 0 : 1, number, site);
       } else {
         Object first = given.length > 0 && !isInt[0] ? given[0] : null;
-        StateCalls.after(receiver, first, number(result), number, site);
+        ResultEffects.after(receiver, first, number(result), number, site);
       }
     }
 

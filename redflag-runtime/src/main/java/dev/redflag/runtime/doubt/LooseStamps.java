@@ -19,7 +19,7 @@ public final class LooseStamps {
 
   /** Returns the doubt about a read that the thread is making now, or null. */
   static @Nullable String doubt(ThreadState t) {
-    if (t.looseStampEpoch == t.epoch) {
+    if (t.jdk.looseStampEpoch == t.epoch) {
       return DOUBT;
     }
     HeldReads held = t.heldReads;

@@ -42,7 +42,7 @@ public final class JdkWaits {
   /** Right before such a class parks or unparks. */
   public static void covered() {
     if (DETECTOR != null) {
-      Threads.current().waitIsCovered = true;
+      Threads.current().jdk.waitIsCovered = true;
     }
   }
 
@@ -57,9 +57,9 @@ public final class JdkWaits {
       return;
     }
     ThreadState t = Threads.current();
-    boolean covered = t.waitIsCovered;
-    t.waitIsCovered = false;
-    t.unmodelledWait = null;
+    boolean covered = t.jdk.waitIsCovered;
+    t.jdk.waitIsCovered = false;
+    t.jdk.unmodelledWait = null;
     if (covered || t.inRuntime || t.muted > 0) {
       return;
     }
@@ -75,7 +75,7 @@ public final class JdkWaits {
 
   /** After a wait on a monitor: if no rule covers it, a notify may have ordered this thread. */
   public static void waited(Object monitor) {
-    String call = DETECTOR == null ? null : Threads.current().unmodelledWait;
+    String call = DETECTOR == null ? null : Threads.current().jdk.unmodelledWait;
     if (call != null) {
       UnmodelledHooks.record(monitor, call);
     }
@@ -89,7 +89,7 @@ public final class JdkWaits {
           UnmodelledCalls.place(
               site.getClassName(), site.getMethodName(), site.getFileName(), site.getLineNumber());
       UnmodelledCalls.found(frames[call].getClassName(), frames[call].getMethodName(), place);
-      t.unmodelledWait =
+      t.jdk.unmodelledWait =
           "a call of "
               .concat(frames[call].getClassName())
               .concat(".")

@@ -114,12 +114,6 @@ public final class ThreadState {
   /** Nesting of muted JDK methods and of the runtime's own work: hooks in JDK methods pass. */
   public int muted;
 
-  /** Whether the park or unpark that the thread is about to call is one of a class with rules. */
-  public boolean waitIsCovered;
-
-  /** Describes the JDK call of the thread's last wait if no rule covers it; else null. */
-  public String unmodelledWait;
-
   /** Whether the runtime itself is at work in this thread: all hooks pass. */
   public boolean inRuntime;
 
@@ -158,26 +152,11 @@ public final class ThreadState {
   /** The JDK methods with rules that this thread is inside of. */
   public final CallStack calls = new CallStack();
 
-  /** The iterators through maps that this thread went on with last; null where there were none. */
-  public RecentIterators iterators;
-
-  /** Calls under way that may throw midway; null where there were none. */
-  public TriedCalls tried;
-
-  /** The site of the call on a synchronized wrapper that this thread is making, or 0. */
-  public int stateSite;
-
-  /** The wrappers that calls under way were given; null where there were none. */
-  public WrappedArguments wrapped;
-
-  /** The array that a call under way has lent to the JDK; null where there was none. */
-  public LentArray lent;
+  /** The JDK model's state between two hooks. */
+  public final JdkCallState jdk = new JdkCallState();
 
   /** Reads that are held back until a stamp is validated; null outside of such a section. */
   public HeldReads heldReads;
-
-  /** The epoch in which the thread last validated a stamp that it may validate again; else 0. */
-  public long looseStampEpoch;
 
   /**
    * Holds a read back, where it is in an optimistic section; false where it must be checked now.

@@ -98,24 +98,24 @@ public final class LockedArrays {
     }
     ThreadState t = Threads.current();
     if (!t.inRuntime) {
-      if (t.lent == null) {
-        t.lent = new LentArray();
+      if (t.jdk.lent == null) {
+        t.jdk.lent = new LentArray();
       }
-      t.lent.lend(array, site);
+      t.jdk.lent.lend(array, site);
     }
   }
 
   /** After it; whether such a method has entered what it did to the array. */
   static boolean takeBack(Object array) {
     ThreadState t = Threads.current();
-    return t.lent != null && !t.inRuntime && t.lent.takeBack(array);
+    return t.jdk.lent != null && !t.inRuntime && t.jdk.lent.takeBack(array);
   }
 
   // ---- in the JDK's methods ---------------------------------------------------------------------
 
   /** What the current thread has lent, if it is this array; else null. */
   private static LentArray lent(ThreadState t, Object array) {
-    LentArray lent = t.lent;
+    LentArray lent = t.jdk.lent;
     return lent == null || array == null || !lent.is(array) || t.inRuntime || t.muted != 0
         ? null
         : lent;

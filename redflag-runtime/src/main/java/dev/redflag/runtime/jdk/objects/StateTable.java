@@ -11,17 +11,20 @@ import java.util.Map;
  * hence after it was written.
  */
 public final class StateTable {
+  /** Set in a method number if the call runs the method of the class that it names. */
+  public static final int EXACT = 1 << 30;
+
   /** The method of a site that reads the whole state of an argument. */
-  static final int READ_WHOLE = 1;
+  public static final int READ_WHOLE = 1;
 
   /** The method of a site that adds to an argument, by its {@code add}. */
-  static final int ADD_TO = 2;
+  public static final int ADD_TO = 2;
 
   /** In place of a method: what is shown by a view or an iterator is read. */
-  static final int READ_SHOWN = 15;
+  public static final int READ_SHOWN = 15;
 
   /** The same, where it is written. */
-  static final int WRITE_SHOWN = 16;
+  public static final int WRITE_SHOWN = 16;
 
   private static final StateAccess[] WHOLE = {
     null,
@@ -68,7 +71,7 @@ public final class StateTable {
   }
 
   /** The number of {@code Iterator.next}. */
-  static final int NEXT = number("next", "");
+  public static final int NEXT = number("next", "");
 
   private StateTable() {}
 
@@ -78,15 +81,15 @@ public final class StateTable {
    * @param name its name; perhaps with a colon and how the program goes on with the result
    * @param parameters the part of the descriptor that gives its parameters, without parentheses
    */
-  record Method(String name, String parameters) {
+  public record Method(String name, String parameters) {
     /** Its name as it is declared. */
-    String declaredName() {
+    public String declaredName() {
       int colon = name.indexOf(':');
       return colon < 0 ? name : name.substring(0, colon);
     }
 
     /** Whether it may be one of {@code Object} that a class does not declare anew. */
-    boolean isOfObject() {
+    public boolean isOfObject() {
       return switch (name) {
         case "equals", "hashCode", "toString" -> true;
         default -> false;
@@ -94,11 +97,11 @@ public final class StateTable {
     }
 
     /** Whether the program goes through all elements by what it returns. */
-    boolean isOfEach() {
+    public boolean isOfEach() {
       return name.endsWith(":each");
     }
 
-    int arity() {
+    public int arity() {
       int n = 0;
       for (int i = 0; i < parameters.length(); i++) {
         char c = parameters.charAt(i);
@@ -115,12 +118,12 @@ public final class StateTable {
   }
 
   /** What a number stands for that is of no method but of an argument; else null. */
-  static StateAccess whole(int number) {
+  public static StateAccess whole(int number) {
     return number < WHOLE.length ? WHOLE[number] : null;
   }
 
   /** Whether a number stands for what is done to an argument, by methods that it may declare. */
-  static boolean isOfArgument(int number) {
+  public static boolean isOfArgument(int number) {
     return number < READ_SHOWN;
   }
 
@@ -144,7 +147,7 @@ public final class StateTable {
   }
 
   /** The row of a JDK class, or null. */
-  static synchronized StateClass row(String className) {
+  public static synchronized StateClass row(String className) {
     return CLASSES.get(className);
   }
 
@@ -177,7 +180,7 @@ public final class StateTable {
   }
 
   /** The method with that number. */
-  static Method method(int number) {
+  public static Method method(int number) {
     return methods[number];
   }
 }

@@ -40,7 +40,7 @@ public final class Stamps {
       s.isOpen &= s.keeper != 0;
     }
     settle(t, true);
-    t.looseStampEpoch = 0;
+    t.jdk.looseStampEpoch = 0;
     HeldReads held = t.heldReads == null ? new HeldReads(t) : t.heldReads;
     held.open(lock, stamp);
     t.heldReads = held;
@@ -104,7 +104,7 @@ public final class Stamps {
     for (Stamp s = innermost(t); s != null; s = s.outer) {
       if (s.isOpen && s.lock == lock) {
         if (s.keeper == 0 && !s.isFollowed) {
-          t.looseStampEpoch = t.epoch;
+          t.jdk.looseStampEpoch = t.epoch;
         }
         s.isFollowed = true;
         s.validated = t.heldReads.size();

@@ -8,7 +8,7 @@ import dev.redflag.instrument.weave.emit.Arguments;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
-import dev.redflag.runtime.jdk.objects.StateCalls;
+import dev.redflag.runtime.jdk.objects.buffers.BufferCalls;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -48,7 +48,7 @@ final class BufferRangeWeaver {
     } else {
       before.local(ILOAD, end - 3).local(ILOAD, end - 4);
     } // buffer buffer index other offset length
-    int flags = (whole ? StateCalls.WHOLE : 0) | (writes ? StateCalls.WRITES : 0);
+    int flags = (whole ? BufferCalls.WHOLE : 0) | (writes ? BufferCalls.WRITES : 0);
     before.push(flags).push(site).call(Hooks.BUFFER_RANGE); // buffer
     Arguments.load(before, arguments, end); // buffer index other offset length
   }

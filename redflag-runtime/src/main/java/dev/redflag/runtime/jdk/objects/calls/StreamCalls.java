@@ -1,0 +1,54 @@
+package dev.redflag.runtime.jdk.objects.calls;
+
+import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
+
+import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StreamSources;
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the terminal operation of a stream as a read of the stream's source. */
+@NullMarked
+public final class StreamCalls {
+  private StreamCalls() {}
+
+  /**
+   * Runs before a call that traverses a stream.
+   *
+   * @param mayStopEarly true if the call may skip elements; only the structure counts as read then
+   */
+  public static void beforeTraversal(@Nullable Object stream, boolean mayStopEarly, int site) {
+    if (!StateChecks.ON || stream == null || site == 0) {
+      return;
+    }
+    ThreadState t = Threads.current();
+    if (t.inRuntime) {
+      return;
+    }
+    try {
+      Object spliterator = StreamSources.spliterator(stream);
+      Object source = spliterator == null ? null : StreamSources.source(spliterator);
+      if (source == null) {
+        return;
+      }
+      boolean structureOnly =
+          mayStopEarly
+              || StreamSources.leavesOut(stream)
+              || !StreamSources.showsValues(spliterator);
+      int from = structureOnly ? 0 : StreamSources.from(spliterator);
+      int to = structureOnly ? 0 : StreamSources.to(spliterator, OPEN);
+      if (source.getClass().getClassLoader() != null && StreamSources.isByIterator(spliterator)) {
+        // The stream calls methods that the program may override, as a JDK method does on an
+        // argument.
+        ArgumentEffects.access(t, source, false, from, to, site);
+      } else {
+        Views.accessTargetElements(t, source, false, from, to, site);
+      }
+    } catch (Throwable error) {
+      Faults.caught("stream", error);
+    }
+  }
+}

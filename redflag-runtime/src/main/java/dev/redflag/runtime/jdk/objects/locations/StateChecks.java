@@ -1,0 +1,174 @@
+package dev.redflag.runtime.jdk.objects.locations;
+
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+
+import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.shadow.ShadowRoom;
+import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the accesses of a call on a JDK object to the detector, and reports the races it finds.
+ *
+ * <p>The state of an object is one location. A list that is backed by an array has one location for
+ * its structure and one for each element, which is the location of the array element. A call on an
+ * element also reads the structure. A call that changes the structure therefore writes only the
+ * structure, because every other call reads it.
+ */
+@NullMarked
+public final class StateChecks {
+  private static final Detector DETECTOR = Detectors.installed();
+
+  /** True if a detector is installed and keeps shadows. Otherwise no call is checked. */
+  public static final boolean ON = DETECTOR != null && DETECTOR.layout() != ShadowLayout.NONE;
+
+  /** True if the shadow words of a location are enough to recognize a redundant access. */
+  public static final boolean WORDS =
+      ON && (DETECTOR.layout() == ShadowLayout.WORDS || DETECTOR.layout() == ShadowLayout.OBJECT);
+
+  /** True if a redundant access implies that the thread made such an access in its epoch. */
+  public static final boolean EPOCHS =
+      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.capabilities().inlinesFirstWrites();
+
+  private static final boolean NAMES = ON && DETECTOR.capabilities().needsNames();
+
+  /** The end of a range that extends to the last element. */
+  public static final int OPEN = Integer.MAX_VALUE;
+
+  /** The name of a direct buffer's bytes in reports, whichever type of buffer accesses them. */
+  private static final String DIRECT_BYTES = "java.nio.ByteBuffer";
+
+  private StateChecks() {}
+
+  /** Stores the name of a state in its shadow, if a race may be reported after the hook is over. */
+  public static void nameIfNeeded(ThreadState t, TableShadow shadow, String name) {
+    if (needsNames(t)) {
+      shadow.name(name);
+    }
+  }
+
+  /** Returns true if a race may be reported at a point that does not know the name of the state. */
+  public static boolean needsNames(ThreadState t) {
+    return NAMES || t.heldReads != null;
+  }
+
+  /** Checks an access to the structure of an object. A set shares the structure of its map. */
+  public static void checkStructure(
+      ThreadState t, Object owner, String name, boolean write, int site) {
+    check(t, t.arrays.stateOf(StateOwners.of(owner)), 0, name, write, site);
+  }
+
+  /** Checks an access to one location of a shadow, and reports a race under the given name. */
+  public static void check(
+      ThreadState t, TableShadow shadow, int location, String name, boolean write, int site) {
+    nameIfNeeded(t, shadow, name);
+    if (recordAccess(t, shadow, location, write, site)) {
+      Races.state(t, shadow.get(), name, site, write);
+    }
+  }
+
+  /**
+   * Checks an access to a range of an array.
+   *
+   * @param name the name of the state that contains the array; null if the program can see the
+   *     array, so that a race is reported on the array element
+   */
+  public static void checkElements(
+      ThreadState t,
+      @Nullable Object array,
+      @Nullable String name,
+      boolean write,
+      int from,
+      int to,
+      int site) {
+    if (array == null || from >= to) {
+      return;
+    }
+    TableShadow shadow = t.arrays.shadowOf(array);
+    if (name != null) {
+      nameIfNeeded(t, shadow, name);
+    }
+    checkRange(t, shadow, name == null ? array : null, name, write, from, to, site);
+  }
+
+  /** Checks an access to bytes of a direct buffer, given the shadow of its memory. */
+  public static void checkDirectBytes(
+      ThreadState t, TableShadow shadow, boolean write, int from, int to, int site) {
+    nameIfNeeded(t, shadow, DIRECT_BYTES);
+    checkRange(t, shadow, null, DIRECT_BYTES, write, from, to, site);
+  }
+
+  /** Reports races on the elements of {@code array}, or under {@code name} if the array is null. */
+  @DontInline
+  private static void checkRange(
+      ThreadState t,
+      TableShadow shadow,
+      @Nullable Object array,
+      @Nullable String name,
+      boolean write,
+      int from,
+      int to,
+      int site) {
+    if (!shadow.isKept()) {
+      ShadowRoom.leftOut();
+      return;
+    }
+    int end = Math.min(to, shadow.length());
+    for (int i = Math.max(from, 0); i < end; i++) {
+      if (end - i < TableShadow.SHORT_RANGE && isRedundant(t, shadow, i, write)) {
+        continue;
+      }
+      if (WORDS && end - i > 1 && (array != null || DIRECT_BYTES.equals(name))) {
+        i = DETECTOR.run(t, shadow, i, end, site, write);
+        if (i >= end) {
+          break;
+        }
+      }
+      if (recordAccess(t, shadow, i, write, site)) {
+        if (array != null) {
+          Races.element(t, array, i, site, write);
+        } else {
+          Races.state(t, name, site, write);
+        }
+      }
+    }
+  }
+
+  /** Records an access, and returns true if it races. The caller must then report the race. */
+  public static boolean recordAccess(
+      ThreadState t, TableShadow shadow, int location, boolean write, int site) {
+    if (isRedundant(t, shadow, location, write) || !recordSlow(t, shadow, location, write, site)) {
+      return false;
+    }
+    t.prior.doubt = CoarseStates.doubt(t, shadow.get(), site);
+    return true;
+  }
+
+  /** Returns true if the access would change nothing in the shadow. */
+  public static boolean isRedundant(
+      ThreadState t, TableShadow shadow, int location, boolean write) {
+    return WORDS
+        && (write
+            ? FAST_PATH.isRedundantWrite(t, shadow, location)
+            : FAST_PATH.isRedundantRead(t, shadow, location));
+  }
+
+  @DontInline
+  private static boolean recordSlow(
+      ThreadState t, TableShadow shadow, int location, boolean write, int site) {
+    if (!shadow.findsRoom(location)) {
+      return false;
+    }
+    Object base = shadow.base(location);
+    long slot = TableShadow.slot(location);
+    return write
+        ? DETECTOR.write(t, base, slot, shadow, site)
+        : DETECTOR.read(t, base, slot, shadow, site);
+  }
+}
