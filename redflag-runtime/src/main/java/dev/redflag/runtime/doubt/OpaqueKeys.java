@@ -44,8 +44,7 @@ public final class OpaqueKeys extends IdentityEntry {
     if (earlier == null) {
       return null; // that access went through all values
     }
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     try {
       return Likeness.lookAlike(earlier.key.get(), key) ? null : DOUBT;
     } finally {

@@ -84,13 +84,13 @@ public final class CallHooks {
   private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
 
   private static void run(ThreadState t, CallFrame f, Step step) {
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       step.run(t, f);
     } catch (Throwable error) {
       lost((CallRule) f.rule, error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -217,13 +217,13 @@ public final class CallHooks {
   @ForceInline
   private static void point(
       ThreadState t, CallRule rule, PointStep step, Object owner, Object value) {
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       step.run(t, owner, value);
     } catch (Throwable error) {
       lost(rule, error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -52,7 +52,7 @@ public final class CellHooks {
     if (passes(t, number, self)) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       SyncObject sync = index < 0 ? t.objects.syncOf(self) : Cells.get(self, index);
       if (t.writingByHandle) {
@@ -64,7 +64,7 @@ public final class CellHooks {
       Faults.lostOrder(error);
       Faults.caught("atomic write", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -106,7 +106,7 @@ public final class CellHooks {
     if (passes(t, number, updater)) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       SyncObject sync = syncOf(target, updater, true);
       if (sync != null) {
@@ -120,7 +120,7 @@ public final class CellHooks {
       Faults.lostOrder(error);
       Faults.caught("write by a field updater", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -134,7 +134,7 @@ public final class CellHooks {
     if (passes(t, number, updater)) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       SyncObject sync = syncOf(target, updater, false);
       if (sync != null) {
@@ -148,7 +148,7 @@ public final class CellHooks {
       Faults.lostOrder(error);
       Faults.caught("read by a field updater", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -32,14 +32,14 @@ public final class FinalizerHooks {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       tell(t, object);
     } catch (Throwable error) {
       Faults.lostOrder(error);
       Faults.caught("finalizer", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

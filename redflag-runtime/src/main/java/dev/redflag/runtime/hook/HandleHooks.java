@@ -98,7 +98,7 @@ public final class HandleHooks {
 
   private static HandleTarget bind(
       ThreadState t, Object handle, Object target, long index, int site) {
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       HandleTarget place = HandleTargets.of(handle, target, index);
       if (!isFit(place, target, index)) {
@@ -109,7 +109,7 @@ public final class HandleHooks {
       }
       return place;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -306,7 +306,7 @@ public final class HandleHooks {
     if (!ON || t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       String name = ((VarHandle.AccessMode) mode).methodName();
       HandleTargets.adapted((MethodHandle) made, (VarHandle) handle, AccessModes.of(name));
@@ -314,7 +314,7 @@ public final class HandleHooks {
       Faults.lostOrder(error);
       Faults.caught("handle", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -328,7 +328,7 @@ public final class HandleHooks {
     if (!APART || t.inRuntime || handle == null) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       HandleTarget place = HandleTargets.of(handle, null, 0);
       if (place.field != null) {
@@ -338,7 +338,7 @@ public final class HandleHooks {
       Faults.lostOrder(error);
       Faults.caught("handle", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -52,7 +52,7 @@ public final class HiddenClasses {
     if (t.inRuntime) {
       return bytes;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       Class<?> host = lookup.lookupClass();
       byte[] woven = by.concerns(host) ? by.weave(host, new CallChain().frames(), bytes) : null;
@@ -61,7 +61,7 @@ public final class HiddenClasses {
       Faults.caught("weaving of a hidden class", error);
       return bytes;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 }

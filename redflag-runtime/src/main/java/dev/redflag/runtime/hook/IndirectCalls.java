@@ -109,7 +109,7 @@ public final class IndirectCalls {
     }
     Object[] given = arguments == null ? NONE : arguments;
     Effects effects;
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       Class<?>[] parameters = m.getParameterTypes();
       if (!isFit(parameters, given)) {
@@ -120,7 +120,7 @@ public final class IndirectCalls {
       Faults.caught("call by reflection", error);
       return null;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
     return effects == null ? null : before(effects, isStatic ? null : receiver, given, site);
   }
@@ -188,7 +188,7 @@ public final class IndirectCalls {
     Effects effects;
     boolean isStatic;
     Object[] given = arguments;
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       CalledMethod called = derived == null ? CalledMethod.of(h) : derived.method();
       isStatic = called.isStatic();
@@ -203,7 +203,7 @@ public final class IndirectCalls {
       Faults.caught("call by handle", error);
       return null;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
     if (effects == null) {
       return null;
@@ -232,7 +232,7 @@ public final class IndirectCalls {
         || !(from instanceof MethodHandle f)) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       if (values != null) {
         DerivedHandle.bound(m, f, position, values);
@@ -244,7 +244,7 @@ public final class IndirectCalls {
     } catch (Throwable error) {
       Faults.caught("handle that is made of another", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -63,13 +63,13 @@ public final class JdkWaits {
     if (covered || t.inRuntime || t.muted > 0) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       count(t, new CallChain().frames());
     } catch (Throwable error) {
       Faults.caught("wait without a rule", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

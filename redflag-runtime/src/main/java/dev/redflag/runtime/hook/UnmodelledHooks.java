@@ -26,7 +26,7 @@ public final class UnmodelledHooks {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       if (acquiringCall == null) {
         PossibleEdges.release(t, channel);
@@ -36,7 +36,7 @@ public final class UnmodelledHooks {
     } catch (Throwable error) {
       Faults.caught("call without a rule", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 }

@@ -46,7 +46,7 @@ public final class ThreadState {
   public final Thread thread;
 
   /** Tells this state from all others, also from those that have its {@link #number} later. */
-  private final int serial = SERIALS.next();
+  final int serial = SERIALS.next();
 
   /** Number among the living threads, 0 to {@link Epoch#MAX_THREAD}; changes when it runs out. */
   public int number;
@@ -87,20 +87,8 @@ public final class ThreadState {
   /** Whether a shadow was marked with the present epoch: a release must then tick. */
   public boolean epochUsed;
 
-  /** The monitor that was left last where that ended an epoch. */
-  private SyncObject left;
-
-  /** What {@link #since} was then. */
-  private long sinceLeft;
-
-  /** Whether {@link #left} alone was told of the epoch before the present one. */
-  private boolean toldAlone;
-
-  /** The epoch that was last told of before it ended; 0 for none. */
-  private long toldAhead;
-
-  /** Whether the own entry of {@link #clock} is that of an earlier tick than the last. */
-  private boolean clockBehind;
+  /** The state of releases that built no clock. */
+  private final LazyRelease lazyRelease = new LazyRelease();
 
   /** The monitor that the thread waits on, released and not acquired again; else null. */
   public SyncObject waiting;
@@ -114,7 +102,7 @@ public final class ThreadState {
   /** Nesting of muted JDK methods and of the runtime's own work: hooks in JDK methods pass. */
   public int muted;
 
-  /** Whether the runtime itself is at work in this thread: all hooks pass. */
+  /** True while Redflag's own code runs, so that hooks do nothing. See {@link #enterRuntime}. */
   public boolean inRuntime;
 
   /** Class initialisations whose end this thread has acquired, a bit a class number. */
@@ -208,6 +196,30 @@ public final class ThreadState {
     this.clock = inherited;
     this.history = new History(name, ownClock, null);
     this.virtual = thread != null && Memory.isVirtual(thread);
+  }
+
+  /**
+   * Makes the hooks ignore this thread, and returns the previous value of {@link #inRuntime}. Use
+   * it in exactly this form:
+   *
+   * <pre>{@code
+   * boolean outer = t.enterRuntime();
+   * try {
+   *   ...
+   * } finally {
+   *   t.inRuntime = outer;
+   * }
+   * }</pre>
+   *
+   * <p>There is deliberately no method for leaving. A call in the {@code finally} block could
+   * overflow the stack, and the thread would then stay unchecked forever. A field store cannot
+   * fail. If the call of this method overflows the stack, the flag is still unchanged.
+   */
+  @ForceInline
+  public boolean enterRuntime() {
+    boolean outer = inRuntime;
+    inRuntime = true;
+    return outer;
   }
 
   /** The thread's name as it is now; its history takes it over. Called by the thread only. */
@@ -309,45 +321,17 @@ public final class ThreadState {
         epochUsed = false;
         Threads.renumber(this);
       }
-    } else if (clockBehind) {
+    } else if (lazyRelease.isClockBehind()) {
       clock = clock.with(number, Epoch.clock(epoch) - 1, serial);
     }
-    clockBehind = false;
-    toldAlone = false;
+    lazyRelease.recordNormalRelease();
     return clock;
   }
 
-  /**
-   * A release to a monitor that the thread still holds, without a clock: whoever takes the monitor
-   * next makes it of what is left there, unless it is this thread.
-   *
-   * @return false where the clock must be made now
-   */
+  /** Tries to release a lock without building a clock; see {@link LazyRelease#defer}. */
+  @ForceInline
   public boolean owe(SyncObject monitor) {
-    if (sharesNumber) {
-      return false;
-    }
-    if (monitor.owedBy() != 0 && monitor.owedBy() != serial) {
-      monitor.settle(); // released by a thread that has not acquired it
-    }
-    if (epochUsed) {
-      if (Epoch.clock(epoch) == Epoch.MAX_CLOCK) {
-        return false;
-      }
-      monitor.owe(clock, epoch, serial);
-      toldAlone = epoch != toldAhead;
-      sinceLeft = since;
-      begin(epoch + 1);
-      epochUsed = false;
-      clockBehind = true;
-      if (left != monitor) {
-        left = monitor;
-      }
-    } else {
-      monitor.owe(clock, clockBehind ? epoch - 1 : Epoch.NONE, serial);
-      toldAlone = false; // that epoch is told twice
-    }
-    return true;
+    return lazyRelease.defer(this, monitor);
   }
 
   /** Whether a monitor that the thread has taken is owed a clock by this thread itself. */
@@ -355,32 +339,16 @@ public final class ThreadState {
     return monitor.owedBy() == serial;
   }
 
-  /**
-   * Goes on with the epoch that the thread ended when it left a monitor, which it has taken again
-   * before anyone was told of that epoch: as if it had held the monitor all the time. Where it has
-   * accessed something since, that stays in the epoch that it was in, but both count as the present
-   * one from now on. Not where the call chains of more passes are asked for than usual, which an
-   * epoch of its own gives each.
-   *
-   * @return whether that is so
-   */
+  /** Tries to resume the epoch that ended at a lock's release; see {@link LazyRelease#resume}. */
+  @ForceInline
   public boolean reopen(SyncObject monitor) {
-    if (!toldAlone
-        || left != monitor
-        || monitor.owedBy() != serial
-        || sharesNumber
-        || history.tellsPass()) {
-      return false;
-    }
-    monitor.forgive();
-    toldAlone = false;
-    if (!epochUsed) {
-      begin(epoch - 1);
-      epochUsed = true;
-    }
-    since = sinceLeft;
-    span = epoch - since + 1;
-    return true;
+    return lazyRelease.resume(this, monitor);
+  }
+
+  /** Makes all epochs from {@code first} to the current one count as current. */
+  void extendPresent(long first) {
+    since = first;
+    span = epoch - first + 1;
   }
 
   /**
@@ -396,15 +364,14 @@ public final class ThreadState {
    * and is not gone on with.
    */
   public VectorClock tellAhead() {
-    toldAhead = epoch;
-    toldAlone = false; // all before it is told of too
+    lazyRelease.publishEarly(epoch);
     epochUsed = true;
     return presentClock();
   }
 
   /** Whether the present epoch was told of already, by {@link #tellAhead}. */
   public boolean hasToldPresent() {
-    return toldAhead == epoch;
+    return lazyRelease.isPublishedEarly(epoch);
   }
 
   /** Whether a clock is this thread's own, as it was once: it knows all that the clock says. */

@@ -82,11 +82,11 @@ public final class BulkCalls {
     if (t.inRuntime) {
       return false;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return method.isJdks(c);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

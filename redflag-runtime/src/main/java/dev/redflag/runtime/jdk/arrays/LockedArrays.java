@@ -83,11 +83,11 @@ public final class LockedArrays {
     if (receiver == null || t.inRuntime) {
       return false;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return LOCKING.get(receiver.getClass());
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -226,11 +226,11 @@ public final class LockedArrays {
   }
 
   private static int sizeOf(ThreadState t, Object vector) {
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return ((Collection<?>) vector).size();
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 }

@@ -64,7 +64,7 @@ public final class Stamps {
     if (innermost(t) == null || t.inRuntime) {
       return;
     }
-    t.inRuntime = true; // a call chain that were taken here would not be that of a read
+    boolean outer = t.enterRuntime(); // a call chain that were taken here would not be that of a read
     try {
       for (Stamp s = innermost(t); s != null; s = s.outer) {
         if (s.keeper == site) {
@@ -77,7 +77,7 @@ public final class Stamps {
     } catch (Throwable error) {
       Faults.caught("end of an optimistic read", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -75,14 +75,14 @@ public final class CallReceivers {
     if (t.inRuntime) {
       return 0;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return find(c, StateTable.method(number));
     } catch (Throwable error) {
       Faults.caught("call on a JDK object", error);
       return 0;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

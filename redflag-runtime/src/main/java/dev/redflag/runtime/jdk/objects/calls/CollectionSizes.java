@@ -70,14 +70,14 @@ final class CollectionSizes {
 
   /** Calls {@code size} on a JDK collection or map. Returns -1 for other objects. */
   static int callSize(ThreadState t, Object o) {
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       if (o instanceof Collection<?> collection) {
         return collection.size();
       }
       return o instanceof Map<?, ?> map ? map.size() : -1;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -341,12 +341,12 @@ public final class ValueCalls {
   /** A copy of an entry was handed out. */
   private static void handed(ThreadState t, Object map, Object entry, int site) {
     if (entry instanceof Map.Entry<?, ?> e && entry.getClass().getClassLoader() == null) {
-      t.inRuntime = true;
+      boolean outer = t.enterRuntime();
       Object key;
       try {
         key = e.getKey();
       } finally {
-        t.inRuntime = false;
+        t.inRuntime = outer;
       }
       MapValues.checkValue(t, map, MapPlaces.of(map, key), key, false, site);
     }

@@ -125,8 +125,7 @@ public final class ProgramOverrides {
 
   private static boolean resolve(Class<?> c, int number, boolean direct, MethodAnswers answers) {
     ThreadState t = Threads.current();
-    boolean outer = t.inRuntime;
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       String name = number == ANY_METHOD ? null : StateTable.method(number).declaredName();
       boolean called =

@@ -70,7 +70,7 @@ public final class SiteEffects {
     if (t.inRuntime) {
       return NOTHING;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       if (!exact) {
         return store(site, effects.call(c, number));
@@ -82,7 +82,7 @@ public final class SiteEffects {
       Faults.caught("call on a JDK object", error);
       return NOTHING;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -88,8 +88,7 @@ final class MapKeys {
    */
   static long[] fieldsOf(Class<?> c) {
     ThreadState t = Threads.current();
-    boolean outer = t.inRuntime;
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       Class<?> declaring = c.getMethod("equals", Object.class).getDeclaringClass();
       String[] names =
@@ -122,8 +121,7 @@ final class MapKeys {
 
   private static boolean areIdentities(Class<?> c) {
     ThreadState t = Threads.current();
-    boolean outer = t.inRuntime;
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return c.getMethod("equals", Object.class).getDeclaringClass() == Object.class
           && c.getMethod("hashCode").getDeclaringClass() == Object.class;

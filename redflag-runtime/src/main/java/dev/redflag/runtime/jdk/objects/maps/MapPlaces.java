@@ -244,8 +244,7 @@ public final class MapPlaces {
   /** The place of a key of the program that compares fields alone. */
   private static long byFields(Object map, Object key) {
     ThreadState t = Threads.current();
-    boolean outer = t.inRuntime;
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return byFields(map, key, key.hashCode());
     } catch (Throwable thrown) {
