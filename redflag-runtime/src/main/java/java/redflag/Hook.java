@@ -63,6 +63,8 @@ public final class Hook {
 
   private Hook() {}
 
+  // ---- the detector and the current thread ------------------------------------------------------
+
   /** Whether a detector is at work in this JVM; for {@code dev.redflag.api}. */
   public static boolean isActive() {
     return CallHooks.isActive();
@@ -78,7 +80,7 @@ public final class Hook {
     return AccessChecks.thread();
   }
 
-  // ---- plain accesses, before the instruction ---------------------------------------------------
+  // ---- plain fields -----------------------------------------------------------------------------
 
   /** Before a {@code getfield} of a field known not to be volatile. */
   @Hidden
@@ -189,6 +191,66 @@ public final class Hook {
   public static void writeStatic(int site) {
     StaticHooks.writeStatic(site);
   }
+
+  // ---- fields that may be volatile --------------------------------------------------------------
+
+  /** After a {@code getfield} of a field that is or may be volatile. */
+  @Hidden
+  @ForceInline
+  public static void afterReadField(Object target, int site) {
+    FieldHooks.afterReadField(target, site);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void afterReadField(Object target, int site, ThreadState thread) {
+    FieldHooks.afterReadField(target, site, thread);
+  }
+
+  /** Before a {@code putfield} of a field that is or may be volatile. */
+  @Hidden
+  @ForceInline
+  public static void beforeWriteField(Object target, int site) {
+    FieldHooks.beforeWriteField(target, site);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void beforeWriteField(Object target, int site, ThreadState thread) {
+    FieldHooks.beforeWriteField(target, site, thread);
+  }
+
+  /** After a {@code getstatic} of a field that is or may be volatile, or of another class. */
+  @Hidden
+  @ForceInline
+  public static void afterReadStatic(int site) {
+    StaticHooks.afterReadStatic(site);
+  }
+
+  /** The same, with the thread's state at hand. */
+  @Hidden
+  @ForceInline
+  public static void afterReadStatic(int site, ThreadState thread) {
+    StaticHooks.afterReadStatic(site, thread);
+  }
+
+  /** Before a {@code putstatic} of a field that is or may be volatile, or of another class. */
+  @Hidden
+  @ForceInline
+  public static void beforeWriteStatic(int site) {
+    StaticHooks.beforeWriteStatic(site);
+  }
+
+  /** After that {@code putstatic}. */
+  @Hidden
+  @ForceInline
+  public static void afterWriteStatic(int site) {
+    StaticHooks.afterWriteStatic(site);
+  }
+
+  // ---- array elements ---------------------------------------------------------------------------
 
   /** Before an array load. */
   @Hidden
@@ -312,7 +374,7 @@ public final class Hook {
     ElementHooks.writeArray(array, index, holder, kept, thread, field, site);
   }
 
-  // ---- accesses of a counted loop, where it is left ---------------------------------------------
+  // ---- array ranges of counted loops ------------------------------------------------------------
 
   /** Whether the access of that place in a turn was made, as a number: 1 if so, else 0. */
   @Hidden
@@ -356,6 +418,23 @@ public final class Hook {
   }
 
   /**
+   * After loads of all elements from {@code from} up to, not including, {@code to}, made since the
+   * thread last synchronized.
+   */
+  @Hidden
+  public static void readRun(Object array, int from, int to, ThreadState thread, int site) {
+    RangeHooks.run(array, from, to, thread, site, false);
+  }
+
+  /** After such stores. */
+  @Hidden
+  public static void writeRun(Object array, int from, int to, ThreadState thread, int site) {
+    RangeHooks.run(array, from, to, thread, site, true);
+  }
+
+  // ---- synchronization-free methods -------------------------------------------------------------
+
+  /**
    * At the start of a method that cannot synchronize: what it accesses of arrays, element after
    * element, may be checked when it is left.
    *
@@ -392,80 +471,7 @@ public final class Hook {
     return turns + 1;
   }
 
-  /**
-   * After loads of all elements from {@code from} up to, not including, {@code to}, made since the
-   * thread last synchronized.
-   */
-  @Hidden
-  public static void readRun(Object array, int from, int to, ThreadState thread, int site) {
-    RangeHooks.run(array, from, to, thread, site, false);
-  }
-
-  /** After such stores. */
-  @Hidden
-  public static void writeRun(Object array, int from, int to, ThreadState thread, int site) {
-    RangeHooks.run(array, from, to, thread, site, true);
-  }
-
-  // ---- accesses to fields that may be volatile --------------------------------------------------
-
-  /** After a {@code getfield} of a field that is or may be volatile. */
-  @Hidden
-  @ForceInline
-  public static void afterReadField(Object target, int site) {
-    FieldHooks.afterReadField(target, site);
-  }
-
-  /** The same, with the thread's state at hand. */
-  @Hidden
-  @ForceInline
-  public static void afterReadField(Object target, int site, ThreadState thread) {
-    FieldHooks.afterReadField(target, site, thread);
-  }
-
-  /** Before a {@code putfield} of a field that is or may be volatile. */
-  @Hidden
-  @ForceInline
-  public static void beforeWriteField(Object target, int site) {
-    FieldHooks.beforeWriteField(target, site);
-  }
-
-  /** The same, with the thread's state at hand. */
-  @Hidden
-  @ForceInline
-  public static void beforeWriteField(Object target, int site, ThreadState thread) {
-    FieldHooks.beforeWriteField(target, site, thread);
-  }
-
-  /** After a {@code getstatic} of a field that is or may be volatile, or of another class. */
-  @Hidden
-  @ForceInline
-  public static void afterReadStatic(int site) {
-    StaticHooks.afterReadStatic(site);
-  }
-
-  /** The same, with the thread's state at hand. */
-  @Hidden
-  @ForceInline
-  public static void afterReadStatic(int site, ThreadState thread) {
-    StaticHooks.afterReadStatic(site, thread);
-  }
-
-  /** Before a {@code putstatic} of a field that is or may be volatile, or of another class. */
-  @Hidden
-  @ForceInline
-  public static void beforeWriteStatic(int site) {
-    StaticHooks.beforeWriteStatic(site);
-  }
-
-  /** After that {@code putstatic}. */
-  @Hidden
-  @ForceInline
-  public static void afterWriteStatic(int site) {
-    StaticHooks.afterWriteStatic(site);
-  }
-
-  // ---- bulk accesses ----------------------------------------------------------------------------
+  // ---- arrays that are passed to JDK methods ----------------------------------------------------
 
   /**
    * Before or after a call of a JDK method that accesses a range of an array of the program.
@@ -525,6 +531,34 @@ public final class Hook {
     BulkCalls.changed(array, from, copy, site);
   }
 
+  // ---- arrays that JDK methods access under a lock ----------------------------------------------
+
+  /** In a method of the JDK, once it has its lock: it reads elements of an array. */
+  @Hidden
+  public static void lockedRead(Object array, int from, int count, Object monitor) {
+    LockedArrays.read(array, from, count, monitor);
+  }
+
+  /** The same where it is going to write elements. */
+  @Hidden
+  public static void lockedBegun(Object array, int from, Object monitor) {
+    LockedArrays.begun(array, from, monitor);
+  }
+
+  /** In such a method, before it gives its lock back: how many it has written. */
+  @Hidden
+  public static void lockedEnded(int count, Object monitor, Object array) {
+    LockedArrays.ended(count, monitor, array);
+  }
+
+  /** The same where it returns the array, or another one. */
+  @Hidden
+  public static void lockedShown(Object result, Object monitor, Object array) {
+    LockedArrays.shown(result, monitor, array);
+  }
+
+  // ---- cloning ----------------------------------------------------------------------------------
+
   /** Before the {@code clone()} of an array: reads all its elements. */
   @Hidden
   public static void readWholeArray(Object array, int site) {
@@ -551,7 +585,7 @@ public final class Hook {
     BulkCalls.cloned(original, clone, site);
   }
 
-  // ---- calls on JDK objects that are not thread-safe --------------------------------------------
+  // ---- calls on non-thread-safe JDK objects -----------------------------------------------------
 
   /**
    * Before a call that may read or write the state of a JDK object.
@@ -642,6 +676,59 @@ public final class Hook {
     CountingCalls.after(receiver, result, count, method, site);
   }
 
+  /** Before such a call that moves elements. */
+  @Hidden
+  public static Object stateChanging(Object receiver, int method, int site) {
+    return MovingCalls.before(receiver, method, site);
+  }
+
+  /** After that. */
+  @Hidden
+  public static void stateChanged(Object receiver, Object copy, int method, int site) {
+    MovingCalls.after(receiver, copy, method, site);
+  }
+
+  /**
+   * Before a call that may have changed its receiver when it throws.
+   *
+   * @return what {@link #stateTried} is given
+   */
+  @Hidden
+  public static int stateTrying(Object receiver, Object copy, int method, int site, int body) {
+    return ThrowingCalls.before(receiver, copy, method, site, body);
+  }
+
+  /** After such a call. */
+  @Hidden
+  public static void stateTried(int call) {
+    ThrowingCalls.afterReturn(call);
+  }
+
+  /** Where an exception came to that such a call may have thrown. */
+  @Hidden
+  public static void stateThrown(int body) {
+    ThrowingCalls.afterThrow(body);
+  }
+
+  /** Before a call about several elements of a buffer at an index. */
+  @Hidden
+  public static void bufferRange(
+      Object buffer, int index, Object other, int offset, int length, int how, int site) {
+    BufferCalls.beforeRange(buffer, index, other, offset, length, how, site);
+  }
+
+  /**
+   * Before a call that goes through all elements of a stream.
+   *
+   * @param some whether it may leave elements out
+   */
+  @Hidden
+  public static void streamed(Object stream, boolean some, int site) {
+    StreamCalls.beforeTraversal(stream, some, site);
+  }
+
+  // ---- calls on maps, with a key ----------------------------------------------------------------
+
   /** Before a call that may read or write the value under a key, of a map. */
   @Hidden
   public static void stateValue(Object receiver, Object key, int method, int site) {
@@ -678,27 +765,7 @@ public final class Hook {
     ValueCalls.returned(receiver, key, result, told, kept, method, site);
   }
 
-  /**
-   * Before a call that may have changed its receiver when it throws.
-   *
-   * @return what {@link #stateTried} is given
-   */
-  @Hidden
-  public static int stateTrying(Object receiver, Object copy, int method, int site, int body) {
-    return ThrowingCalls.before(receiver, copy, method, site, body);
-  }
-
-  /** After such a call. */
-  @Hidden
-  public static void stateTried(int call) {
-    ThrowingCalls.afterReturn(call);
-  }
-
-  /** Where an exception came to that such a call may have thrown. */
-  @Hidden
-  public static void stateThrown(int body) {
-    ThrowingCalls.afterThrow(body);
-  }
+  // ---- JDK objects as arguments -----------------------------------------------------------------
 
   /**
    * After a call whose outcome tells what it did to an argument.
@@ -726,46 +793,30 @@ public final class Hook {
     return CallReceivers.site(receiver, method, site);
   }
 
-  /** Before a call about several elements of a buffer at an index. */
+  // ---- inside synchronized wrappers and methods of the JDK --------------------------------------
+
+  /**
+   * Before a synchronized wrapper of the JDK passes a call on to the object that it wraps: the site
+   * where the program called the wrapper; 0 where it did not.
+   */
   @Hidden
-  public static void bufferRange(
-      Object buffer, int index, Object other, int offset, int length, int how, int site) {
-    BufferCalls.beforeRange(buffer, index, other, offset, length, how, site);
+  public static int stateSite(Object wrapper) {
+    return SynchronizedCalls.takeSite(wrapper);
   }
 
-  /** Before such a call that moves elements. */
+  /** The same before a call that hands out an iterator, or its like, which no lock guards. */
   @Hidden
-  public static Object stateChanging(Object receiver, int method, int site) {
-    return MovingCalls.before(receiver, method, site);
+  public static void stateIterated(Object wrapper, Object receiver, int method) {
+    SynchronizedCalls.beforeUnlockedTraversal(wrapper, receiver, method);
   }
 
-  /** After that. */
+  /** In a synchronized method of the JDK, once it has its lock: what it does to an argument. */
   @Hidden
-  public static void stateChanged(Object receiver, Object copy, int method, int site) {
-    MovingCalls.after(receiver, copy, method, site);
+  public static void stateLocked(Object self, Object argument, int method) {
+    SynchronizedCalls.insideSynchronizedMethod(self, argument, method);
   }
 
-  // ---- objects that become unreachable ----------------------------------------------------------
-
-  /** At the end of a constructor of a class with a finalizer, perhaps within a subclass's. */
-  @Hidden
-  public static void constructed(Object object) {
-    SyncHooks.constructed(object);
-  }
-
-  /** At a reachability fence: what comes before it comes before what tells of the object's end. */
-  @Hidden
-  public static void reachable(Object object) {
-    SyncHooks.reachable(object);
-  }
-
-  /** After the constructor of a reference with a queue. */
-  @Hidden
-  public static void referenceMade(Object reference, Object referent) {
-    SyncHooks.referenceMade(reference, referent);
-  }
-
-  // ---- accesses by handle -----------------------------------------------------------------------
+  // ---- accesses through handles -----------------------------------------------------------------
 
   /**
    * Before an access by a {@code VarHandle}, {@code MethodHandle} or {@code Unsafe}.
@@ -826,15 +877,13 @@ public final class Hook {
     HandleHooks.adapted(made, handle, mode);
   }
 
-  /**
-   * Before a call that goes through all elements of a stream.
-   *
-   * @param some whether it may leave elements out
-   */
+  /** After a VarHandle was made; before the offset of a {@code Field} is asked for. */
   @Hidden
-  public static void streamed(Object stream, boolean some, int site) {
-    StreamCalls.beforeTraversal(stream, some, site);
+  public static void handleMade(Object handle) {
+    HandleHooks.made(handle);
   }
+
+  // ---- calls through reflection and method handles ----------------------------------------------
 
   /**
    * Before a call of {@code Method.invoke}.
@@ -851,6 +900,18 @@ public final class Hook {
   @Hidden
   public static Object callingByConstructor(Object constructor, Object[] arguments, int site) {
     return IndirectCalls.byConstructor(constructor, arguments, site);
+  }
+
+  /** The same before a call of a {@code MethodHandle}. */
+  @Hidden
+  public static Object callingByHandle(Object handle, Object[] arguments, int site) {
+    return IndirectCalls.byHandle(handle, arguments, site);
+  }
+
+  /** After such a call. */
+  @Hidden
+  public static void calledIndirectly(Object result, Object made) {
+    IndirectCalls.after(result, made);
   }
 
   /** After a method handle was made that binds an argument of another one, the first. */
@@ -877,18 +938,6 @@ public final class Hook {
     if (made instanceof java.lang.invoke.MethodHandle m) {
       IndirectCalls.derived(made, from, m.type().parameterCount() - 1, null, length);
     }
-  }
-
-  /** The same before a call of a {@code MethodHandle}. */
-  @Hidden
-  public static Object callingByHandle(Object handle, Object[] arguments, int site) {
-    return IndirectCalls.byHandle(handle, arguments, site);
-  }
-
-  /** After such a call. */
-  @Hidden
-  public static void calledIndirectly(Object result, Object made) {
-    IndirectCalls.after(result, made);
   }
 
   /** Room for the arguments of a call. */
@@ -977,12 +1026,6 @@ public final class Hook {
     return value;
   }
 
-  /** After a VarHandle was made; before the offset of a {@code Field} is asked for. */
-  @Hidden
-  public static void handleMade(Object handle) {
-    HandleHooks.made(handle);
-  }
-
   // ---- monitors ---------------------------------------------------------------------------------
 
   /** Before a {@code monitorenter}: settles the object's identity hash while it is not locked. */
@@ -1059,6 +1102,41 @@ public final class Hook {
     SyncHooks.notifying(monitor);
   }
 
+  // ---- monitors inside the JDK ------------------------------------------------------------------
+
+  /** After a monitor was entered in a JDK class that is documented as synchronized. */
+  @Hidden
+  public static void jdkMonitorEntered(Object monitor) {
+    try {
+      CallHooks.monitorEntered(monitor, lost);
+    } catch (StackOverflowError e) {
+      lost = new Object[] {monitor, lost}; // by no call: it may be thought to be held
+      throw e;
+    }
+  }
+
+  /** Before such a monitor is left. */
+  @Hidden
+  public static void jdkMonitorExiting(Object monitor) {
+    try {
+      CallHooks.monitorExiting(monitor);
+    } catch (StackOverflowError e) {
+      lost = new Object[] {monitor, lost}; // by no call
+    }
+  }
+
+  /** In place of {@link Object#wait(long)} in such a class. */
+  @Hidden
+  public static void jdkWait(Object monitor, long millis) throws InterruptedException {
+    CallHooks.monitorWait(monitor, millis);
+  }
+
+  /** In place of {@link Object#wait(long, int)} in such a class. */
+  @Hidden
+  public static void jdkWait(Object monitor, long millis, int nanos) throws InterruptedException {
+    CallHooks.monitorWait(monitor, millis, nanos);
+  }
+
   // ---- optimistic reads -------------------------------------------------------------------------
 
   /** A method has put what may be the stamp of an optimistic read into a variable. */
@@ -1071,11 +1149,6 @@ public final class Hook {
   @Hidden
   public static void stampDone(int site) {
     Stamps.done(thread(), site);
-  }
-
-  /** At the start of a finalizer. */
-  public static void finalizing(Object object) {
-    FinalizerHooks.finalizing(object);
   }
 
   // ---- class initialization ---------------------------------------------------------------------
@@ -1108,7 +1181,32 @@ public final class Hook {
     }
   }
 
-  // ---- JDK methods that a rule is for -----------------------------------------------------------
+  // ---- finalization and reachability ------------------------------------------------------------
+
+  /** At the end of a constructor of a class with a finalizer, perhaps within a subclass's. */
+  @Hidden
+  public static void constructed(Object object) {
+    SyncHooks.constructed(object);
+  }
+
+  /** At a reachability fence: what comes before it comes before what tells of the object's end. */
+  @Hidden
+  public static void reachable(Object object) {
+    SyncHooks.reachable(object);
+  }
+
+  /** After the constructor of a reference with a queue. */
+  @Hidden
+  public static void referenceMade(Object reference, Object referent) {
+    SyncHooks.referenceMade(reference, referent);
+  }
+
+  /** At the start of a finalizer. */
+  public static void finalizing(Object object) {
+    FinalizerHooks.finalizing(object);
+  }
+
+  // ---- JDK methods with a rule: entry and exit --------------------------------------------------
 
   /**
    * At the start of a JDK method that a rule is for.
@@ -1152,7 +1250,7 @@ public final class Hook {
     CallHooks.exitThrowing(rule, thrown);
   }
 
-  // ---- JDK methods whose rule has nothing to do at their start ----------------------------------
+  // ---- JDK methods with a rule: exit only -------------------------------------------------------
 
   /** Before such a method returns nothing. */
   @Hidden
@@ -1177,6 +1275,8 @@ public final class Hook {
   public static void after(long result, Object self, int rule) {
     CallHooks.after(rule, self, null, result);
   }
+
+  // ---- inside JDK methods with a rule -----------------------------------------------------------
 
   /** At a field access or a call inside of a JDK method that a rule names. */
   @Hidden
@@ -1217,7 +1317,7 @@ public final class Hook {
     CallHooks.unmute(muted);
   }
 
-  // ---- atomic variables -------------------------------------------------------------------------
+  // ---- atomic variables and fences --------------------------------------------------------------
 
   /**
    * Before a fence of the program.
@@ -1313,6 +1413,8 @@ public final class Hook {
     AtomicValueHooks.after();
   }
 
+  // ---- JDK synchronization without a rule -------------------------------------------------------
+
   /** Before a call of a JDK method that may order threads and has no rule. */
   @Hidden
   public static void unmodelled(int number) {
@@ -1343,7 +1445,7 @@ public final class Hook {
     JdkWaits.covered();
   }
 
-  // ---- reflection -------------------------------------------------------------------------------
+  // ---- hiding injected fields, and weaving hidden classes ---------------------------------------
 
   /** The result of the JDK's lookup of a class's fields, without the members that were woven. */
   @Hidden
@@ -1360,83 +1462,5 @@ public final class Hook {
   public static byte[] defined(
       byte[] bytes, java.lang.invoke.MethodHandles.Lookup lookup, int flags) {
     return HiddenClasses.toDefine(bytes, lookup, flags);
-  }
-
-  /** After a monitor was entered in a JDK class that is documented as synchronized. */
-  @Hidden
-  public static void jdkMonitorEntered(Object monitor) {
-    try {
-      CallHooks.monitorEntered(monitor, lost);
-    } catch (StackOverflowError e) {
-      lost = new Object[] {monitor, lost}; // by no call: it may be thought to be held
-      throw e;
-    }
-  }
-
-  /** Before such a monitor is left. */
-  @Hidden
-  public static void jdkMonitorExiting(Object monitor) {
-    try {
-      CallHooks.monitorExiting(monitor);
-    } catch (StackOverflowError e) {
-      lost = new Object[] {monitor, lost}; // by no call
-    }
-  }
-
-  /** In place of {@link Object#wait(long)} in such a class. */
-  @Hidden
-  public static void jdkWait(Object monitor, long millis) throws InterruptedException {
-    CallHooks.monitorWait(monitor, millis);
-  }
-
-  /** In place of {@link Object#wait(long, int)} in such a class. */
-  @Hidden
-  public static void jdkWait(Object monitor, long millis, int nanos) throws InterruptedException {
-    CallHooks.monitorWait(monitor, millis, nanos);
-  }
-
-  /**
-   * Before a synchronized wrapper of the JDK passes a call on to the object that it wraps: the site
-   * where the program called the wrapper; 0 where it did not.
-   */
-  @Hidden
-  public static int stateSite(Object wrapper) {
-    return SynchronizedCalls.takeSite(wrapper);
-  }
-
-  /** In a synchronized method of the JDK, once it has its lock: what it does to an argument. */
-  @Hidden
-  public static void stateLocked(Object self, Object argument, int method) {
-    SynchronizedCalls.insideSynchronizedMethod(self, argument, method);
-  }
-
-  /** In a method of the JDK, once it has its lock: it reads elements of an array. */
-  @Hidden
-  public static void lockedRead(Object array, int from, int count, Object monitor) {
-    LockedArrays.read(array, from, count, monitor);
-  }
-
-  /** The same where it is going to write elements. */
-  @Hidden
-  public static void lockedBegun(Object array, int from, Object monitor) {
-    LockedArrays.begun(array, from, monitor);
-  }
-
-  /** In such a method, before it gives its lock back: how many it has written. */
-  @Hidden
-  public static void lockedEnded(int count, Object monitor, Object array) {
-    LockedArrays.ended(count, monitor, array);
-  }
-
-  /** The same where it returns the array, or another one. */
-  @Hidden
-  public static void lockedShown(Object result, Object monitor, Object array) {
-    LockedArrays.shown(result, monitor, array);
-  }
-
-  /** The same before a call that hands out an iterator, or its like, which no lock guards. */
-  @Hidden
-  public static void stateIterated(Object wrapper, Object receiver, int method) {
-    SynchronizedCalls.beforeUnlockedTraversal(wrapper, receiver, method);
   }
 }
