@@ -4,6 +4,7 @@ import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.AtomicValueHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
+import dev.redflag.runtime.hook.ClassInitHooks;
 import dev.redflag.runtime.hook.CloneHooks;
 import dev.redflag.runtime.hook.ElementHooks;
 import dev.redflag.runtime.hook.FieldHooks;
@@ -14,6 +15,7 @@ import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.hook.RangeHooks;
+import dev.redflag.runtime.hook.ReachabilityHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.hook.StaticHooks;
 import dev.redflag.runtime.hook.SyncHooks;
@@ -1156,28 +1158,28 @@ public final class Hook {
   /** At the end of a class initializer, normal or not. */
   @Hidden
   public static void initializerEnding(int classNumber) {
-    SyncHooks.initializerEnding(classNumber);
+    ClassInitHooks.initializerEnding(classNumber);
   }
 
   /** At the start of a static method or constructor of a class that has an initializer. */
   @Hidden
   @ForceInline
   public static void classUsed(int classNumber) {
-    SyncHooks.classUsed(classNumber);
+    ClassInitHooks.classUsed(classNumber);
   }
 
   /** The same, with the thread's state at hand. */
   @Hidden
   @ForceInline
   public static void classUsed(int classNumber, ThreadState thread) {
-    SyncHooks.classUsed(classNumber, thread);
+    ClassInitHooks.classUsed(classNumber, thread);
   }
 
   /** After a call that initialized a class, if it was asked to. */
   @Hidden
   public static void classInitialized(Object initialized, boolean asked) {
     if (asked) {
-      SyncHooks.classInitialized(initialized);
+      ClassInitHooks.classInitialized(initialized);
     }
   }
 
@@ -1186,19 +1188,19 @@ public final class Hook {
   /** At the end of a constructor of a class with a finalizer, perhaps within a subclass's. */
   @Hidden
   public static void constructed(Object object) {
-    SyncHooks.constructed(object);
+    ReachabilityHooks.afterConstructor(object);
   }
 
   /** At a reachability fence: what comes before it comes before what tells of the object's end. */
   @Hidden
   public static void reachable(Object object) {
-    SyncHooks.reachable(object);
+    ReachabilityHooks.atFence(object);
   }
 
   /** After the constructor of a reference with a queue. */
   @Hidden
   public static void referenceMade(Object reference, Object referent) {
-    SyncHooks.referenceMade(reference, referent);
+    ReachabilityHooks.afterReferenceCreation(reference, referent);
   }
 
   /** At the start of a finalizer. */

@@ -166,6 +166,8 @@ class BytecodeTest {
         .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
     assertThat(sizes("dev/redflag/runtime/hook/SyncHooks"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
+    assertThat(sizes("dev/redflag/runtime/hook/ClassInitHooks"))
+        .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
     assertThat(sizes("dev/redflag/runtime/thread/ThreadState"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
     assertThat(sizes("dev/redflag/runtime/thread/LazyRelease"))

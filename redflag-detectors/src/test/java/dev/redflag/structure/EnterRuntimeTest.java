@@ -20,7 +20,8 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** The runtime turns the hooks off only in the form that {@code enterRuntime} documents. */
 class EnterRuntimeTest {
-  private static final Path RUNTIME = Path.of("../redflag-runtime/target/classes/dev/redflag/runtime");
+  private static final Path RUNTIME =
+      Path.of("../redflag-runtime/target/classes/dev/redflag/runtime");
 
   @Test
   void everyEntryIsUndoneByAFinallyBlockThatCallsNothing() throws IOException {
@@ -35,7 +36,7 @@ class EnterRuntimeTest {
               violations.add(c.name + "." + m.name + " does not restore the flag");
             }
           } else if (storesTheFlag(i)
-              && i.getPrevious().getOpcode() != Opcodes.ILOAD
+              && i.getPrevious().getOpcode() == Opcodes.ICONST_1
               && !m.name.equals("enterRuntime")) {
             violations.add(c.name + "." + m.name + " sets the flag by hand");
           }

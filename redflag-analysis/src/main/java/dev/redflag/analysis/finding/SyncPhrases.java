@@ -1,6 +1,6 @@
 package dev.redflag.analysis.finding;
 
-import dev.redflag.runtime.thread.History;
+import dev.redflag.runtime.thread.LastSynchronization;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -14,20 +14,21 @@ public final class SyncPhrases {
 
   /** Returns what the thread released after its access, or null. */
   public static @Nullable String releasedSince(FindingAccess access) {
-    return after(access, History.PUBLISHED_SINCE, "has since published that access by ");
+    return after(
+        access, LastSynchronization.PUBLISHED_SINCE, "has since published that access by ");
   }
 
   /** Returns what the thread last released before its access, if it released nothing after it. */
   public static @Nullable String releasedBefore(FindingAccess access) {
     return after(
         access,
-        History.PUBLISHED_BEFORE,
+        LastSynchronization.PUBLISHED_BEFORE,
         "has not published that access; before it, it last published by ");
   }
 
   /** Returns what the thread last acquired before its access, or null. */
   public static @Nullable String acquired(FindingAccess access) {
-    return after(access, History.LEARNED, "last learned of other threads by ");
+    return after(access, LastSynchronization.LEARNED, "last learned of other threads by ");
   }
 
   private static @Nullable String after(FindingAccess access, String... beginnings) {

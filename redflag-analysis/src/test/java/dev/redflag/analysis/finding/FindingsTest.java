@@ -6,7 +6,7 @@ import dev.redflag.analysis.Samples;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.site.Site;
-import dev.redflag.runtime.thread.History;
+import dev.redflag.runtime.thread.LastSynchronization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -178,8 +178,8 @@ class FindingsTest {
 
   @Test
   void farApartRanksBeforeClose() {
-    Finding close = published("a.B.f", History.PUBLISHED_BEFORE + "the lock L");
-    Finding apart = published("a.B.g", History.PUBLISHED_SINCE + "the lock L");
+    Finding close = published("a.B.f", LastSynchronization.PUBLISHED_BEFORE + "the lock L");
+    Finding apart = published("a.B.g", LastSynchronization.PUBLISHED_SINCE + "the lock L");
     assertThat(Score.of(apart).parts()).contains(new Score.Part("far-apart", 7));
     assertThat(Findings.merge(List.of(close, apart)))
         .extracting(Finding::variable)

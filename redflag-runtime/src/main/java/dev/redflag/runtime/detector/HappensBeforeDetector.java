@@ -34,7 +34,7 @@ public abstract class HappensBeforeDetector extends Detector {
       t.acquireClock(object.sharedClock);
     }
     if (t.clock != before) {
-      t.history.learned(object, kind);
+      t.history.lastSync.recordAcquire(object, kind);
     }
   }
 
@@ -51,7 +51,7 @@ public abstract class HappensBeforeDetector extends Detector {
     if (!t.reopen(lock)) {
       return false;
     }
-    t.history.reopened(Epoch.clock(t.since()));
+    t.history.lastSync.recordResume(Epoch.clock(t.since()));
     return true;
   }
 
@@ -60,7 +60,7 @@ public abstract class HappensBeforeDetector extends Detector {
     if (lock.retractable || lock.watched || !t.owe(lock)) {
       return false;
     }
-    t.history.published(lock, EdgeKind.EXCLUSIVE_LOCK, Epoch.clock(t.epoch));
+    t.history.lastSync.recordRelease(lock, EdgeKind.EXCLUSIVE_LOCK, Epoch.clock(t.epoch));
     return true;
   }
 
@@ -82,7 +82,7 @@ public abstract class HappensBeforeDetector extends Detector {
     if (kind != EdgeKind.SHARED_LOCK && object.clock == released && !object.retractable) {
       return; // published already
     }
-    t.history.published(object, kind, Epoch.clock(t.epoch));
+    t.history.lastSync.recordRelease(object, kind, Epoch.clock(t.epoch));
     boolean locked = t.writing == object; // the write of an atomic variable, see CellHooks
     if (!locked) {
       object.lock();

@@ -60,7 +60,7 @@ public final class FirstWriteHooks {
   @ForceInline
   private static long recordWrite(Object object, ThreadState t, int site) {
     t.epochUsed = true;
-    if (t.history.wants(site) || (AIMING && Stacks.isAimed(site))) {
+    if (t.history.sampler.wants(site) || (AIMING && Stacks.isAimed(site))) {
       remember(object, t, site);
     }
     return Epoch.at(t.epoch, site);

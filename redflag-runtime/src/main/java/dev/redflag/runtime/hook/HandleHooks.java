@@ -1,6 +1,5 @@
 package dev.redflag.runtime.hook;
 
-import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.AccessModes;
@@ -11,15 +10,11 @@ import dev.redflag.runtime.handle.HandleTargets;
 import dev.redflag.runtime.handle.SegmentAddress;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.site.Binding;
-import dev.redflag.runtime.site.Site;
-import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.Cells;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
-import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.invoke.MethodHandle;
@@ -45,9 +40,6 @@ public final class HandleHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
       DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
-
-  /** Whether the detector tells atomic accesses from plain ones by itself. */
-  private static final boolean APART = ON && DETECTOR.capabilities().separatesAtomics();
 
   private HandleHooks() {}
 
@@ -134,7 +126,8 @@ public final class HandleHooks {
       }
       return; // checked when it is known what it did
     }
-    check(t, place, target, index, mode, write, site); // before it releases: as what it releases
+    HandleChecks.check(
+        t, place, target, index, mode, write, site); // before it releases: as what it releases
     release(t, place, target, index, mode);
   }
 
@@ -269,7 +262,7 @@ public final class HandleHooks {
     if (place.kind == HandleTarget.Kind.STATIC
         && place.field.declaring != null
         && place.field.declaring.needsInitialization()) {
-      SyncHooks.classUsed(place.field.declaring.number);
+      ClassInitHooks.classUsed(place.field.declaring.number);
     }
     if (read && (mode & AccessModes.ACQUIRE) != 0) {
       if (locked != null) {
@@ -279,7 +272,7 @@ public final class HandleHooks {
       }
     }
     if (isCheckedAfter(handle, place, target, mode)) {
-      check(t, place, target, index, mode, write && wrote, site);
+      HandleChecks.check(t, place, target, index, mode, write && wrote, site);
       if (!wrote) {
         return;
       }
@@ -325,7 +318,7 @@ public final class HandleHooks {
    */
   public static void made(Object handle) {
     ThreadState t = Threads.current();
-    if (!APART || t.inRuntime || handle == null) {
+    if (!HandleChecks.SEPARATES_ATOMICS || t.inRuntime || handle == null) {
       return;
     }
     boolean outer = t.enterRuntime();
@@ -422,83 +415,5 @@ public final class HandleHooks {
       return null;
     }
     return make ? Cells.get(owner, (int) index) : Cells.find(owner, (int) index);
-  }
-
-  // ---- races ------------------------------------------------------------------------------------
-
-  @DontInline
-  private static void check(
-      ThreadState t,
-      HandleTarget place,
-      Object target,
-      long index,
-      int mode,
-      boolean write,
-      int call) {
-    Site site = Sites.site(call);
-    if (site == null || !site.checked()) {
-      return;
-    }
-    int number = (place.mode & AccessModes.ATOMIC) == 0 ? call : Sites.atomic(call);
-    HeldReads held = t.heldReads;
-    int heldBefore = held == null ? 0 : held.size();
-    switch (place.kind) {
-      case INSTANCE, STATIC -> {
-        boolean apart = isApart(mode);
-        if (place.field.slot == Slot.VOLATILE) {
-          if (VolatileChecks.races(t, place.field, target, number, write, apart)) {
-            Races.field(t, place.field, number, write);
-          }
-        } else if (AccessChecks.checkField(t, place.field, target, number, write, apart)
-            && (apart || !bothAtomic(t, mode))) {
-          Races.field(t, place.field, number, write);
-        }
-      }
-      case ELEMENT -> elements(t, target, index, 1, mode, write, number);
-      case OFFSET -> {
-        int count = HandleTargets.elements(target, mode >> AccessModes.WIDTH_SHIFT);
-        elements(t, target, HandleTargets.indexOf(target, index), count, mode, write, number);
-      }
-      case BYTES -> elements(t, target, index, place.bytes, mode, write, number);
-      case BUFFER -> {
-        Object memory = BufferAddress.memory(target);
-        if (memory instanceof byte[]) {
-          long from = BufferAddress.index(target, index);
-          elements(t, memory, from, place.bytes, mode, write, number);
-        }
-      }
-      case SEGMENT, UNKNOWN -> {}
-    }
-    if (held != null) {
-      held.describe(heldBefore, place);
-    }
-  }
-
-  private static void elements(
-      ThreadState t, Object array, long from, int count, int mode, boolean write, int number) {
-    if ((mode & AccessModes.ATOMIC) == 0 && from >= 0 && from <= Integer.MAX_VALUE - count) {
-      RangeHooks.run(array, (int) from, (int) from + count, t, number, write);
-      return;
-    }
-    boolean apart = isApart(mode);
-    for (long i = from; i < from + count; i++) {
-      if (i >= 0
-          && i <= Integer.MAX_VALUE
-          && AccessChecks.checkElement(t, array, (int) i, number, write, apart)
-          && (apart || !bothAtomic(t, mode))) {
-        Races.element(t, array, (int) i, number, write);
-      }
-    }
-  }
-
-  /** Whether an access is told as an atomic one. */
-  private static boolean isApart(int mode) {
-    return APART && (mode & AccessModes.ATOMIC) != 0;
-  }
-
-  /** Whether this access and the earlier one that the detector found are atomic both. */
-  private static boolean bothAtomic(ThreadState t, int mode) {
-    Site earlier = Sites.site(Epoch.site(t.prior.word));
-    return (mode & AccessModes.ATOMIC) != 0 && earlier != null && earlier.isAtomic();
   }
 }

@@ -46,7 +46,7 @@ public final class RangeHooks {
       if (t.footprints == null) {
         t.footprints = new Footprints();
       }
-      boolean known = used == 0 || SyncHooks.isKnownUse(t, used);
+      boolean known = used == 0 || ClassInitHooks.isKnownUse(t, used);
       return t.footprints.begin(t.epoch, known && !t.hasToldPresent() ? t.clock : null);
     } catch (Throwable error) {
       Faults.caught("start of a method", error);

@@ -102,7 +102,7 @@ public final class StaticHooks {
   @ForceInline
   private static boolean isRedundantStatic(ThreadState t, int site) {
     int used = SiteBindings.usedClass(site);
-    if (used == 0 || (used != SiteBindings.NO_CLASS && !SyncHooks.hasUsed(t, used))) {
+    if (used == 0 || (used != SiteBindings.NO_CLASS && !ClassInitHooks.hasUsed(t, used))) {
       return false;
     }
     long slot = SiteBindings.slot(site);

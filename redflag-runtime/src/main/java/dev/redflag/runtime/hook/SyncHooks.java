@@ -1,16 +1,10 @@
 package dev.redflag.runtime.hook;
 
-import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.jdk.sync.ReferenceSteps;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.ClassRecords;
-import dev.redflag.runtime.site.UnorderedUses;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
-import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
@@ -18,7 +12,7 @@ import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 
 /**
- * What happens at the program's own synchronization: monitors, waiting, class initialization.
+ * What happens at the program's monitors: entering, leaving, waiting and notifying.
  *
  * <p>The work at a monitor is never inlined into the program: at each {@code synchronized} it would
  * be many times the program's own code, which HotSpot then compiles late, or not at all.
@@ -269,210 +263,5 @@ public final class SyncHooks {
     } finally {
       waited();
     }
-  }
-
-  /**
-   * The current thread is at the end of a constructor: that, and the rest of a subclass's, comes
-   * before the finalizer (JLS 17.4.5).
-   */
-  public static void constructed(Object object) {
-    if (DETECTOR == null || object == null) {
-      return;
-    }
-    try {
-      ThreadState t = Threads.current();
-      if (!t.inRuntime) {
-        DETECTOR.releaseAhead(t, SyncTable.OBJECTS.get(object));
-      }
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("constructor", error);
-    }
-  }
-
-  /** What the current thread did comes before what tells that the object is unreachable. */
-  public static void reachable(Object object) {
-    if (DETECTOR == null || object == null) {
-      return;
-    }
-    try {
-      ThreadState t = Threads.current();
-      if (!t.inRuntime) {
-        DETECTOR.release(t, SyncTable.OBJECTS.get(object), EdgeKind.EDGE);
-      }
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("reachability fence", error);
-    }
-  }
-
-  /**
-   * The current thread made a reference with a queue. Who takes it from there comes after, and
-   * after who last saw to it that the referent was reachable.
-   */
-  public static void referenceMade(Object reference, Object referent) {
-    if (DETECTOR == null || referent == null) {
-      return;
-    }
-    try {
-      ThreadState t = Threads.current();
-      if (!t.inRuntime) {
-        DETECTOR.releaseAhead(t, SyncTable.OBJECTS.get(reference));
-        ReferenceSteps.watch(reference, referent);
-      }
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("reference", error);
-    }
-  }
-
-  /** The current thread is about to end a class initializer (JLS 12.4.2). */
-  public static void initializerEnding(int classNumber) {
-    if (!ON) {
-      return;
-    }
-    try {
-      ThreadState t = Threads.current();
-      ClassRecord record = ClassRecords.classRecord(classNumber);
-      DETECTOR.release(t, record.initialization, EdgeKind.EDGE);
-      record.initialised = true;
-      classUsedFirst(t, classNumber);
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("class initializer", error);
-    }
-  }
-
-  /** The current thread uses a class: what its initializer did happened before. */
-  @ForceInline
-  public static void classUsed(int classNumber) {
-    if (ON && !UnorderedUses.has(classNumber)) {
-      classUsed(classNumber, Threads.current());
-    }
-  }
-
-  /** The same, with the thread's state at hand. */
-  @ForceInline
-  public static void classUsed(int classNumber, ThreadState t) {
-    if (!hasUsed(t, classNumber)) {
-      classUsedFirst(t, classNumber);
-    }
-  }
-
-  /**
-   * Whether a use of a class by a thread tells it nothing new, now and later on. It is as if it had
-   * used the class then; where it tells something, as if it had not.
-   */
-  static boolean isKnownUse(ThreadState t, int classNumber) {
-    if (hasUsed(t, classNumber)) {
-      return true;
-    }
-    VectorClock before = t.clock;
-    classUsedFirst(t, classNumber);
-    if (t.clock == before) {
-      return hasUsed(t, classNumber);
-    }
-    t.clock = before;
-    if (hasUsed(t, classNumber)) {
-      t.initialised[classNumber >> 6] &= ~(1L << classNumber);
-    }
-    return false;
-  }
-
-  /** Whether a use of a class has nothing left to tell a thread. */
-  @ForceInline
-  static boolean hasUsed(ThreadState t, int classNumber) {
-    if (!ON || UnorderedUses.has(classNumber)) {
-      return true;
-    }
-    long[] seen = t.initialised;
-    int word = classNumber >> 6;
-    return word < seen.length && (seen[word] >>> classNumber & 1) != 0;
-  }
-
-  /** The current thread found a class initialized: as if it had used it. */
-  public static void classInitialized(Object initialized) {
-    if (!ON || !(initialized instanceof Class<?> c)) {
-      return;
-    }
-    try {
-      ClassRecord record = ClassRecords.classRecord(c);
-      if (record != null && record.needsInitialization()) {
-        classUsed(record.number);
-      }
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("class initialized by name", error);
-    }
-  }
-
-  @DontInline
-  private static void classUsedFirst(ThreadState t, int classNumber) {
-    try {
-      if (t.inRuntime) {
-        return;
-      }
-      ClassRecord record = ClassRecords.classRecord(classNumber);
-      boolean known = acquireInitializer(t, record);
-      if (record.inheritsInitializers) {
-        Class<?> used = Class.forName(record.name, false, record.loader());
-        if (UnorderedUses.find(record, used)) {
-          return;
-        }
-        known &= acquireInherited(t, used.getSuperclass(), used.getInterfaces());
-      }
-      if (known) {
-        markUsed(t, classNumber);
-      }
-    } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caught("class use", error);
-    }
-  }
-
-  /**
-   * Acquires the end of a class's own initializer, if it has one.
-   *
-   * @return false while that is under way, in this thread: any other would wait for it
-   */
-  private static boolean acquireInitializer(ThreadState t, ClassRecord record) {
-    if (!record.hasInitializer) {
-      return true;
-    }
-    if (record.initialised) {
-      DETECTOR.acquire(t, record.initialization, EdgeKind.EDGE);
-    }
-    return record.initialised;
-  }
-
-  /** The same for all that was initialized with a class (JLS 12.4.2, step 7). */
-  private static boolean acquireInherited(
-      ThreadState t, Class<?> superclass, Class<?>[] interfaces) {
-    boolean known = true;
-    if (superclass != null) {
-      ClassRecord record = ClassRecords.classRecord(superclass);
-      if (record != null) {
-        known = acquireInitializer(t, record);
-      }
-      known &= acquireInherited(t, superclass.getSuperclass(), superclass.getInterfaces());
-    }
-    for (Class<?> i : interfaces) {
-      ClassRecord record = ClassRecords.classRecord(i);
-      if (record != null && record.hasDefaultMethods) {
-        known &= acquireInitializer(t, record);
-      }
-      known &= acquireInherited(t, null, i.getInterfaces());
-    }
-    return known;
-  }
-
-  private static void markUsed(ThreadState t, int classNumber) {
-    int word = classNumber >> 6;
-    if (word >= t.initialised.length) {
-      long[] longer = new long[Math.max(word + 1, t.initialised.length << 1)];
-      System.arraycopy(t.initialised, 0, longer, 0, t.initialised.length);
-      t.initialised = longer;
-    }
-    t.initialised[word] |= 1L << classNumber;
   }
 }

@@ -139,7 +139,7 @@ final class VolatileHooks {
       }
       ClassRecord declaring = b.declaring;
       if (declaring != null && declaring.needsInitialization()) {
-        SyncHooks.classUsed(declaring.number);
+        ClassInitHooks.classUsed(declaring.number);
       }
       if (b.slot > 0) {
         if (write) {

@@ -11,10 +11,10 @@ import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.thread.Histories;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.Attribution;
 import java.util.ArrayList;
@@ -424,7 +424,7 @@ public final class Races {
         whole,
         Stacks.locks(t),
         operation(site),
-        t.prior.proved ? t.history.learned() : null,
+        t.prior.proved ? t.history.lastSync.describeAcquire() : null,
         seen.value(),
         seen.replaced());
   }
@@ -432,7 +432,7 @@ public final class Races {
   private static AccessRecord earlier(PriorAccess prior, Object holder, int index) {
     int number = Epoch.site(prior.word);
     Site site = Sites.site(number);
-    History history = Threads.history(prior.word);
+    History history = Histories.find(prior.word);
     History.Entry entry = history == null ? null : history.find(prior.word);
     StackTraceElement[] stack = inTime(site, index, entry);
     boolean whole = stack != null;
@@ -454,7 +454,7 @@ public final class Races {
         whole,
         whole ? entry.locks : null,
         operation(number),
-        prior.proved && history != null ? history.published(prior.word) : null,
+        prior.proved && history != null ? history.lastSync.describeRelease(prior.word) : null,
         seen.value(),
         seen.replaced());
   }
@@ -476,7 +476,7 @@ public final class Races {
 
   /** The test that the thread of the earlier access worked for; null if that is not known. */
   private static Work earlierWork(PriorAccess prior) {
-    History history = Threads.history(prior.word);
+    History history = Histories.find(prior.word);
     if (history == null) {
       return null;
     }

@@ -7,6 +7,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.LocksHeld;
+import dev.redflag.runtime.thread.StackSampler;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -42,7 +43,7 @@ public final class Stacks {
   static {
     if (aims != null) {
       watching = true;
-      History.tellPasses();
+      StackSampler.separateAllExecutions();
     }
   }
 
@@ -53,7 +54,7 @@ public final class Stacks {
   public static void remember(ThreadState t, int site) {
     if (watching && mayBeWatched(site) && isWatched(site)) {
       take(t, site, true);
-    } else if (t.history.wants(site)) {
+    } else if (t.history.sampler.wants(site)) {
       take(t, site, false);
     }
   }
@@ -70,7 +71,7 @@ public final class Stacks {
     }
     History history = t.history;
     long start = System.nanoTime();
-    if (!atAnyCost && !history.affords(start)) {
+    if (!atAnyCost && !history.sampler.affords(start)) {
       skipped++;
       return;
     }
@@ -83,7 +84,7 @@ public final class Stacks {
       t.inRuntime = false;
     }
     if (!atAnyCost) {
-      history.spent(System.nanoTime() - start);
+      history.sampler.charge(System.nanoTime() - start);
     }
   }
 
@@ -150,7 +151,7 @@ public final class Stacks {
   private static synchronized void watch(int site, byte how) {
     watching = true;
     if (how != NEVER) {
-      History.tellSomePasses();
+      StackSampler.separateSomeExecutions();
     }
     byte[] w = watched;
     if (site >= w.length) {

@@ -1,11 +1,6 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.sync.EdgeKind;
-import dev.redflag.runtime.sync.SyncObject;
-import jdk.internal.vm.annotation.DontInline;
-import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * What is kept of a thread for reports, beyond its life: its name, where it was started, and the
@@ -17,30 +12,6 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class History {
   /** Entries kept of one thread; the oldest is overwritten. */
   public static final int CAPACITY = HistorySize.entries();
-
-  /** Nanoseconds that a thread may spend on call chains without regard to its age. */
-  private static final long FREE_NANOS = 30_000_000;
-
-  /** Then it may spend one part in that many of its time. */
-  private static final int SHARE = HistorySize.share();
-
-  private static final int DOUBLINGS = HistorySize.doublings();
-
-  /**
-   * Whether a pass through a site is to be told from the one before, for the sake of its call
-   * chain. Set before the first such pass, never taken back; who does not see it yet tells one
-   * less.
-   */
-  private static boolean tellsPasses = DOUBLINGS > 0;
-
-  /** Passes that a thread tells apart after a race has lacked a call chain. */
-  public static final int PASSES_ASKED = 1 << 10;
-
-  /** How often that was. Written and read racily: who sees it late tells later passes. */
-  private static int asked;
-
-  private static final int INITIAL_SEEN = 16;
-  private static final int MAX_SEEN = 1024;
 
   /** The thread's name when it was last looked at. */
   public volatile String threadName;
@@ -57,7 +28,7 @@ public final class History {
    */
   public Work work;
 
-  /** The test for which {@link #seen} counts. Owned by the thread. */
+  /** The test for which {@link #sampler} counts. Owned by the thread. */
   private TestCase lastTest;
 
   /** Where the thread was started; null where that was not seen. */
@@ -67,59 +38,11 @@ public final class History {
   private int cursor;
   private int added;
 
-  /**
-   * Per slot a site (high 32 bits) and how many of its meetings pass until one is kept (low 32
-   * bits). Owned by the thread.
-   */
-  private long[] seen = NOTHING_SEEN;
+  /** Decides which accesses are remembered. */
+  public final StackSampler sampler = new StackSampler();
 
-  private static final long[] NOTHING_SEEN = {0};
-
-  /** Per slot which meeting of its site is kept next; null where there was none yet. */
-  private int[] kept;
-
-  private int displaced;
-
-  /**
-   * What {@link #asked} was when the thread last looked, and the passes left of that. Owned by the
-   * thread.
-   */
-  private int answered;
-
-  private int passesLeft;
-
-  /** When the first call chain was taken, and what all took so far. Owned by the thread. */
-  private long since;
-
-  private long spent;
-
-  /**
-   * By what the thread last learned of other threads, and by what it last published its own past.
-   * Written by the thread; another one that reads them for a report may see two that do not belong
-   * together, which spoils a word of explanation and nothing else.
-   */
-  private SyncObject learnedFrom;
-
-  private EdgeKind learnedBy;
-
-  private SyncObject publishedTo;
-
-  private EdgeKind publishedBy;
-
-  /** All accesses of a lesser clock are published. */
-  private int publishedClock;
-
-  private static final long PUBLISHED_TO = Memory.offset(History.class, "publishedTo");
-
-  /** Begins what {@link #learned} says where the thread learned of others. */
-  public static final String LEARNED = "last synchronized with another thread through ";
-
-  /** Begins what {@link #published} says where the access was published. */
-  public static final String PUBLISHED_SINCE = "has since released ";
-
-  /** Begins what {@link #published} says where only what was before the access was published. */
-  public static final String PUBLISHED_BEFORE =
-      "has released nothing since that access; before it, it last released ";
+  /** The thread's last acquire and last release. */
+  public final LastSynchronization lastSync = new LastSynchronization();
 
   /** One remembered access: its word (epoch and site), the call chain, and the locks held. */
   public static final class Entry {
@@ -208,80 +131,14 @@ public final class History {
 
   /** The thread has ended: what only it needs goes. */
   void ended() {
-    seen = NOTHING_SEEN;
-    kept = null;
-    learnedFrom = null; // a clock that nobody needs
-    Memory.U.putReferenceRelease(this, PUBLISHED_TO, null);
+    sampler.forgetSites();
+    lastSync.dropObjects();
     Entry[] ring = entries;
     if (ring != null && cursor < ring.length) {
       Entry[] shorter = new Entry[cursor];
       System.arraycopy(ring, 0, shorter, 0, cursor);
       entries = shorter;
     }
-  }
-
-  // ---- synchronization, by the owner -----------------------------------------------------------
-
-  /** An acquire told the thread something new. */
-  public void learned(SyncObject from, EdgeKind kind) {
-    learnedFrom = from;
-    learnedBy = kind;
-  }
-
-  /** A release published what the thread did before this clock. */
-  public void published(SyncObject to, EdgeKind kind, int clock) {
-    if (publishedBy != kind) {
-      publishedBy = kind;
-    }
-    publishedClock = clock;
-    if (publishedTo != to) {
-      Memory.U.putReferenceRelease(this, PUBLISHED_TO, to);
-    }
-  }
-
-  /** What was published last does not tell of this clock after all. */
-  public void reopened(int clock) {
-    publishedClock = clock;
-  }
-
-  /** In words, by what the thread last learned of other threads. Called by the owner. */
-  public String learned() {
-    return learnedBy == null
-        ? "has not synchronized with another thread since it started"
-        : LEARNED + Synchronization.named(learnedBy, learnedFrom);
-  }
-
-  /** In words, by what the thread last published its past, and whether an access was in it. */
-  public String published(long word) {
-    EdgeKind kind = publishedBy;
-    if (kind == null) {
-      return "has released nothing";
-    }
-    String by = Synchronization.named(kind, publishedTo);
-    return publishedClock > Epoch.clock(word) ? PUBLISHED_SINCE + by : PUBLISHED_BEFORE + by;
-  }
-
-  /** From now on passes through a site are told apart, as far as a new epoch can do that. */
-  public static void tellPasses() {
-    tellsPasses = true;
-  }
-
-  /** They are for a while: each thread tells its next {@value #PASSES_ASKED}. */
-  public static void tellSomePasses() {
-    asked++; // a lost count of two at once does not matter
-  }
-
-  /** Whether the present pass is told apart; counts it. Called by the owner only. */
-  public boolean tellsPass() {
-    if (answered != asked) {
-      answered = asked;
-      passesLeft = PASSES_ASKED;
-    }
-    if (passesLeft == 0) {
-      return tellsPasses;
-    }
-    passesLeft--;
-    return true;
   }
 
   /** Drops the call chains; the name stays. */
@@ -297,95 +154,11 @@ public final class History {
     work = next;
     if (next != null && next.test() != lastTest) {
       lastTest = next.test();
-      seen = NOTHING_SEEN;
-      kept = null;
+      sampler.forgetSites();
     }
   }
 
   // ---- remembering, by the owner ----------------------------------------------------------------
-
-  /**
-   * Whether the call chain of an access at this site should be kept now: at its first, second,
-   * fourth, eighth … meeting in this thread, and at more of them in a larger history. Called by the
-   * owner only.
-   */
-  @ForceInline
-  public boolean wants(int site) {
-    long[] s = seen;
-    int i = site & s.length - 1;
-    long there = s[i];
-    if (there >>> 32 == site && (int) there != 0) {
-      s[i] = there - 1;
-      return false;
-    }
-    return meet(site);
-  }
-
-  /** A meeting that is kept, or of a site that is new or was displaced by another since. */
-  @DontInline
-  private boolean meet(int site) {
-    if (kept == null) {
-      seen = new long[INITIAL_SEEN];
-      kept = new int[INITIAL_SEEN];
-    }
-    int i = site & seen.length - 1;
-    long there = seen[i];
-    boolean displaces = there != 0 && there >>> 32 != site;
-    if (displaces && seen.length < MAX_SEEN) {
-      if (++displaced > seen.length >> 2) {
-        displaced = 0;
-        grow();
-        i = site & seen.length - 1;
-      }
-      kept[i] = 1;
-      there = 0;
-    } else if (there == 0) {
-      kept[i] = 1;
-    }
-    int left = (int) there;
-    if (left == 0) { // met so often as was to be kept
-      int step = step(kept[i], DOUBLINGS);
-      kept[i] = kept[i] + step < 0 ? Integer.MAX_VALUE : kept[i] + step;
-      left = step;
-    } // else in a full table: those of all sites that meet in this slot are counted together
-    seen[i] = (long) site << 32 | left - 1;
-    return (int) there == 0;
-  }
-
-  /**
-   * How many meetings after that one the next is kept: so many are from one power of two to the
-   * next.
-   */
-  private static int step(int times, int doublings) {
-    return Math.max(1, Integer.highestOneBit(times) >>> doublings);
-  }
-
-  private void grow() {
-    long[] larger = new long[seen.length << 1];
-    int[] next = new int[larger.length];
-    for (int i = 0; i < seen.length; i++) {
-      int to = (int) (seen[i] >>> 32) & larger.length - 1;
-      if (seen[i] != 0) {
-        larger[to] = seen[i];
-        next[to] = kept[i];
-      }
-    }
-    seen = larger;
-    kept = next;
-  }
-
-  /** Whether the thread has time for another call chain. Called by the owner only. */
-  public boolean affords(long now) {
-    if (since == 0) {
-      since = now;
-    }
-    return spent < FREE_NANOS + (now - since) / SHARE;
-  }
-
-  /** Notes what a call chain took. Called by the owner only. */
-  public void spent(long nanos) {
-    spent += nanos;
-  }
 
   /** Remembers an access. Called by the owner only. */
   public void add(long epoch, int site, CallChain chain, String[] locks) {

@@ -91,7 +91,7 @@ final class LazyRelease {
     if (!resumable || lastReleased != lock || lock.owedBy() != t.serial || t.sharesNumber) {
       return false;
     }
-    if (t.history.tellsPass()) {
+    if (t.history.sampler.separatesExecution()) {
       return false;
     }
     lock.forgive();

@@ -66,17 +66,6 @@ public final class Threads {
 
   private static final NumberPool NUMBERS = new NumberPool(Epoch.MAX_THREAD);
 
-  /** Histories by thread number, beyond the life of the thread; replaced when full. */
-  private static volatile History[] histories = new History[64];
-
-  /** Ended threads of which call chains are kept. */
-  private static final int ENDED_KEPT = 1 << 12;
-
-  /** Histories of the last threads that ended, a ring; guarded by the lock. */
-  private static final History[] ENDED_HISTORIES = new History[ENDED_KEPT];
-
-  private static int lastEnded;
-
   private static volatile ThreadObserver observer;
   private static volatile int living;
   private static volatile long seen;
@@ -232,21 +221,11 @@ public final class Threads {
             state.number,
             state.epochUsed ? Epoch.clock(state.epoch) : Epoch.clock(state.epoch) - 1);
         state.name();
-        noteEnded(state.history);
+        Histories.retire(state.history);
       }
     } finally {
       unlock();
     }
-  }
-
-  /** Trims what is kept of an ended thread; of all but the last of them no call chains are kept. */
-  private static void noteEnded(History history) {
-    history.ended();
-    int i = lastEnded++ & ENDED_KEPT - 1;
-    if (ENDED_HISTORIES[i] != null) {
-      ENDED_HISTORIES[i].forget();
-    }
-    ENDED_HISTORIES[i] = history;
   }
 
   @ReservedStackAccess
@@ -333,35 +312,7 @@ public final class Threads {
     s.number = NUMBERS.number;
     s.sharesNumber = NUMBERS.isShared;
     s.begin(Epoch.of(NUMBERS.number, NUMBERS.clock));
-    s.history = keep(s.history, NUMBERS.number, NUMBERS.clock);
-  }
-
-  /** Enters the history of the thread that has the number from now on. */
-  private static History keep(History of, int number, int firstClock) {
-    History[] h = histories;
-    if (number >= h.length) {
-      History[] longer = new History[Math.max(h.length << 1, number + 1)];
-      System.arraycopy(h, 0, longer, 0, h.length);
-      histories = h = longer;
-    }
-    History before = h[number];
-    History made =
-        of.renewed(firstClock, before == null || before.previous == null ? before : before.cut());
-    h[number] = made;
-    return made;
-  }
-
-  /**
-   * What is kept of the thread that made the access of {@code word}; null where it is forgotten.
-   */
-  public static History history(long word) {
-    History[] all = histories;
-    int number = Epoch.thread(word);
-    History h = number < all.length ? all[number] : null;
-    while (h != null && h.firstClock > Epoch.clock(word)) {
-      h = h.previous;
-    }
-    return h;
+    s.history = Histories.register(s.history, NUMBERS.number, NUMBERS.clock);
   }
 
   // ---- counters ---------------------------------------------------------------------------------

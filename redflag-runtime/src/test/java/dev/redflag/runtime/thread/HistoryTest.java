@@ -31,11 +31,11 @@ class HistoryTest {
   void tellsPassesForAWhileEachTimeItIsAsked() {
     History history = history();
     for (int time = 0; time < 2; time++) {
-      History.tellSomePasses();
-      for (int i = 0; i < History.PASSES_ASKED; i++) {
-        assertThat(history.tellsPass()).isTrue();
+      StackSampler.separateSomeExecutions();
+      for (int i = 0; i < StackSampler.EXECUTIONS_PER_REQUEST; i++) {
+        assertThat(history.sampler.separatesExecution()).isTrue();
       }
-      assertThat(history.tellsPass()).isFalse();
+      assertThat(history.sampler.separatesExecution()).isFalse();
     }
   }
 
@@ -79,7 +79,7 @@ class HistoryTest {
     History history = history();
     List<Integer> wanted = new ArrayList<>();
     for (int times = 1; times <= 100; times++) {
-      if (history.wants(77)) {
+      if (history.sampler.wants(77)) {
         wanted.add(times);
       }
     }
@@ -92,7 +92,7 @@ class HistoryTest {
     Random random = new Random(5);
     int wanted = 0;
     for (int i = 0; i < 100_000; i++) {
-      if (history.wants(1 + random.nextInt(200))) {
+      if (history.sampler.wants(1 + random.nextInt(200))) {
         wanted++;
       }
     }
@@ -103,11 +103,11 @@ class HistoryTest {
   void aThreadSpendsAShareOfItsTimeOnly() {
     History history = history();
     long second = 1_000_000_000;
-    assertThat(history.affords(second)).isTrue();
-    history.spent(second / 10);
-    assertThat(history.affords(second)).isFalse();
-    assertThat(history.affords(3 * second)).isFalse();
-    assertThat(history.affords(11 * second)).isTrue();
+    assertThat(history.sampler.affords(second)).isTrue();
+    history.sampler.charge(second / 10);
+    assertThat(history.sampler.affords(second)).isFalse();
+    assertThat(history.sampler.affords(3 * second)).isFalse();
+    assertThat(history.sampler.affords(11 * second)).isTrue();
   }
 
   @Test
@@ -181,21 +181,21 @@ class HistoryTest {
   void tellsTheLastSynchronization() {
     History history = history();
     long word = Epoch.at(Epoch.of(2, 7), 5);
-    assertThat(history.learned())
+    assertThat(history.lastSync.describeAcquire())
         .isEqualTo("has not synchronized with another thread since it started");
-    assertThat(history.published(word)).isEqualTo("has released nothing");
+    assertThat(history.lastSync.describeRelease(word)).isEqualTo("has released nothing");
 
     SyncObject lock = new SyncObject();
     lock.label = "a.Lock@1";
-    history.learned(lock, EdgeKind.EXCLUSIVE_LOCK);
-    assertThat(history.learned())
+    history.lastSync.recordAcquire(lock, EdgeKind.EXCLUSIVE_LOCK);
+    assertThat(history.lastSync.describeAcquire())
         .isEqualTo("last synchronized with another thread through the lock a.Lock@1");
-    history.published(lock, EdgeKind.SHARED_LOCK, 7);
-    assertThat(history.published(word))
+    history.lastSync.recordRelease(lock, EdgeKind.SHARED_LOCK, 7);
+    assertThat(history.lastSync.describeRelease(word))
         .isEqualTo(
             "has released nothing since that access; before it, it last released the shared lock a.Lock@1");
-    history.published(new SyncObject(), EdgeKind.VOLATILE, 8);
-    assertThat(history.published(word))
+    history.lastSync.recordRelease(new SyncObject(), EdgeKind.VOLATILE, 8);
+    assertThat(history.lastSync.describeRelease(word))
         .isEqualTo("has since released a volatile or atomic variable");
   }
 }

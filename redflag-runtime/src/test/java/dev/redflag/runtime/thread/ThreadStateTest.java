@@ -215,6 +215,6 @@ class ThreadStateTest {
     other.acquireClock(released);
     assertThat(other.knows(last)).isTrue();
     assertThat(other.knows(t.epoch)).isFalse();
-    assertThat(Threads.history(t.epoch).threadName).isEqualTo("old");
+    assertThat(Histories.find(t.epoch).threadName).isEqualTo("old");
   }
 }

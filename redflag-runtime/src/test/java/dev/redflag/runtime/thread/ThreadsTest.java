@@ -206,6 +206,6 @@ class ThreadsTest {
     long word = Epoch.at(child.epoch, 4);
     child.epochUsed = true;
     Threads.end(child);
-    assertThat(Threads.history(word).threadName).isEqualTo("worker-7");
+    assertThat(Histories.find(word).threadName).isEqualTo("worker-7");
   }
 }

@@ -64,7 +64,8 @@ public final class Stamps {
     if (innermost(t) == null || t.inRuntime) {
       return;
     }
-    boolean outer = t.enterRuntime(); // a call chain that were taken here would not be that of a read
+    boolean outer =
+        t.enterRuntime(); // a call chain that were taken here would not be that of a read
     try {
       for (Stamp s = innermost(t); s != null; s = s.outer) {
         if (s.keeper == site) {

@@ -1,0 +1,184 @@
+package dev.redflag.runtime.hook;
+
+import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.ClassRecords;
+import dev.redflag.runtime.site.UnorderedUses;
+import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The happens-before edge from the end of a class initializer to each use of the class (JLS
+ * 12.4.2). A thread acquires the edge once per class, and remembers that in a bit set.
+ */
+@NullMarked
+public final class ClassInitHooks {
+  private static final Detector DETECTOR = Detectors.installed();
+  private static final boolean ON =
+      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+
+  private ClassInitHooks() {}
+
+  /** Runs at the end of a class initializer. */
+  public static void initializerEnding(int classNumber) {
+    if (!ON) {
+      return;
+    }
+    try {
+      ThreadState t = Threads.current();
+      ClassRecord record = ClassRecords.classRecord(classNumber);
+      DETECTOR.release(t, record.initialization, EdgeKind.EDGE);
+      record.initialised = true;
+      recordFirstUse(t, classNumber);
+    } catch (Throwable error) {
+      Faults.lostOrder(error);
+      Faults.caught("class initializer", error);
+    }
+  }
+
+  /** Runs when the current thread uses a class. */
+  @ForceInline
+  public static void classUsed(int classNumber) {
+    if (ON && !UnorderedUses.has(classNumber)) {
+      classUsed(classNumber, Threads.current());
+    }
+  }
+
+  /** Runs when a thread uses a class, in a method that has the thread's state. */
+  @ForceInline
+  public static void classUsed(int classNumber, ThreadState t) {
+    if (!hasUsed(t, classNumber)) {
+      recordFirstUse(t, classNumber);
+    }
+  }
+
+  /** Runs after a call that initialized a class, which counts as a use of that class. */
+  public static void classInitialized(@Nullable Object initialized) {
+    if (!ON || !(initialized instanceof Class<?> c)) {
+      return;
+    }
+    try {
+      ClassRecord record = ClassRecords.classRecord(c);
+      if (record != null && record.needsInitialization()) {
+        classUsed(record.number);
+      }
+    } catch (Throwable error) {
+      Faults.lostOrder(error);
+      Faults.caught("class initialized by name", error);
+    }
+  }
+
+  /**
+   * Returns true if using the class cannot change the thread's clock, now or later. In that case
+   * the use is recorded. If it would change the clock, the thread is left as it was.
+   */
+  @SuppressWarnings("ReferenceEquality") // an acquire that adds nothing keeps the clock object
+  static boolean isKnownUse(ThreadState t, int classNumber) {
+    if (hasUsed(t, classNumber)) {
+      return true;
+    }
+    VectorClock before = t.clock;
+    recordFirstUse(t, classNumber);
+    if (t.clock == before) {
+      return hasUsed(t, classNumber);
+    }
+    t.clock = before;
+    if (hasUsed(t, classNumber)) {
+      t.initialised[classNumber >> 6] &= ~(1L << classNumber);
+    }
+    return false;
+  }
+
+  /** Returns true if the thread has nothing left to acquire when it uses the class. */
+  @ForceInline
+  static boolean hasUsed(ThreadState t, int classNumber) {
+    if (!ON || UnorderedUses.has(classNumber)) {
+      return true;
+    }
+    long[] used = t.initialised;
+    int word = classNumber >> 6;
+    return word < used.length && ((used[word] >>> classNumber) & 1) != 0;
+  }
+
+  @DontInline
+  private static void recordFirstUse(ThreadState t, int classNumber) {
+    try {
+      if (t.inRuntime) {
+        return;
+      }
+      ClassRecord record = ClassRecords.classRecord(classNumber);
+      boolean complete = acquireInitializer(t, record);
+      if (record.inheritsInitializers) {
+        Class<?> used = Class.forName(record.name, false, record.loader());
+        if (UnorderedUses.find(record, used)) {
+          return;
+        }
+        complete &= acquireInherited(t, used.getSuperclass(), used.getInterfaces());
+      }
+      if (complete) {
+        markUsed(t, classNumber);
+      }
+    } catch (Throwable error) {
+      Faults.lostOrder(error);
+      Faults.caught("class use", error);
+    }
+  }
+
+  /**
+   * Acquires the end of a class's own initializer, if it has one.
+   *
+   * @return false if the initializer is still running, which must be in this thread, because any
+   *     other thread would wait for it
+   */
+  private static boolean acquireInitializer(ThreadState t, ClassRecord record) {
+    if (!record.hasInitializer) {
+      return true;
+    }
+    if (record.initialised) {
+      DETECTOR.acquire(t, record.initialization, EdgeKind.EDGE);
+    }
+    return record.initialised;
+  }
+
+  /**
+   * Acquires the initializers of the supertypes that are initialized with a class (JLS 12.4.2, step
+   * 7). Returns false if one of them is still running.
+   */
+  private static boolean acquireInherited(
+      ThreadState t, @Nullable Class<?> superclass, Class<?>[] interfaces) {
+    boolean complete = true;
+    if (superclass != null) {
+      ClassRecord record = ClassRecords.classRecord(superclass);
+      if (record != null) {
+        complete = acquireInitializer(t, record);
+      }
+      complete &= acquireInherited(t, superclass.getSuperclass(), superclass.getInterfaces());
+    }
+    for (Class<?> i : interfaces) {
+      ClassRecord record = ClassRecords.classRecord(i);
+      if (record != null && record.hasDefaultMethods) {
+        complete &= acquireInitializer(t, record);
+      }
+      complete &= acquireInherited(t, null, i.getInterfaces());
+    }
+    return complete;
+  }
+
+  private static void markUsed(ThreadState t, int classNumber) {
+    int word = classNumber >> 6;
+    if (word >= t.initialised.length) {
+      long[] longer = new long[Math.max(word + 1, t.initialised.length << 1)];
+      System.arraycopy(t.initialised, 0, longer, 0, t.initialised.length);
+      t.initialised = longer;
+    }
+    t.initialised[word] |= 1L << classNumber;
+  }
+}

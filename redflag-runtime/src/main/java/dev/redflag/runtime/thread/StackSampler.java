@@ -1,0 +1,167 @@
+package dev.redflag.runtime.thread;
+
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which accesses of a thread get their stack traces recorded in its {@link History}. Stack
+ * traces are expensive, so each site is sampled with exponential backoff, within a time budget.
+ * Only the thread itself uses its sampler.
+ */
+@NullMarked
+public final class StackSampler {
+  /** The number of executions that each thread separates after {@link #separateSomeExecutions}. */
+  public static final int EXECUTIONS_PER_REQUEST = 1 << 10;
+
+  /** The time that a thread may spend on stack traces regardless of its age. */
+  private static final long FREE_NANOS = 30_000_000;
+
+  /** Beyond {@link #FREE_NANOS}, a thread may spend 1/SHARE of its time. */
+  private static final int SHARE = HistorySize.share();
+
+  /** A site gets 2^DOUBLINGS samples between two powers of two of its execution count. */
+  private static final int DOUBLINGS = HistorySize.doublings();
+
+  private static final int INITIAL_SLOTS = 16;
+  private static final int MAX_SLOTS = 1024;
+  private static final long[] NO_SITES = {0};
+
+  /** Never reset. A thread that sees the write late separates fewer executions. */
+  private static boolean separatesAlways = DOUBLINGS > 0;
+
+  /** Counts the requests. Accessed racily: a thread that sees one late answers it later. */
+  private static int requests;
+
+  /** Per slot, a site (high 32 bits) and its executions until the next sample (low 32 bits). */
+  private long[] countdowns = NO_SITES;
+
+  /** Per slot, the number of the execution that is sampled next. Null before the first sample. */
+  private int @Nullable [] nextSamples;
+
+  /** The number of sites that were evicted from their slots since the table last grew. */
+  private int evictions;
+
+  /** The value of {@link #requests} that the thread saw last. */
+  private int requestsSeen;
+
+  private int executionsLeft;
+
+  /** The time of the first stack trace, or 0. */
+  private long startNanos;
+
+  private long spentNanos;
+
+  StackSampler() {}
+
+  /**
+   * Counts an execution of a site, and returns true if its stack trace should be recorded. That is
+   * so for executions 1, 2, 4, 8 and so on, and for more of them if the history is larger.
+   */
+  @ForceInline
+  public boolean wants(int site) {
+    long[] slots = countdowns;
+    int i = site & (slots.length - 1);
+    long slot = slots[i];
+    if ((slot >>> 32) == site && (int) slot != 0) {
+      slots[i] = slot - 1;
+      return false;
+    }
+    return wantsSlow(site);
+  }
+
+  /** Handles a site whose countdown has ended, or that is new or was evicted. */
+  @DontInline
+  private boolean wantsSlow(int site) {
+    int[] next = nextSamples;
+    if (next == null) {
+      countdowns = new long[INITIAL_SLOTS];
+      next = new int[INITIAL_SLOTS];
+      nextSamples = next;
+    }
+    int i = site & (countdowns.length - 1);
+    long slot = countdowns[i];
+    boolean collides = slot != 0 && (slot >>> 32) != site;
+    if (collides && countdowns.length < MAX_SLOTS) {
+      if (++evictions > (countdowns.length >> 2)) {
+        evictions = 0;
+        next = grow(next);
+        i = site & (countdowns.length - 1);
+      }
+      next[i] = 1;
+      slot = 0;
+    } else if (slot == 0) {
+      next[i] = 1;
+    }
+    // In a table of the maximum size, the sites that collide in a slot share its countdown.
+    int left = (int) slot;
+    if (left == 0) {
+      left = Math.max(1, Integer.highestOneBit(next[i]) >>> DOUBLINGS);
+      next[i] = next[i] + left < 0 ? Integer.MAX_VALUE : next[i] + left;
+    }
+    countdowns[i] = ((long) site << 32) | (left - 1);
+    return (int) slot == 0;
+  }
+
+  /** Doubles the table, and returns the new {@link #nextSamples}. */
+  private int[] grow(int[] next) {
+    long[] largerCountdowns = new long[countdowns.length << 1];
+    int[] largerNext = new int[largerCountdowns.length];
+    for (int i = 0; i < countdowns.length; i++) {
+      if (countdowns[i] != 0) {
+        int to = (int) (countdowns[i] >>> 32) & (largerCountdowns.length - 1);
+        largerCountdowns[to] = countdowns[i];
+        largerNext[to] = next[i];
+      }
+    }
+    countdowns = largerCountdowns;
+    nextSamples = largerNext;
+    return largerNext;
+  }
+
+  /** Makes every site count as new, and frees the table. */
+  void forgetSites() {
+    countdowns = NO_SITES;
+    nextSamples = null;
+  }
+
+  /** Returns true if the thread's time budget allows another stack trace. */
+  public boolean affords(long nowNanos) {
+    if (startNanos == 0) {
+      startNanos = nowNanos;
+    }
+    return spentNanos < FREE_NANOS + (nowNanos - startNanos) / SHARE;
+  }
+
+  /** Charges the time that a stack trace took to the budget. */
+  public void charge(long nanos) {
+    spentNanos += nanos;
+  }
+
+  /**
+   * From now on, threads do not resume epochs ({@link LazyRelease}). Consecutive executions of a
+   * site then get separate epochs, so that each can have its own stack trace.
+   */
+  public static void separateAllExecutions() {
+    separatesAlways = true;
+  }
+
+  /** Asks each thread not to resume its next {@value #EXECUTIONS_PER_REQUEST} epochs. */
+  public static void separateSomeExecutions() {
+    requests++; // two concurrent requests may count as one
+  }
+
+  /** Counts an execution, and returns true if it must get an epoch of its own. */
+  public boolean separatesExecution() {
+    if (requestsSeen != requests) {
+      requestsSeen = requests;
+      executionsLeft = EXECUTIONS_PER_REQUEST;
+    }
+    if (executionsLeft == 0) {
+      return separatesAlways;
+    }
+    executionsLeft--;
+    return true;
+  }
+}
