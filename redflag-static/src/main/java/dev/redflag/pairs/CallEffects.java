@@ -7,6 +7,7 @@ import dev.redflag.pairs.code.JdkCalls;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.code.StateCalls;
 import dev.redflag.pairs.code.StateCalls.Effect;
+import dev.redflag.pairs.flow.EscapedTypes;
 import dev.redflag.pairs.flow.TypeFlow;
 import dev.redflag.runtime.handle.AccessModes;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class CallEffects {
   private final Map<MethodCode.Call, Map<String, Effect>> known = new HashMap<>();
   private final Map<MethodCode.Call, Map<String, Effect>> knownOnFresh = new HashMap<>();
 
-  CallEffects(ClassTable table, TypeFlow flow, TypeFlow.Escaped escaped) {
+  CallEffects(ClassTable table, TypeFlow flow, EscapedTypes escaped) {
     this.table = table;
     this.flow = flow;
     this.states = new StateCalls(table, flow.programTypes());

@@ -8,6 +8,7 @@ import dev.redflag.pairs.code.ClassTable;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.FieldCode;
 import dev.redflag.pairs.code.MethodCode;
+import dev.redflag.pairs.flow.EscapedTypes;
 import dev.redflag.pairs.flow.TypeFlow;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.text.Plural;
@@ -142,7 +143,7 @@ public final class StaticPairs {
       }
     }
     flow.solve();
-    TypeFlow.Escaped escaped = flow.escaped();
+    EscapedTypes escaped = flow.escaped();
     return new Result(
         new Pairs(main, groups(table, flow, escaped)),
         calls(flow),
@@ -170,7 +171,7 @@ public final class StaticPairs {
         || name.startsWith("com/sun/");
   }
 
-  private List<PairGroup> groups(ClassTable table, TypeFlow flow, TypeFlow.Escaped escaped) {
+  private List<PairGroup> groups(ClassTable table, TypeFlow flow, EscapedTypes escaped) {
     EntryLocks locks = trustsLocks ? new EntryLocks(table, flow) : null;
     CallEffects effects = new CallEffects(table, flow, escaped);
     Map<String, Set<PairSite>> byVariable = new TreeMap<>();
@@ -238,7 +239,7 @@ public final class StaticPairs {
   /** The variable that an access is to, where it may race; else null. */
   private static String variable(
       ClassTable table,
-      TypeFlow.Escaped escaped,
+      EscapedTypes escaped,
       CallEffects effects,
       MethodCode method,
       MethodCode.Access access) {
