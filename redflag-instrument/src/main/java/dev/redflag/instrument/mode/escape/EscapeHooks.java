@@ -1,0 +1,32 @@
+package dev.redflag.instrument.mode.escape;
+
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** Creates the calls of {@code EscapeHook}. */
+@NullMarked
+final class EscapeHooks {
+  private static final String OWNER = "java/redflag/EscapeHook";
+
+  private EscapeHooks() {}
+
+  static MethodInsnNode hook(String name, String descriptor) {
+    return new MethodInsnNode(Opcodes.INVOKESTATIC, OWNER, name, descriptor, false);
+  }
+
+  /** Returns the call that consumes a reference and marks its object as shared. */
+  static MethodInsnNode publish() {
+    return hook("publish", "(Ljava/lang/Object;)V");
+  }
+
+  /** Returns code that marks the object on top of the stack as shared, and leaves it there. */
+  static InsnList publishTop() {
+    InsnList code = new InsnList();
+    code.add(new InsnNode(Opcodes.DUP));
+    code.add(publish());
+    return code;
+  }
+}

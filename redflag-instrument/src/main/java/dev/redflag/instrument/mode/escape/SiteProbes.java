@@ -1,0 +1,209 @@
+package dev.redflag.instrument.mode.escape;
+
+import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
+
+import dev.redflag.runtime.site.SiteName;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Inserts the hooks that report whether the chosen sites of a class access shared objects. */
+@NullMarked
+final class SiteProbes {
+  /** An original instruction and its position. */
+  record Position(MethodNode method, AbstractInsnNode insn, int line, int index) {}
+
+  private final EscapeClass owner;
+  private final EscapeWeaver.Chosen chosen;
+  private final @Nullable Map<SiteName, Integer> counted;
+
+  /** The {@linkplain #lineKey lines} on which several overloads of a method have code. */
+  private final Set<String> ambiguousLines;
+
+  private @Nullable String sourceFile;
+  private int sitesFound;
+
+  SiteProbes(
+      ClassReader reader,
+      EscapeClass owner,
+      EscapeWeaver.Chosen chosen,
+      @Nullable Map<SiteName, Integer> counted) {
+    this.owner = owner;
+    this.chosen = chosen;
+    this.counted = counted;
+    this.ambiguousLines = hasChosenSites() ? findAmbiguousLines(reader) : Set.of();
+  }
+
+  void setSourceFile(@Nullable String file) {
+    sourceFile = file;
+  }
+
+  boolean hasChosenSites() {
+    return !chosen.numbers().isEmpty();
+  }
+
+  /** Returns how many chosen sites have been found so far. */
+  int sitesFound() {
+    return sitesFound;
+  }
+
+  /** Counts the executions of a field or array access, if counting is enabled. */
+  void countAccess(Position at, boolean write) {
+    count(at, write, 0);
+  }
+
+  /** Instruments a call or method reference, which can be both a read site and a write site. */
+  void weaveCall(Position at) {
+    count(at, false, null);
+    count(at, true, null);
+    probe(at, false, false);
+    probe(at, true, false);
+  }
+
+  /** Counts a site under its own number, or else under {@code fallback} if there is one. */
+  private void count(Position at, boolean write, @Nullable Integer fallback) {
+    Integer number = counted == null ? null : counted.getOrDefault(nameOf(at, write), fallback);
+    if (number != null) {
+      InsnList code = new InsnList();
+      code.add(new LdcInsnNode(number));
+      code.add(hook("counted", "(I)V"));
+      at.method.instructions.insertBefore(at.insn, code);
+    }
+  }
+
+  /**
+   * Instruments a site if it is chosen.
+   *
+   * @param neverShared whether the object is certain to be local, so that no hook is needed
+   */
+  void probe(Position at, boolean write, boolean neverShared) {
+    Integer number = hasChosenSites() ? chosen.numbers().get(nameOf(at, write)) : null;
+    if (number == null) {
+      return;
+    }
+    sitesFound++;
+    if (neverShared) {
+      return;
+    }
+    int opcode = at.insn.getOpcode();
+    if (opcode != Opcodes.GETFIELD && opcode != Opcodes.PUTFIELD) {
+      InsnList code = new InsnList();
+      code.add(new LdcInsnNode(number));
+      code.add(hook("reached", "(I)V"));
+      at.method.instructions.insertBefore(at.insn, code);
+      return;
+    }
+    FieldInsnNode access = (FieldInsnNode) at.insn;
+    if (owner.isMarkSufficient() && access.owner.equals(owner.name)) {
+      probeMark(at.method, access, number);
+    } else {
+      probeObject(at, access, number);
+    }
+  }
+
+  private void probeObject(Position at, FieldInsnNode access, int number) {
+    // An access in an overload may have the same number, but an object of another class.
+    boolean oneClass =
+        chosen.isOfOneClass() && !ambiguousLines.contains(lineKey(at.method.name, at.line));
+    boolean write = access.getOpcode() == Opcodes.PUTFIELD;
+    Type type = Type.getType(access.desc);
+    InsnList code = new InsnList();
+    if (write) {
+      code.add(new VarInsnNode(type.getOpcode(Opcodes.ISTORE), at.method.maxLocals)); // base
+    }
+    code.add(new InsnNode(Opcodes.DUP)); // base base
+    code.add(new LdcInsnNode(number));
+    code.add(hook(oneClass ? "look" : "access", "(Ljava/lang/Object;I)V")); // base
+    if (write) {
+      code.add(new VarInsnNode(type.getOpcode(Opcodes.ILOAD), at.method.maxLocals)); // base value
+    }
+    at.method.instructions.insertBefore(access, code);
+  }
+
+  /** Reads the mark after the access, so that a null reference fails with its original message. */
+  private void probeMark(MethodNode method, FieldInsnNode access, int number) {
+    Type type = Type.getType(access.desc);
+    InsnList before = new InsnList();
+    InsnList after = new InsnList();
+    if (access.getOpcode() == Opcodes.GETFIELD) {
+      before.add(new InsnNode(Opcodes.DUP)); // base base
+      if (type.getSize() == 1) { // base value
+        after.add(new InsnNode(Opcodes.SWAP)); // value base
+      } else {
+        after.add(new InsnNode(Opcodes.DUP2_X1)); // value base value
+        after.add(new InsnNode(Opcodes.POP2)); // value base
+      }
+    } else {
+      int free = method.maxLocals;
+      before.add(new VarInsnNode(type.getOpcode(Opcodes.ISTORE), free)); // base
+      before.add(new InsnNode(Opcodes.DUP)); // base base
+      before.add(new VarInsnNode(type.getOpcode(Opcodes.ILOAD), free)); // base base value
+    }
+    after.add(new FieldInsnNode(Opcodes.GETFIELD, owner.name, EscapeClass.MARK, "Z"));
+    after.add(new LdcInsnNode(number));
+    after.add(hook("met", "(ZI)V"));
+    method.instructions.insertBefore(access, before);
+    method.instructions.insert(access, after);
+  }
+
+  private SiteName nameOf(Position at, boolean write) {
+    return new SiteName(
+        owner.name.replace('/', '.'),
+        at.method.name,
+        sourceFile,
+        at.line,
+        SiteName.Kind.of(write),
+        at.index);
+  }
+
+  private static String lineKey(String method, int line) {
+    return method + ':' + line;
+  }
+
+  /** A site name omits parameter types, so accesses in overloads on one line may share a name. */
+  private static Set<String> findAmbiguousLines(ClassReader reader) {
+    Set<String> all = new HashSet<>();
+    Set<String> ambiguous = new HashSet<>();
+    reader.accept(
+        new ClassVisitor(Opcodes.ASM9) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            Set<String> own = new HashSet<>();
+            own.add(lineKey(name, -1)); // for code that has no line number
+            return new MethodVisitor(Opcodes.ASM9) {
+              @Override
+              public void visitLineNumber(int line, Label start) {
+                own.add(lineKey(name, line));
+              }
+
+              @Override
+              public void visitEnd() {
+                for (String key : own) {
+                  if (!all.add(key)) {
+                    ambiguous.add(key);
+                  }
+                }
+              }
+            };
+          }
+        },
+        ClassReader.SKIP_FRAMES);
+    return ambiguous;
+  }
+}
