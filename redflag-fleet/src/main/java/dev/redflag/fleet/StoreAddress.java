@@ -106,12 +106,12 @@ public record StoreAddress(String url, String user, String password) {
   }
 
   /** Whether it is a file of this machine. */
-  boolean isFile() {
+  public boolean isFile() {
     return url.startsWith(SQLITE);
   }
 
   /** The file; only where it is one. */
-  Path file() {
+  public Path file() {
     return Path.of(url.substring(SQLITE.length()));
   }
 

@@ -20,7 +20,7 @@ public final class StoreException extends Exception {
   }
 
   /** A store that cannot be had now. */
-  static StoreException away(String message, Throwable cause) {
+  public static StoreException away(String message, Throwable cause) {
     return new StoreException(Kind.AWAY, message, cause);
   }
 
@@ -30,7 +30,7 @@ public final class StoreException extends Exception {
   }
 
   /** What is there is no store, or a damaged one. */
-  static StoreException damaged(String message, Throwable cause) {
+  public static StoreException damaged(String message, Throwable cause) {
     return new StoreException(Kind.DAMAGED, message, cause);
   }
 

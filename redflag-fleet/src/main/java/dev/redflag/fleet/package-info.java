@@ -1,2 +1,2 @@
-/** What the runs of many JVMs know together, and what it has each next one do. */
+/** The values that the runs of a fleet exchange with their store. */
 package dev.redflag.fleet;

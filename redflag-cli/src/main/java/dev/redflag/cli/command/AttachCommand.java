@@ -4,7 +4,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
-import dev.redflag.cli.launch.Launch;
+import dev.redflag.cli.launch.LaunchOptions;
 import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.launch.RunningJvm;
 import dev.redflag.cli.launch.Sampled;
@@ -128,12 +128,12 @@ final class AttachCommand implements Callable<Integer> {
     Options options;
     try {
       texts = OptionReader.read(given, name -> null);
-      texts.computeIfPresent(Option.AIM, (option, files) -> Launch.absolute(files));
+      texts.computeIfPresent(Option.AIM, (option, files) -> LaunchOptions.toAbsolute(files));
       options = Options.of(texts);
     } catch (OptionException e) {
       throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
     }
-    Launch.checkAim(options.aim());
+    LaunchOptions.checkAim(options.aim());
     try (Sampled sampled = Sampled.begin(new RunningJvm(pid), texts)) {
       spec.commandLine()
           .getErr()

@@ -1,14 +1,13 @@
 package dev.redflag.cli.command;
 
-import dev.redflag.cli.fleet.FleetRun;
 import dev.redflag.cli.session.SessionReport;
 import dev.redflag.cli.session.SessionReport.Outputs;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.fleet.FleetStatus;
-import dev.redflag.fleet.Store;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
+import dev.redflag.fleet.store.Store;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -71,7 +70,11 @@ final class FleetCommand implements Runnable {
     private boolean help;
 
     StoreAddress address() throws CommandException {
-      return FleetRun.address(store, System::getenv);
+      try {
+        return StoreAddress.of(store, System::getenv);
+      } catch (StoreException e) {
+        throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      }
     }
 
     Store toRead() throws CommandException {

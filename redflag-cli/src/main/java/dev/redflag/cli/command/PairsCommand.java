@@ -1,14 +1,14 @@
 package dev.redflag.cli.command;
 
 import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.cli.fleet.FirstNames;
-import dev.redflag.cli.launch.ClassPath;
 import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.pairs.StaticPairs;
+import dev.redflag.pairs.code.ClassPath;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.LoadedClassList;
+import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;

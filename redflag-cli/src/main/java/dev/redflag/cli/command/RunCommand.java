@@ -3,7 +3,7 @@ package dev.redflag.cli.command;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
-import dev.redflag.cli.fleet.FleetRun;
+import dev.redflag.cli.launch.FleetLauncher;
 import dev.redflag.cli.launch.Launch;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
@@ -109,7 +109,7 @@ final class RunCommand implements Callable<Integer> {
         given.put(option, all.get(option));
       }
     }
-    return new FleetRun(given, command, System::getenv, System.err).run();
+    return FleetLauncher.run(given, command, System::getenv, System.err);
   }
 
   /** The options with those of the environment and of a file. */

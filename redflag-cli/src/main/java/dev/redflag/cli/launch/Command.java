@@ -1,17 +1,14 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
-import java.nio.file.Path;
+import dev.redflag.fleet.run.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** A command, so changed that each JVM which it starts loads the agent. */
 public final class Command {
   static final String TOOL_OPTIONS = "JAVA_TOOL_OPTIONS";
-
-  private static final Pattern JAVA = Pattern.compile("javaw?(\\.exe)?");
 
   private Command() {}
 
@@ -22,7 +19,7 @@ public final class Command {
    * @param flag the flag that loads the agent
    */
   static ProcessBuilder withAgent(List<String> words, String flag) {
-    if (isJava(words.get(0))) {
+    if (JavaCommand.isJava(words.get(0))) {
       List<String> changed = new ArrayList<>(words);
       changed.add(1, flag);
       return ProgramEnvironment.builder(changed);
@@ -31,12 +28,6 @@ public final class Command {
     BuildToolRun.avoidDaemons(builder.environment());
     addToolOption(builder.environment(), flag);
     return builder;
-  }
-
-  /** Whether the first word of a command is the {@code java} launcher. */
-  public static boolean isJava(String word) {
-    Path name = Path.of(word).getFileName();
-    return name != null && JAVA.matcher(name.toString()).matches();
   }
 
   /** Appends a flag to what is there; quotes it where it has white space. */

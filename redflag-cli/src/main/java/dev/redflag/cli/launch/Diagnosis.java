@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.Tool;
 import dev.redflag.cli.launch.Launch.Trial;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.fleet.run.JavaCommand;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.text.RunText;
@@ -203,7 +204,7 @@ public final class Diagnosis {
   }
 
   private void advise(List<String> words, Trial trial) throws CommandException {
-    boolean direct = Command.isJava(words.get(0));
+    boolean direct = JavaCommand.isJava(words.get(0));
     if (!trial.jvms().isEmpty()) {
       if (direct) {
         out.println(

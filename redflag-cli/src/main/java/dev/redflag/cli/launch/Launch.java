@@ -1,62 +1,31 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
-import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.Option;
-import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
-import dev.redflag.agent.options.RuleFiles;
-import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.analysis.pairs.PairsFileException;
-import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
-import dev.redflag.analysis.suppress.SuppressionException;
-import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
-import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.report.Version;
-import dev.redflag.report.folder.ReportFolder;
-import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.session.SessionFolder.Outcome;
-import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.UseReport;
-import dev.redflag.runtime.format.ContainerFormat;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One run of a command under Redflag, from its options to its exit status. */
 public final class Launch {
   /** What takes the place of a detector where there is none. */
   private static final String UNWATCHED = "none";
 
-  /** Options that go with some detectors only. */
-  private static final List<Option> OF_DETECTORS =
-      List.of(
-          Option.DETECTOR,
-          Option.PAIR,
-          Option.PAIRS,
-          Option.BUDGET,
-          Option.DELAY,
-          Option.SEED,
-          Option.RATE,
-          Option.SITES,
-          Option.FOR);
-
   private final Map<Option, String> given;
   private final List<String> command;
-  private Suppressions suppressions;
 
   /**
    * @param given the options of the command line
@@ -93,9 +62,8 @@ public final class Launch {
   private int run(Observer observer, boolean mustCheck)
       throws CommandException, IOException, InterruptedException {
     Path agent = AgentJar.find();
-    Map<Option, String> texts = texts();
-    Options options = check(texts);
-    try (SessionFolder session = session(texts)) {
+    LaunchOptions options = LaunchOptions.of(given);
+    try (SessionFolder session = session(options.texts())) {
       Process process = ended(agent, session);
       Trial trial = trial(process, session);
       observer.ended(trial);
@@ -142,9 +110,7 @@ public final class Launch {
    * @return the exit status of the launcher
    */
   public int unwatched() throws CommandException, InterruptedException {
-    Map<Option, String> texts = texts();
-    texts.keySet().removeAll(OF_DETECTORS); // for the runs that follow
-    Options options = check(texts);
+    Options options = LaunchOptions.withoutDetector(given).options();
     Process process;
     try {
       process = ProgramEnvironment.builder(command).inheritIO().start();
@@ -162,9 +128,8 @@ public final class Launch {
     Run nothing =
         Run.merge(
             List.of(), new Tool(Version.text(), UNWATCHED, System.getProperty("java.vm.version")));
-    List<String> unwritten = write(nothing, options, process.pid());
-    unwritten.forEach(sentence -> System.err.println("redflag: " + sentence + "."));
-    return status == 0 && !unwritten.isEmpty() ? ExitStatus.WRONG_USE : status;
+    boolean written = ReportFiles.write(nothing, options, process.pid());
+    return status == 0 && !written ? ExitStatus.WRONG_USE : status;
   }
 
   private static CommandException cannotRun(List<String> command) {
@@ -203,89 +168,10 @@ public final class Launch {
   /** Runs the command, for a look at which JVMs are attached to; reports nothing itself. */
   Attempt attempt() throws CommandException, IOException, InterruptedException {
     Path agent = AgentJar.find();
-    Map<Option, String> texts = texts();
-    check(texts);
-    try (SessionFolder session = session(texts)) {
+    try (SessionFolder session = session(LaunchOptions.of(given).texts())) {
       session.wantCosts();
       Process process = ended(agent, session);
       return new Attempt(trial(process, session), Costs.read(session.costs()));
-    }
-  }
-
-  private Map<Option, String> texts() throws CommandException {
-    try {
-      Map<Option, String> texts = OptionReader.read(given, System::getenv);
-      texts.computeIfPresent(Option.SUPPRESSIONS, (option, files) -> absolute(files));
-      texts.computeIfPresent(Option.AIM, (option, files) -> absolute(files));
-      texts.computeIfPresent(Option.PROJECT_CODE, (option, files) -> absolute(files));
-      texts.computeIfPresent(Option.RULES, (option, files) -> absolute(files));
-      for (Option file : List.of(Option.RECORD, Option.SESSION, Option.BASELINE, Option.PAIRS)) {
-        texts.computeIfPresent(file, (option, path) -> Path.of(path).toAbsolutePath().toString());
-      }
-      texts.computeIfPresent(Option.CLASSDUMPDIR, (option, folder) -> absolute(folder));
-      return texts;
-    } catch (OptionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
-    }
-  }
-
-  /** Paths that hold in whatever folder a JVM runs. */
-  public static String absolute(String paths) {
-    return Stream.of(paths.split(File.pathSeparator))
-        .map(path -> Path.of(path).toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private Options check(Map<Option, String> texts) throws CommandException {
-    try {
-      Options options = Options.of(texts);
-      suppressions = Suppressions.read(options.suppressions());
-      if (!options.rules().isEmpty()) {
-        RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
-      }
-      if (options.caper() != null) {
-        checkPairs(options.caper().pairs());
-      }
-      checkAim(options.aim());
-      if (options.json() != null) {
-        OutputFiles.check(options.json());
-      }
-      if (options.record() != null) {
-        OutputFiles.check(options.record(), ContainerFormat.TRACE);
-      }
-      if (options.session() != null) {
-        OutputFiles.check(options.session(), ContainerFormat.SESSION);
-      }
-      if (options.report() != null) {
-        OutputFiles.check(options.report().resolve("index.html").toString());
-      }
-      return options;
-    } catch (OptionException | SuppressionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
-    }
-  }
-
-  /** Refuses a damaged file here already, where the status can say so. */
-  private static void checkPairs(Path file) throws CommandException {
-    Path reading = file;
-    try {
-      PairsFile.read(file);
-      reading = SeenSites.fileOf(file);
-      SeenSites.read(reading);
-    } catch (PairsFileException e) {
-      throw new CommandException(ExitStatus.CORRUPT, e.getMessage());
-    } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot read the pairs '" + reading + "'; check its path");
-    }
-  }
-
-  /** Refuses a damaged file of {@code --aim} here already, where the status can say so. */
-  public static void checkAim(List<Path> files) throws CommandException {
-    try {
-      AimFiles.read(files);
-    } catch (IOException e) {
-      throw new CommandException(ExitStatus.CORRUPT, e.getMessage());
     }
   }
 
@@ -312,8 +198,9 @@ public final class Launch {
     }
   }
 
-  private int finish(Options options, Trial trial, long pid, boolean mustCheck)
+  private int finish(LaunchOptions launch, Trial trial, long pid, boolean mustCheck)
       throws CommandException {
+    Options options = launch.options();
     Outcome outcome = trial.outcome();
     Run run =
         outcome.merged(
@@ -321,8 +208,7 @@ public final class Launch {
     if (outcome.attached() == 0) {
       run = run.withNotice(Notice.Kind.NOTHING_CHECKED, whyNoJvm(trial) + ".");
     }
-    List<String> unwritten = write(run, options, pid);
-    unwritten.forEach(sentence -> System.err.println("redflag: " + sentence + "."));
+    boolean written = ReportFiles.write(run, options, pid);
     if (outcome.attached() == 0) {
       boolean buildFailed = trial.buildTool() && trial.status() != 0;
       throw new CommandException(
@@ -335,8 +221,8 @@ public final class Launch {
     LaunchResult result =
         new LaunchResult(options, run, verdict, outcome.attached(), trial.status());
     System.err.print(
-        result.text(UseReport.text(suppressions.uses(run.findings()), options.verbose())));
-    return trial.status() == 0 && !unwritten.isEmpty() ? ExitStatus.WRONG_USE : result.status();
+        result.text(UseReport.text(launch.suppressions().uses(run.findings()), options.verbose())));
+    return trial.status() == 0 && !written ? ExitStatus.WRONG_USE : result.status();
   }
 
   private String whyNoJvm(Trial trial) {
@@ -346,30 +232,5 @@ public final class Launch {
             + ended
             + " without starting one. The tests were skipped or up to date, or ran inside the build tool (see --check-build-tool)"
         : "no JVM was checked: " + ended + " without starting a JVM that loads the agent";
-  }
-
-  /** Writes the reports; returns a sentence for each that could not be written. */
-  private static List<String> write(Run run, Options options, long pid) {
-    List<String> unwritten = new ArrayList<>();
-    if (options.json() != null) {
-      Path file = Path.of(options.json().replace("%p", Long.toString(pid)));
-      try {
-        JsonReport.write(run, file);
-      } catch (IOException e) {
-        unwritten.add("cannot write the findings to '" + file + "'");
-      }
-    }
-    if (options.report() != null) {
-      try {
-        ReportFolder.write(
-            run,
-            options.reporting().policy(),
-            SourceRoots.orCurrentProject(options.sourceRoots()),
-            options.report());
-      } catch (IOException e) {
-        unwritten.add("cannot write the report into '" + options.report() + "'");
-      }
-    }
-    return unwritten;
   }
 }

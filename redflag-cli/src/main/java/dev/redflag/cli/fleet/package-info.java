@@ -1,2 +1,0 @@
-/** Runs that a store tells what to do. */
-package dev.redflag.cli.fleet;

@@ -1,0 +1,146 @@
+package dev.redflag.cli.launch;
+
+import dev.redflag.agent.options.AimFiles;
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.OptionReader;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.options.RuleFiles;
+import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.analysis.pairs.SeenSites;
+import dev.redflag.analysis.suppress.SuppressionException;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.runtime.format.ContainerFormat;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The options of a launch, validated together with the files that they name. The launcher does this
+ * before it starts the command, because only then can the exit status report a problem.
+ *
+ * @param texts the option values, with absolute paths, as the JVMs receive them
+ * @param options the parsed options
+ * @param suppressions the contents of the suppression files
+ */
+@NullMarked
+public record LaunchOptions(Map<Option, String> texts, Options options, Suppressions suppressions) {
+  /** The options that only some detectors accept. */
+  private static final List<Option> DETECTOR_OPTIONS =
+      List.of(
+          Option.DETECTOR,
+          Option.PAIR,
+          Option.PAIRS,
+          Option.BUDGET,
+          Option.DELAY,
+          Option.SEED,
+          Option.RATE,
+          Option.SITES,
+          Option.FOR);
+
+  private static final List<Option> PATH_LISTS =
+      List.of(
+          Option.SUPPRESSIONS, Option.AIM, Option.PROJECT_CODE, Option.RULES, Option.CLASSDUMPDIR);
+
+  private static final List<Option> PATHS =
+      List.of(Option.RECORD, Option.SESSION, Option.BASELINE, Option.PAIRS);
+
+  /** Combines the command line's options with those of the environment, and validates them. */
+  static LaunchOptions of(Map<Option, String> given) throws CommandException {
+    return validate(read(given));
+  }
+
+  /** Returns the options for a run without a detector, which ignores the detectors' options. */
+  static LaunchOptions withoutDetector(Map<Option, String> given) throws CommandException {
+    Map<Option, String> texts = read(given);
+    texts.keySet().removeAll(DETECTOR_OPTIONS);
+    return validate(texts);
+  }
+
+  private static Map<Option, String> read(Map<Option, String> given) throws CommandException {
+    try {
+      Map<Option, String> texts = OptionReader.read(given, System::getenv);
+      for (Option option : PATH_LISTS) {
+        texts.computeIfPresent(option, (key, paths) -> toAbsolute(paths));
+      }
+      for (Option option : PATHS) {
+        texts.computeIfPresent(option, (key, path) -> Path.of(path).toAbsolutePath().toString());
+      }
+      return texts;
+    } catch (OptionException e) {
+      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+    }
+  }
+
+  /** Makes a list of paths absolute, so that it is valid in a JVM with any working directory. */
+  public static String toAbsolute(String paths) {
+    return Stream.of(paths.split(File.pathSeparator))
+        .map(path -> Path.of(path).toAbsolutePath().toString())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static LaunchOptions validate(Map<Option, String> texts) throws CommandException {
+    try {
+      Options options = Options.of(texts);
+      Suppressions suppressions = Suppressions.read(options.suppressions());
+      if (!options.rules().isEmpty()) {
+        RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
+      }
+      if (options.caper() != null) {
+        checkPairs(options.caper().pairs());
+      }
+      checkAim(options.aim());
+      checkOutputs(options);
+      return new LaunchOptions(texts, options, suppressions);
+    } catch (OptionException | SuppressionException e) {
+      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+    }
+  }
+
+  private static void checkPairs(Path file) throws CommandException {
+    Path reading = file;
+    try {
+      PairsFile.read(file);
+      reading = SeenSites.fileOf(file);
+      SeenSites.read(reading);
+    } catch (PairsFileException e) {
+      throw new CommandException(ExitStatus.CORRUPT, e.getMessage());
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitStatus.WRONG_USE, "cannot read the pairs '" + reading + "'; check its path");
+    }
+  }
+
+  /** Rejects the files of {@code --aim} if one of them is damaged. */
+  public static void checkAim(List<Path> files) throws CommandException {
+    try {
+      AimFiles.read(files);
+    } catch (IOException e) {
+      throw new CommandException(ExitStatus.CORRUPT, e.getMessage());
+    }
+  }
+
+  private static void checkOutputs(Options options) throws CommandException {
+    if (options.json() != null) {
+      OutputFiles.check(options.json());
+    }
+    if (options.record() != null) {
+      OutputFiles.check(options.record(), ContainerFormat.TRACE);
+    }
+    if (options.session() != null) {
+      OutputFiles.check(options.session(), ContainerFormat.SESSION);
+    }
+    if (options.report() != null) {
+      OutputFiles.check(options.report().resolve("index.html").toString());
+    }
+  }
+}

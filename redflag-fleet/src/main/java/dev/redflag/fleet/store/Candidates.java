@@ -1,0 +1,120 @@
+package dev.redflag.fleet.store;
+
+import dev.redflag.analysis.pairs.PairGroup;
+import dev.redflag.analysis.pairs.PairSite;
+import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.fleet.Version;
+import dev.redflag.fleet.store.PairTable.Sites;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a version's static pairs into candidate pairs, once runs have seen both their sites. */
+@NullMarked
+final class Candidates {
+  /** Two writes have a higher priority than a read and a write, whose weight is 1. */
+  private static final int TWO_WRITES_WEIGHT = 2;
+
+  private Candidates() {}
+
+  /** Stores the static pairs of a version; {@code text} is the result of {@link #format}. */
+  static void addStaticPairs(
+      Tables tables, Version version, Pairs pairs, String text, Map<String, String> anchors)
+      throws SQLException {
+    VersionKey key = VersionKey.of(version);
+    tables.versions().setStaticPairs(key, text, pairs.pairs(), anchors);
+    Set<String> classes = new HashSet<>();
+    for (PairGroup group : pairs.groups()) {
+      group.sites().forEach(site -> classes.add(site.name().className()));
+    }
+    for (String name : classes) {
+      Long digest = version.classes().get(name);
+      if (digest != null) {
+        tables.versions().addClassDigest(key, name, digest);
+      }
+    }
+    Inheritance inheritance = new Inheritance(tables, version);
+    VersionKey old = tables.versions().predecessor(key);
+    Map<String, String> matches = old == null ? Map.of() : inheritance.matchSites(old, anchors);
+    tables.pairs().addSeenSites(key, matches.values());
+    addPairs(tables, key, pairs, tables.pairs().seenSites(key));
+    if (old != null) {
+      inheritance.inheritHistories(old, matches);
+    }
+  }
+
+  /**
+   * Records the sites that a run has seen, and adds the pairs that they complete.
+   *
+   * @param known the version's static pairs, if an earlier transaction has read them
+   */
+  static void addSeenSites(Tables tables, VersionKey key, List<String> sites, @Nullable Pairs known)
+      throws SQLException {
+    tables.versions().lock(key);
+    Set<String> added = tables.pairs().addSeenSites(key, sites);
+    if (!added.isEmpty()) {
+      Pairs pairs = known != null ? known : readStaticPairs(tables, key).orElse(null);
+      if (pairs != null) {
+        addPairs(tables, key, pairs, added);
+      }
+    }
+  }
+
+  /** Adds each pair whose sites have both been seen, and which has one of {@code newSites}. */
+  private static void addPairs(Tables tables, VersionKey key, Pairs pairs, Set<String> newSites)
+      throws SQLException {
+    Set<String> seen = tables.pairs().seenSites(key);
+    List<PairTable.Candidate> candidates = new ArrayList<>();
+    for (PairGroup group : pairs.groups()) {
+      List<PairSite> sites =
+          group.sites().stream().filter(site -> seen.contains(site.name().toString())).toList();
+      List<String> names = sites.stream().map(site -> site.name().toString()).toList();
+      List<Boolean> isNew = names.stream().map(newSites::contains).toList();
+      for (int i = 0; i < sites.size(); i++) {
+        for (int k = i; k < sites.size(); k++) {
+          if ((isNew.get(i) || isNew.get(k)) && sites.get(i).mayRaceWith(sites.get(k))) {
+            long weight = sites.get(i).isWrite() && sites.get(k).isWrite() ? TWO_WRITES_WEIGHT : 1;
+            candidates.add(
+                new PairTable.Candidate(
+                    new Sites(names.get(i), names.get(k)), group.variable(), weight));
+          }
+        }
+      }
+    }
+    tables.pairs().add(key, candidates);
+  }
+
+  static Optional<Pairs> readStaticPairs(Tables tables, VersionKey key) throws SQLException {
+    String text = tables.versions().staticPairs(key);
+    return text == null ? Optional.empty() : Optional.of(parse(text));
+  }
+
+  /** Returns the text in which static pairs are stored. */
+  static String format(Pairs pairs) {
+    StringWriter out = new StringWriter();
+    try {
+      PairsFile.write(pairs, out);
+      return out.toString();
+    } catch (IOException e) {
+      throw new IllegalStateException(e); // A StringWriter does not fail.
+    }
+  }
+
+  static Pairs parse(String text) throws SQLException {
+    try {
+      return PairsFile.read(text, "the pairs in the store");
+    } catch (IOException | PairsFileException e) {
+      throw new SQLException(e);
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package dev.redflag.fleet.store;
+
+import static dev.redflag.fleet.store.VersionKey.OF_VERSION;
+
+import dev.redflag.fleet.RunReport;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The statements for candidate pairs, and for the seen sites from which they are formed. */
+@NullMarked
+final class PairTable {
+  /** The SQL condition for pairs that still need testing. */
+  static final String OPEN = " and proved_at is null and retired_at is null";
+
+  /** The order of testing: fewest tries first, then highest weight, then oldest last try. */
+  static final String BY_PRIORITY = " order by tries, weight desc, last_try, site1, site2";
+
+  private static final String OF_SITES = " and site1 = ? and site2 = ?";
+
+  /** The two sites of a pair, in the order in which they are stored. */
+  record Sites(String first, String second) {
+    Sites reversed() {
+      return new Sites(second, first);
+    }
+  }
+
+  /** A pair that is to be added. */
+  record Candidate(Sites sites, String variable, long weight) {}
+
+  /** A stored pair and its test history. */
+  record Row(Sites sites, long tries, long waits, long lastTry, boolean proved, boolean retired) {}
+
+  private static final String SELECT_ROWS =
+      "select site1, site2, tries, waits, last_try, proved_at, retired_at from pair" + OF_VERSION;
+
+  private final Sql sql;
+
+  PairTable(Sql sql) {
+    this.sql = sql;
+  }
+
+  SortedSet<String> seenSites(VersionKey key) throws SQLException {
+    SortedSet<String> sites = new TreeSet<>();
+    for (String[] row :
+        sql.texts("select site from seen_site" + OF_VERSION, key.program(), key.digest())) {
+      sites.add(row[0]);
+    }
+    return sites;
+  }
+
+  /** Records sites as seen, and returns those that are new. */
+  Set<String> addSeenSites(VersionKey key, Collection<String> sites) throws SQLException {
+    List<String> sorted = new ArrayList<>(new TreeSet<>(sites)); // A fixed order avoids deadlocks.
+    int[] counts =
+        batch(
+            "insert into seen_site (program, version, site) values (?, ?, ?) on conflict do nothing",
+            sorted,
+            site -> new Object[] {key.program(), key.digest(), site});
+    Set<String> added = new TreeSet<>();
+    for (int i = 0; i < counts.length; i++) {
+      if (counts[i] != 0) {
+        added.add(sorted.get(i));
+      }
+    }
+    return added;
+  }
+
+  /** Adds the pairs that do not exist yet. */
+  void add(VersionKey key, List<Candidate> pairs) throws SQLException {
+    batch(
+        "insert into pair (program, version, site1, site2, variable, weight)"
+            + " values (?, ?, ?, ?, ?, ?) on conflict do nothing",
+        pairs,
+        pair ->
+            new Object[] {
+              key.program(),
+              key.digest(),
+              pair.sites.first,
+              pair.sites.second,
+              pair.variable,
+              pair.weight
+            });
+  }
+
+  /** Returns all pairs of a version, including retired ones. */
+  List<Row> all(VersionKey key) throws SQLException {
+    return select("", key);
+  }
+
+  /** Returns the pairs that are retired or have been tested. */
+  List<Row> retiredOrTried(VersionKey key) throws SQLException {
+    return select(" and (retired_at is not null or tries > 0)", key);
+  }
+
+  /** Returns the pair to test next, skipping those that other transactions have locked. */
+  @Nullable Row next(VersionKey key) throws SQLException {
+    String locking = sql.locksRows() ? " for update skip locked" : "";
+    List<Row> rows = select(OPEN + BY_PRIORITY + " limit 1" + locking, key);
+    return rows.isEmpty() ? null : rows.get(0);
+  }
+
+  /** Copies pairs with their history to another version of the program. */
+  void copy(VersionKey from, VersionKey to, List<Sites> pairs) throws SQLException {
+    batch(
+        "insert into pair (program, version, site1, site2, variable, weight, tries, waits,"
+            + " last_try, proved_at) select program, ?, site1, site2, variable, weight, tries,"
+            + " waits, last_try, proved_at from pair"
+            + OF_VERSION
+            + OF_SITES
+            + " on conflict do nothing",
+        pairs,
+        pair -> new Object[] {to.digest(), from.program(), from.digest(), pair.first, pair.second});
+  }
+
+  /** Sets the tries and waits of pairs that have not been tested yet. */
+  void setHistories(VersionKey key, List<Row> rows) throws SQLException {
+    batch(
+        "update pair set tries = ?, waits = ?, last_try = ?"
+            + OF_VERSION
+            + OF_SITES
+            + " and tries = 0",
+        rows,
+        row ->
+            new Object[] {
+              row.tries,
+              row.waits,
+              row.lastTry,
+              key.program(),
+              key.digest(),
+              row.sites.first,
+              row.sites.second
+            });
+  }
+
+  void retire(VersionKey key, List<Sites> pairs, long now) throws SQLException {
+    batch(
+        "update pair set retired_at = ?" + OF_VERSION + OF_SITES,
+        pairs,
+        pair -> new Object[] {now, key.program(), key.digest(), pair.first, pair.second});
+  }
+
+  void reinstate(VersionKey key, List<Sites> pairs) throws SQLException {
+    batch(
+        "update pair set retired_at = null" + OF_VERSION + OF_SITES,
+        pairs,
+        pair -> new Object[] {key.program(), key.digest(), pair.first, pair.second});
+  }
+
+  void reinstateAll(VersionKey key) throws SQLException {
+    sql.update(
+        "update pair set retired_at = null" + OF_VERSION + " and retired_at is not null",
+        key.program(),
+        key.digest());
+  }
+
+  void countTry(VersionKey key, Sites pair, long now) throws SQLException {
+    sql.update(
+        "update pair set tries = tries + 1, last_try = ?" + OF_VERSION + OF_SITES,
+        now,
+        key.program(),
+        key.digest(),
+        pair.first,
+        pair.second);
+  }
+
+  /** Undoes {@link #countTry}. The sites may be in either order. */
+  void uncountTry(VersionKey key, Sites pair) throws SQLException {
+    sql.update(
+        "update pair set tries = tries - 1"
+            + OF_VERSION
+            + " and tries > 0 and ((site1 = ? and site2 = ?) or (site1 = ? and site2 = ?))",
+        key.program(),
+        key.digest(),
+        pair.first,
+        pair.second,
+        pair.second,
+        pair.first);
+  }
+
+  /** Records the result of a run that tested a pair. */
+  void recordResult(RunReport report) throws SQLException {
+    Sites tested = new Sites(report.first(), report.second());
+    recordResult(report, tested);
+    if (!tested.first.equals(tested.second)) {
+      recordResult(report, tested.reversed());
+    }
+  }
+
+  private void recordResult(RunReport report, Sites pair) throws SQLException {
+    sql.update(
+        "update pair set waits = waits + ?,"
+            + " proved_at = case when ? = 1 then coalesce(proved_at, ?) else proved_at end"
+            + OF_VERSION
+            + OF_SITES,
+        report.waits(),
+        report.proved() ? 1L : 0L,
+        report.ended(),
+        report.program(),
+        report.version(),
+        pair.first,
+        pair.second);
+  }
+
+  private List<Row> select(String clauses, VersionKey key) throws SQLException {
+    List<Row> rows = new ArrayList<>();
+    for (String[] row : sql.texts(SELECT_ROWS + clauses, key.program(), key.digest())) {
+      rows.add(
+          new Row(
+              new Sites(row[0], row[1]),
+              Long.parseLong(row[2]),
+              Long.parseLong(row[3]),
+              Long.parseLong(row[4]),
+              row[5] != null,
+              row[6] != null));
+    }
+    return rows;
+  }
+
+  private <T> int[] batch(String statement, List<T> items, Function<T, Object[]> parameters)
+      throws SQLException {
+    return sql.batch(statement, items.stream().map(parameters).toList());
+  }
+}
