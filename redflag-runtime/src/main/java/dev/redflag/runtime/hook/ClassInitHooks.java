@@ -34,7 +34,7 @@ public final class ClassInitHooks {
     }
     try {
       ThreadState t = Threads.current();
-      ClassRecord record = ClassRecords.classRecord(classNumber);
+      ClassRecord record = recordOf(classNumber);
       DETECTOR.release(t, record.initialization, EdgeKind.EDGE);
       record.initialised = true;
       recordFirstUse(t, classNumber);
@@ -114,7 +114,7 @@ public final class ClassInitHooks {
       if (t.inRuntime) {
         return;
       }
-      ClassRecord record = ClassRecords.classRecord(classNumber);
+      ClassRecord record = recordOf(classNumber);
       boolean complete = acquireInitializer(t, record);
       if (record.inheritsInitializers) {
         Class<?> used = Class.forName(record.name, false, record.loader());
@@ -170,6 +170,15 @@ public final class ClassInitHooks {
       complete &= acquireInherited(t, null, i.getInterfaces());
     }
     return complete;
+  }
+
+  /** A record is removed only when its class is unloaded, and a class in use is not. */
+  private static ClassRecord recordOf(int classNumber) {
+    ClassRecord record = ClassRecords.classRecord(classNumber);
+    if (record == null) {
+      throw new IllegalStateException("no class with number " + classNumber);
+    }
+    return record;
   }
 
   private static void markUsed(ThreadState t, int classNumber) {

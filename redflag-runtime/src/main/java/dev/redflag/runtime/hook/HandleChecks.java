@@ -42,6 +42,7 @@ final class HandleChecks {
    * @param call the site of the call on the handle
    */
   @DontInline
+  @SuppressWarnings("NullAway") // the target is null only for a static field, which ignores it
   static void check(
       ThreadState t,
       HandleTarget place,
@@ -92,13 +93,7 @@ final class HandleChecks {
   }
 
   private static void checkElements(
-      ThreadState t,
-      @Nullable Object array,
-      long from,
-      int count,
-      int mode,
-      boolean write,
-      int site) {
+      ThreadState t, Object array, long from, int count, int mode, boolean write, int site) {
     if ((mode & AccessModes.ATOMIC) == 0 && from >= 0 && from <= Integer.MAX_VALUE - count) {
       RangeHooks.run(array, (int) from, (int) from + count, t, site, write);
       return;

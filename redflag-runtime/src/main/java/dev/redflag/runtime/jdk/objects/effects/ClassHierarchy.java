@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.objects.effects;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +38,11 @@ public final class ClassHierarchy {
 
   /** Returns the class at which a {@code super} call on an instance of {@code c} starts. */
   public static Class<?> namedAt(Class<?> c, int site) {
-    String name = Sites.site(site).fieldOwner().replace('/', '.');
+    Site call = Sites.site(site);
+    if (call == null) {
+      throw new IllegalStateException("no site with number " + site);
+    }
+    String name = call.fieldOwner().replace('/', '.');
     Class<?> jdk = null;
     for (Class<?> k = c; k != null; k = k.getSuperclass()) {
       if (k.getName().equals(name)) {
