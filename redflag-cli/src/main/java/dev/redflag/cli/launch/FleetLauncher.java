@@ -59,8 +59,7 @@ public final class FleetLauncher implements Launcher<CommandException> {
     String store = options.remove(Option.STORE);
     String program = options.remove(Option.PROGRAM);
     try {
-      FleetRun run =
-          new FleetRun(StoreAddress.of(store, environment), command, environment::apply, err);
+      FleetRun run = new FleetRun(StoreAddress.of(store, environment), command, environment, err);
       return run.run(program, new FleetLauncher(options));
     } catch (StoreException e) {
       throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
