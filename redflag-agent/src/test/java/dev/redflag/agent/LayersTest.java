@@ -92,6 +92,8 @@ class LayersTest {
           .orShould()
           .haveSimpleName("EscapeHook")
           .orShould()
+          .haveSimpleName("FastHook")
+          .orShould()
           .haveSimpleName("TestHook");
 
   @ArchTest

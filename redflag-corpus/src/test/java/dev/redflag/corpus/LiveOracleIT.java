@@ -45,7 +45,7 @@ class LiveOracleIT {
     return ids;
   }
 
-  private static String pair(String first, String second) {
+  static String pair(String first, String second) {
     return first.compareTo(second) <= 0 ? first + ", " + second : second + ", " + first;
   }
 
@@ -115,7 +115,7 @@ class LiveOracleIT {
    * with a sync object that no other uses, and an access that repeats another of its thread, place
    * and location with no synchronization of the thread in between.
    */
-  private static Trace essence(Trace whole) {
+  static Trace essence(Trace whole) {
     Map<Object, Integer> owner = new HashMap<>();
     Set<Object> shared = new HashSet<>();
     Set<Location> written = new HashSet<>();

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.ForkedJvm;
-import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,20 +37,7 @@ class PruningIT {
 
   @Test
   void leavesTheSameVariablesRacing() throws IOException {
-    Path sources = Files.createDirectories(directory.resolve("sources"));
-    List<Path> files = new ArrayList<>();
-    files.add(Files.writeString(sources.resolve("Turns.java"), RandomProgram.TURNS));
-    StringBuilder main = new StringBuilder("package random;\npublic class Main {\n");
-    main.append("  public static void main(String[] args) throws Exception {\n");
-    for (int i = FIRST; i < FIRST + COUNT; i++) {
-      Path file = sources.resolve("P" + i + ".java");
-      files.add(Files.writeString(file, RandomProgram.source("P" + i, i)));
-      main.append("    P" + i + ".run();\n");
-    }
-    main.append("    System.out.println(\"done\");\n  }\n}\n");
-    files.add(Files.writeString(sources.resolve("Main.java"), main));
-    Path classes = directory.resolve("classes");
-    Javac.compile(Jdk.running(), files, classes, "-nowarn");
+    Path classes = RandomProgram.compile(directory, FIRST, COUNT);
 
     Map<String, TreeSet<String>> all = racing(classes, "off");
     Map<String, TreeSet<String>> left = racing(classes, "on");

@@ -1,5 +1,12 @@
 package dev.redflag.corpus;
 
+import dev.redflag.testkit.jvm.Javac;
+import dev.redflag.testkit.jvm.Jdk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 
 /**
@@ -44,6 +51,25 @@ final class RandomProgram {
   /** The source of the class {@code name} in package {@code random}. */
   static String source(String name, long seed) {
     return new RandomProgram(seed).make(name);
+  }
+
+  /** Compiles programs and the class {@code random.Main} that runs them; returns the class path. */
+  static Path compile(Path directory, int first, int count) throws IOException {
+    Path sources = Files.createDirectories(directory.resolve("sources"));
+    List<Path> files = new ArrayList<>();
+    files.add(Files.writeString(sources.resolve("Turns.java"), TURNS));
+    StringBuilder main = new StringBuilder("package random;\npublic class Main {\n");
+    main.append("  public static void main(String[] args) throws Exception {\n");
+    for (int i = first; i < first + count; i++) {
+      Path file = sources.resolve("P" + i + ".java");
+      files.add(Files.writeString(file, source("P" + i, i)));
+      main.append("    P" + i + ".run();\n");
+    }
+    main.append("    System.out.println(\"done\");\n  }\n}\n");
+    files.add(Files.writeString(sources.resolve("Main.java"), main));
+    Path classes = directory.resolve("classes");
+    Javac.compile(Jdk.running(), files, classes, "-nowarn");
+    return classes;
   }
 
   private String make(String name) {

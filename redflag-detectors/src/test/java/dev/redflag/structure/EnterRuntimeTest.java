@@ -66,11 +66,9 @@ class EnterRuntimeTest {
     List<ClassNode> all = new ArrayList<>();
     try (Stream<Path> files = Files.walk(RUNTIME)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
-        if (!file.startsWith(RUNTIME.resolve("race"))) { // still sets the flag by hand
-          ClassNode node = new ClassNode();
-          new ClassReader(Files.readAllBytes(file)).accept(node, 0);
-          all.add(node);
-        }
+        ClassNode node = new ClassNode();
+        new ClassReader(Files.readAllBytes(file)).accept(node, 0);
+        all.add(node);
       }
     }
     return all;

@@ -132,7 +132,7 @@ class LayersTest {
           .whereLayer("hook")
           .mayOnlyBeAccessedByLayers("woven")
           .whereLayer("woven")
-          .mayOnlyAccessLayers("hook", "jdk", "shadow", "thread", "work")
+          .mayOnlyAccessLayers("hook", "jdk", "shadow", "site", "thread", "work")
           .whereLayer("detectors")
           .mayNotBeAccessedByAnyLayer();
 

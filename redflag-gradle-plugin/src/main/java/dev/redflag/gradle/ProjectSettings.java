@@ -35,6 +35,7 @@ public record ProjectSettings(
   static ProjectSettings of(Project project, RedflagExtension extension, boolean writingBaseline) {
     Map<String, String> given = new LinkedHashMap<>(extension.getOptions().get());
     put(given, "skip", extension.getSkip());
+    put(given, "mode", extension.getMode());
     put(given, "detector", extension.getDetector());
     put(given, "failOn", extension.getFailOn());
     put(given, "failOnSuspected", extension.getFailOnSuspected());

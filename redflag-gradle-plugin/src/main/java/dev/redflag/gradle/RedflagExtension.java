@@ -17,6 +17,9 @@ public interface RedflagExtension {
   /** Returns the race detection algorithm. The default is {@code fasttrack}. */
   Property<String> getDetector();
 
+  /** Returns {@code precise} (the default) or {@code fast}, which stops checking hot sites. */
+  Property<String> getMode();
+
   /** Returns which findings fail the build: {@code project} (the default) or {@code all}. */
   Property<String> getFailOn();
 

@@ -35,6 +35,7 @@ public final class RedflagPlugin implements Plugin<Project> {
 
   private static void inherit(RedflagExtension child, RedflagExtension parent) {
     child.getSkip().convention(parent.getSkip());
+    child.getMode().convention(parent.getMode());
     child.getDetector().convention(parent.getDetector());
     child.getFailOn().convention(parent.getFailOn());
     child.getFailOnSuspected().convention(parent.getFailOnSuspected());

@@ -7,6 +7,8 @@ import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.mode.fast.FastHookCalls;
+import dev.redflag.instrument.mode.fast.FastPlanner;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.optimize.MethodPlanner;
@@ -19,9 +21,11 @@ import dev.redflag.runtime.site.ClassRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
@@ -42,6 +46,8 @@ public final class Instrumenter {
   /** The accesses that are checked; null where all are. */
   private final Selection selection;
 
+  private final boolean fast;
+
   /** An instrumenter that knows nothing of JDK methods, and leaves out nothing. */
   public Instrumenter(Scope scope, ShadowLayout layout, Coverage coverage) {
     this(scope, layout, coverage, CallTables.NONE, Pruning.OFF);
@@ -49,7 +55,7 @@ public final class Instrumenter {
 
   public Instrumenter(
       Scope scope, ShadowLayout layout, Coverage coverage, CallTables tables, Pruning pruning) {
-    this(scope, layout, coverage, tables, pruning, new AnnotatedCode(List.of()), null);
+    this(scope, layout, coverage, tables, pruning, new AnnotatedCode(List.of()), null, false);
   }
 
   private Instrumenter(
@@ -59,7 +65,8 @@ public final class Instrumenter {
       CallTables tables,
       Pruning pruning,
       AnnotatedCode annotated,
-      Selection selection) {
+      Selection selection,
+      boolean fast) {
     this.scope = scope;
     this.layout = layout;
     this.coverage = coverage;
@@ -67,11 +74,12 @@ public final class Instrumenter {
     this.pruning = pruning;
     this.annotated = annotated;
     this.selection = selection;
+    this.fast = fast;
   }
 
   /** This instrumenter, which also notes the annotations of the classes that it weaves. */
   public Instrumenter noting(AnnotatedCode annotations) {
-    return new Instrumenter(scope, layout, coverage, tables, pruning, annotations, selection);
+    return new Instrumenter(scope, layout, coverage, tables, pruning, annotations, selection, fast);
   }
 
   /**
@@ -79,12 +87,20 @@ public final class Instrumenter {
    * each, though another one may tell the same.
    */
   public Instrumenter selecting(Selection accesses) {
-    return new Instrumenter(scope, layout, coverage, tables, Pruning.OFF, annotated, accesses);
+    return new Instrumenter(
+        scope, layout, coverage, tables, Pruning.OFF, annotated, accesses, fast);
+  }
+
+  /** Returns an instrumenter for fast mode. */
+  public Instrumenter forFastMode() {
+    return new Instrumenter(
+        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, true);
   }
 
   /** An instrumenter that leaves out nothing; for classes whose own methods order threads. */
   public Instrumenter withoutPruning() {
-    return new Instrumenter(scope, layout, coverage, tables, Pruning.OFF, annotated, selection);
+    return new Instrumenter(
+        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, fast);
   }
 
   /**
@@ -233,6 +249,7 @@ public final class Instrumenter {
         Members.plan(
             shape,
             layout,
+            fast,
             selection == null ? (name, descriptor) -> checked : selection::mayAccess,
             addMembers && redefined == null);
     ClassRecord made =
@@ -258,13 +275,20 @@ public final class Instrumenter {
 
   /** Weaves as much as the limits of the class file allow. */
   private byte[] weave(byte[] bytes, ClassPlan plan, boolean members) {
+    if (fast) {
+      plan.omitInlineWords();
+    }
     MethodPlanner planner =
-        new Optimizer(plan.context(), bytes, plan.pruning(), plan.isSelective());
+        fast
+            ? new FastPlanner()
+            : new Optimizer(plan.context(), bytes, plan.pruning(), plan.isSelective());
+    UnaryOperator<MethodVisitor> output = fast ? FastHookCalls::new : UnaryOperator.identity();
     String reason = null;
     for (ClassWeaver.Amount amount : ClassWeaver.Amount.values()) {
       List<Coverage.Lightened> lightened = new ArrayList<>();
       try {
-        byte[] woven = ClassWeaver.weave(bytes, plan, planner, members, amount, tables, lightened);
+        byte[] woven =
+            ClassWeaver.weave(bytes, plan, planner, output, members, amount, tables, lightened);
         if (reason != null) {
           coverage.untouched(plan.className(), reason);
         }

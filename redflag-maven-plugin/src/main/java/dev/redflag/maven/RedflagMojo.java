@@ -34,6 +34,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.detector")
   @Nullable String detector;
 
+  /** {@code precise} (the default) checks every access; {@code fast} stops checking hot sites. */
+  @Parameter(property = "redflag.mode")
+  @Nullable String mode;
+
   /** Which findings fail the build: {@code project} (the default) or {@code all}. */
   @Parameter(property = "redflag.failOn")
   @Nullable String failOn;
@@ -105,6 +109,7 @@ public abstract class RedflagMojo extends AbstractMojo {
       options.forEach((name, value) -> given.put(name, value == null ? "" : value));
     }
     put(given, "detector", detector);
+    put(given, "mode", mode);
     put(given, "failOn", failOn);
     put(given, "failOnSuspected", failOnSuspected);
     put(given, "failTests", failTests);

@@ -1,6 +1,12 @@
 package dev.redflag.agent.context;
 
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Path;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param jar the file name of the jar if the class belongs to a dependency; null if it belongs to
  *     the project
  */
-record CodeLocation(@Nullable Path path, @Nullable String jar) {
+public record CodeLocation(@Nullable Path path, @Nullable String jar) {
   /** A class without a known location counts as the project's, so that its races are not lost. */
   static final CodeLocation UNKNOWN = new CodeLocation(null, null);
 
@@ -32,7 +38,39 @@ record CodeLocation(@Nullable Path path, @Nullable String jar) {
     return new CodeLocation(path, project ? null : String.valueOf(name));
   }
 
-  boolean isProject() {
+  /** Classifies the source of the classes of a protection domain. */
+  public static CodeLocation of(ProtectionDomain domain, List<Path> projectCode) {
+    CodeSource source = domain.getCodeSource();
+    URL url = source == null ? null : source.getLocation();
+    if (url == null) {
+      return UNKNOWN;
+    }
+    if (url.getProtocol().equals("file")) {
+      return of(canonical(fileOf(url)), projectCode);
+    }
+    String nested = url.getPath().replaceAll("[!/]+$", "");
+    String name = nested.substring(nested.lastIndexOf('/') + 1);
+    return name.endsWith(".jar") ? new CodeLocation(null, name) : UNKNOWN;
+  }
+
+  private static File fileOf(URL url) {
+    try {
+      return new File(url.toURI());
+    } catch (URISyntaxException | IllegalArgumentException e) {
+      return new File(url.getPath()); // File.toURL does not escape spaces
+    }
+  }
+
+  static Path canonical(File file) {
+    try {
+      return file.getCanonicalFile().toPath();
+    } catch (IOException e) {
+      return file.getAbsoluteFile().toPath();
+    }
+  }
+
+  /** Returns whether the code belongs to the project. */
+  public boolean isProject() {
     return jar == null;
   }
 

@@ -39,7 +39,7 @@ public final class FindingContexts {
     classes =
         new ProgramClasses(
             instrumentation,
-            projectCode.stream().map(path -> ProgramClasses.canonical(path.toFile())).toList());
+            projectCode.stream().map(path -> CodeLocation.canonical(path.toFile())).toList());
     misuse = new LibraryMisuse(classes);
   }
 

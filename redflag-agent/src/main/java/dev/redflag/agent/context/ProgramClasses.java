@@ -9,10 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -113,7 +110,7 @@ final class ProgramClasses {
     String command = System.getProperty("sun.java.command", "");
     String classPath = System.getProperty("java.class.path", "");
     if (classPath.endsWith(".jar") && command.startsWith(classPath)) {
-      projectCode.add(canonical(new File(classPath)));
+      projectCode.add(CodeLocation.canonical(new File(classPath)));
       return;
     }
     String main = command.split(" ", 2)[0];
@@ -126,33 +123,7 @@ final class ProgramClasses {
   }
 
   private CodeLocation locate(Class<?> c) {
-    CodeSource source = c.getProtectionDomain().getCodeSource();
-    URL url = source == null ? null : source.getLocation();
-    if (url == null) {
-      return CodeLocation.UNKNOWN;
-    }
-    if (url.getProtocol().equals("file")) {
-      return CodeLocation.of(canonical(fileOf(url)), projectCode);
-    }
-    String nested = url.getPath().replaceAll("[!/]+$", "");
-    String name = nested.substring(nested.lastIndexOf('/') + 1);
-    return name.endsWith(".jar") ? new CodeLocation(null, name) : CodeLocation.UNKNOWN;
-  }
-
-  private static File fileOf(URL url) {
-    try {
-      return new File(url.toURI());
-    } catch (URISyntaxException | IllegalArgumentException e) {
-      return new File(url.getPath()); // File.toURL does not escape spaces
-    }
-  }
-
-  static Path canonical(File file) {
-    try {
-      return file.getCanonicalFile().toPath();
-    } catch (IOException e) {
-      return file.getAbsoluteFile().toPath();
-    }
+    return CodeLocation.of(c.getProtectionDomain(), projectCode);
   }
 
   private @Nullable ClassNode parse(String className) {

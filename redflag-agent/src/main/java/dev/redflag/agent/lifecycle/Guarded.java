@@ -15,8 +15,7 @@ public final class Guarded implements Runnable {
   @Override
   public void run() {
     ThreadState t = Threads.current();
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     try {
       work.run();
     } catch (Throwable error) {

@@ -16,6 +16,9 @@ public final class RuntimeClasses {
   /** Needed only by detectors that sample; it makes the JDK start a thread for virtual threads. */
   public static final String SAMPLING = "dev/redflag/runtime/mode/sampling/";
 
+  /** Needed only in fast mode. */
+  public static final String FAST = "dev/redflag/runtime/mode/fast/";
+
   private RuntimeClasses() {}
 
   /** Returns the package of a class in the form that {@link #initialize} takes. */
@@ -51,7 +54,7 @@ public final class RuntimeClasses {
   }
 
   private static boolean isRuntime(String name) {
-    return isOf(name, PACKAGES) && !name.startsWith(SAMPLING);
+    return isOf(name, PACKAGES) && !name.startsWith(SAMPLING) && !name.startsWith(FAST);
   }
 
   private static boolean isOf(String name, String[] packages) {

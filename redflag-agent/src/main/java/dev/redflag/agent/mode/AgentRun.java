@@ -44,11 +44,11 @@ public final class AgentRun {
     ModuleAccess.open(instrumentation);
     AgentMode.Installed installed = mode.install(suppressions, instrumentation);
     ThreadState t = Threads.current();
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       return startInstalled(installed, options, instrumentation);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -74,11 +74,16 @@ public record ChaseOptions(
   private static void refuseWithoutSampling(String detector, Map<Option, String> texts)
       throws OptionException {
     for (Option option : List.of(Option.BUDGET, Option.DELAY, Option.SEED)) {
-      if (texts.containsKey(option) && !detector.equals(DataColliderDetector.NAME)) {
+      boolean isBudget = option == Option.BUDGET;
+      if (texts.containsKey(option)
+          && !detector.equals(DataColliderDetector.NAME)
+          && !(isBudget && FastOptions.isFast(texts.get(Option.MODE)))) {
         throw new OptionException(
             "option '"
                 + option.key()
-                + "' requires detector 'racechaser' or 'datacollider', but the detector is '"
+                + "' requires "
+                + (isBudget ? "mode 'fast', or " : "")
+                + "detector 'racechaser' or 'datacollider', but the detector is '"
                 + detector
                 + "'");
       }

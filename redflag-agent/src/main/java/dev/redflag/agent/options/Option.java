@@ -8,6 +8,18 @@ import java.util.Locale;
  */
 public enum Option {
   DETECTOR("detector", Type.NAME, Place.BOTH, "fasttrack", "The race detection algorithm."),
+  MODE(
+      "mode",
+      Type.NAME,
+      Place.BOTH,
+      "precise",
+      "The mode precise checks every access. The mode fast stops checking hot sites and re-arms them within the budget; it costs less and can miss races (docs/detectors.md)."),
+  RETIRE_AFTER(
+      "retire-after",
+      Type.NUMBER,
+      Place.BOTH,
+      "1000",
+      "In fast mode: how many executions of a site are checked per thread before the site retires."),
   INCLUDES(
       "includes",
       Type.PATTERNS,
@@ -134,7 +146,7 @@ public enum Option {
       Type.SHARE,
       Place.BOTH,
       "5%",
-      "For racechaser and datacollider: the share of the run time that detection may use."),
+      "For racechaser and datacollider: the share of the run time that detection may use. In fast mode: the share that re-arming may use."),
   DELAY(
       "delay",
       Type.NUMBER,

@@ -49,6 +49,7 @@ import java.util.TreeMap;
  * @param pair what the detectors litehb and fullhb check; null for every other detector
  * @param collide how the detector datacollider samples; null for every other detector
  * @param caper what the detector caper works on; null for every other detector
+ * @param fast the options of fast mode; null in precise mode
  * @param reporting which findings matter, and how they are reported
  * @param exitCode exit status of {@code redflag run} where a race was found
  */
@@ -77,6 +78,7 @@ public record Options(
     SitePair pair,
     CollideOptions collide,
     CaperOptions caper,
+    FastOptions fast,
     ReportingOptions reporting,
     int exitCode) {
   /** Exit status where a race was found, unless the user wants another. */
@@ -124,6 +126,7 @@ public record Options(
         ChaseOptions.ordered(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CollideOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CaperOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
+        FastOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         ReportingOptions.of(texts),
         exitCode(texts.get(Option.EXIT_CODE)));
   }
@@ -132,6 +135,8 @@ public record Options(
   static void check(Option option, String text) throws OptionException {
     switch (option) {
       case DETECTOR -> detector(text);
+      case MODE -> FastOptions.isFast(text);
+      case RETIRE_AFTER -> FastOptions.retireAfter(text);
       case INCLUDES, EXCLUDES -> patterns(option, text);
       case JSON, RECORD, SESSION -> file(option, text);
       case SUPPRESSIONS -> files(option, "suppression file", text);

@@ -3,6 +3,7 @@ package dev.redflag.agent.output;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.suppress.Suppression;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
@@ -16,13 +17,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** What a run looked at and what it could not, for its report. */
-final class CoverageReport {
+public final class CoverageReport {
   /** Hidden classes that are listed; more are counted in a last line. */
   private static final int HIDDEN = 100;
 
+  private static volatile Supplier<FastCoverage> fastMode;
+
   private CoverageReport() {}
+
+  /** Adds the counters of fast mode to all later reports. */
+  public static void includeFastMode(Supplier<FastCoverage> counters) {
+    fastMode = counters;
+  }
 
   /**
    * The coverage so far.
@@ -74,7 +83,8 @@ final class CoverageReport {
         coverage.checkedClasses(),
         untouched,
         unmodelled(),
-        Sites.dropped() + Threads.forcedReuse());
+        Sites.dropped() + Threads.forcedReuse(),
+        fastMode == null ? null : fastMode.get());
   }
 
   /** What goes unchecked where the heap is short. */

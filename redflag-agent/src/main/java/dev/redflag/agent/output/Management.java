@@ -82,8 +82,7 @@ public final class Management implements RedflagMBean {
   /** What we do in a thread of the program orders nothing. */
   private static <T> T inRuntime(Supplier<T> work) {
     ThreadState t = Threads.current();
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     try {
       return work.get();
     } finally {

@@ -15,8 +15,9 @@ public final class TestFrameworks implements ClassFileTransformer {
   private TestFrameworks() {}
 
   /** Starts to follow the tests of this JVM. */
-  public static void follow(Instrumentation instrumentation, TestFailures failures) {
-    TestHook.install(new TestTracker(failures));
+  public static void follow(
+      Instrumentation instrumentation, TestFailures failures, Runnable atTestStart) {
+    TestHook.install(new TestTracker(failures, atTestStart));
     TestFrameworks transformer = new TestFrameworks();
     // Loads what every later call needs: a transformer must not load classes for each class.
     transformer.transform(null, "", null, null, new byte[0]);
@@ -34,8 +35,7 @@ public final class TestFrameworks implements ClassFileTransformer {
       return null;
     }
     ThreadState t = Threads.current();
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     try {
       return TestFrameworkWeaver.weave(bytes);
     } catch (RuntimeException | LinkageError error) {

@@ -24,13 +24,15 @@ final class TestTracker implements TestListener {
   }
 
   private final TestFailures failures;
+  private final Runnable atTestStart;
 
   /** By descriptor on the JUnit Platform, and by thread in the other frameworks. */
   private final Map<Object, Running> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
   private volatile boolean onPlatform;
 
-  TestTracker(TestFailures failures) {
+  TestTracker(TestFailures failures, Runnable atTestStart) {
+    this.atTestStart = atTestStart;
     this.failures = failures;
   }
 
@@ -99,6 +101,9 @@ final class TestTracker implements TestListener {
     Work before = t.history.work;
     TestCase test = RunningTests.start(t, name, container);
     failures.start(test);
+    if (!container) {
+      atTestStart.run();
+    }
     running.put(key, new Running(test, before));
     return true;
   }
@@ -116,8 +121,7 @@ final class TestTracker implements TestListener {
   /** Runs a step with the hooks off, so that its locks do not order the program's threads. */
   private static <T> @Nullable T unobserved(Step<T> step) {
     ThreadState t = Threads.current();
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     try {
       return step.run(t);
     } catch (Throwable e) {

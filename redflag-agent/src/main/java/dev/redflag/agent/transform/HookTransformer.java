@@ -86,8 +86,7 @@ public final class HookTransformer implements ClassFileTransformer {
     ThreadState t = null;
     try {
       t = Threads.current();
-      before = t.inRuntime;
-      t.inRuntime = true;
+      before = t.enterRuntime();
       byte[] woven = jdk ? weaveJdk(name, bytes) : weave(loader, name, redefined, domain, bytes);
       if (woven != null) {
         dump.write(name, woven);

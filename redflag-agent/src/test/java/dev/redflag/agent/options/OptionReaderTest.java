@@ -166,7 +166,7 @@ class OptionReaderTest {
       delimiter = '|',
       value = {
         "jsn=x|unknown option 'jsn' (did you mean 'json'?) in the agent's argument",
-        "nothing=x|unknown option 'nothing' (the options are detector, includes,",
+        "nothing=x|unknown option 'nothing' (the options are detector, mode,",
         "json|option 'json' needs a value: json=FILE",
         "detector=fast|option 'detector' is 'fast', but must be one of fasttrack",
         "detector=racechaser|detector 'racechaser' needs the option 'pair'",
@@ -175,7 +175,7 @@ class OptionReaderTest {
         "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),record=x|option 'record' needs",
         "detector=litehb:all|but must be one of",
         "pair=a.C.m(C.java:1),a.C.m(C.java:1)|option 'pair' requires detector 'racechaser',",
-        "budget=2%|option 'budget' requires detector 'racechaser' or 'datacollider'",
+        "budget=2%|option 'budget' requires mode 'fast', or detector 'racechaser' or 'datacollider'",
         "detector=djit,seed=3|option 'seed' requires detector 'racechaser' or",
         "history=0|option 'history' is '0', but must be a number of accesses from 1 to 4096",
         "history=4097|option 'history' is '4097', but must be",

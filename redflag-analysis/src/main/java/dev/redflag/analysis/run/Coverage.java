@@ -9,9 +9,25 @@ import java.util.List;
  * @param untouched classes that passed through unwoven
  * @param unmodelled JDK methods that may order threads and for which there is no rule
  * @param dropped events that were lost where a bound was reached
+ * @param fast what fast mode left unchecked; null if every JVM ran in precise mode
  */
 public record Coverage(
-    int classes, List<Untouched> untouched, List<Unmodelled> unmodelled, long dropped) {
+    int classes,
+    List<Untouched> untouched,
+    List<Unmodelled> unmodelled,
+    long dropped,
+    FastCoverage fast) {
+
+  /** The coverage of a run in precise mode. */
+  public Coverage(
+      int classes, List<Untouched> untouched, List<Unmodelled> unmodelled, long dropped) {
+    this(classes, untouched, unmodelled, dropped, null);
+  }
+
+  /** Returns this coverage for a run in fast mode. */
+  public Coverage withFast(FastCoverage retired) {
+    return new Coverage(classes, untouched, unmodelled, dropped, retired);
+  }
 
   /** Nothing looked at, nothing lost. */
   public static final Coverage NONE = new Coverage(0, List.of(), List.of(), 0);

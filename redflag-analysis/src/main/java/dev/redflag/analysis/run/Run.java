@@ -63,10 +63,12 @@ public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Not
     Map<Unmodelled, Long> unmodelled = new LinkedHashMap<>();
     int classes = 0;
     long dropped = 0;
+    FastCoverage fast = null;
     for (Run run : runs) {
       findings.addAll(run.findings);
       classes += run.coverage.classes();
       dropped += run.coverage.dropped();
+      fast = FastCoverage.merge(fast, run.coverage.fast());
       untouched.addAll(run.coverage.untouched());
       for (Unmodelled u : run.coverage.unmodelled()) {
         unmodelled.merge(new Unmodelled(u.method(), u.site(), 0), u.calls(), Long::sum);
@@ -77,7 +79,7 @@ public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Not
     return new Run(
         runs.isEmpty() ? ofNone : runs.get(0).tool,
         Findings.merge(findings),
-        new Coverage(classes, List.copyOf(untouched), calls, dropped),
+        new Coverage(classes, List.copyOf(untouched), calls, dropped, fast),
         Notice.merge(runs.stream().map(Run::notices).toList()));
   }
 }

@@ -32,6 +32,7 @@ final class RunHelp {
         redflag run -- java -cp app.jar com.acme.Main
         redflag run --fail-on project --report out -- mvn test
         redflag run --includes com.acme --suppressions races.txt -- gradle test
+        redflag run --mode fast -- java -jar load-test.jar
         redflag run --detector datacollider --budget 2%% -- java -jar server.jar
       """;
 
@@ -48,6 +49,8 @@ final class RunHelp {
         "What to check",
         EnumSet.of(
             Option.DETECTOR,
+            Option.MODE,
+            Option.RETIRE_AFTER,
             Option.INCLUDES,
             Option.EXCLUDES,
             Option.RULES,

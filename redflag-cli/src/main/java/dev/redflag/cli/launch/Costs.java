@@ -25,12 +25,23 @@ final class Costs {
   private static final String OURS = "dev.redflag.";
   private static final List<String> JDK = List.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
 
+  /** Parts of the names of the classes through which accesses are checked. */
+  private static final List<String> ACCESS_CHECKS =
+      List.of(
+          ".AccessChecks",
+          ".ElementHooks",
+          ".RangeHooks",
+          ".fasttrack.",
+          ".jdk.objects.",
+          ".jdk.arrays.");
+
   private final Map<String, Integer> byPlace = new HashMap<>();
   private int recordings;
   private int damaged;
   private int samples;
   private int checking;
   private int weaving;
+  private int accessChecks;
 
   /**
    * Nothing yet.
@@ -82,6 +93,7 @@ final class Costs {
     samples += of.samples;
     checking += of.checking;
     weaving += of.weaving;
+    accessChecks += of.accessChecks;
     of.byPlace.forEach((place, number) -> byPlace.merge(place, number, Integer::sum));
   }
 
@@ -117,10 +129,17 @@ final class Costs {
     }
     if (hook) {
       checking++;
+      if (frames.subList(0, outer).stream().anyMatch(Costs::checksAccess)) {
+        accessChecks++;
+      }
       byPlace.merge(place(frames.subList(outer, frames.size())), 1, Integer::sum);
     } else {
       weaving++;
     }
+  }
+
+  private static boolean checksAccess(Frame frame) {
+    return ACCESS_CHECKS.stream().anyMatch(frame.className()::contains);
   }
 
   private static boolean isOurs(String className) {
@@ -164,6 +183,11 @@ final class Costs {
         + percent(weaving)
         + ", the program and checks that are part of its compiled code "
         + percent(samples - checking - weaving);
+  }
+
+  /** Returns whether checks of accesses take so much of the run that fast mode would pay off. */
+  boolean isDominatedByAccessChecks() {
+    return samples >= ENOUGH && accessChecks * 3 >= samples;
   }
 
   /** The program's lines whose checks cost most, the dearest first, each with its share. */

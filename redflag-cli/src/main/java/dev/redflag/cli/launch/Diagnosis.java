@@ -131,6 +131,10 @@ public final class Diagnosis {
       out.println("Findings: " + run.open() + ", and " + run.suppressed() + " suppressed");
       coverage(run.coverage());
       costs(attempt.costs());
+      if (run.coverage().fast() == null && attempt.costs().isDominatedByAccessChecks()) {
+        out.println(
+            "Hot sites dominate this run. With --mode fast, they stop being checked after their first executions; that costs much less and can miss races (docs/detectors.md).");
+      }
       out.print(new RunText(run, FailurePolicy.ALL).notices());
     }
     advise(words, trial);

@@ -38,6 +38,8 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
   private static final List<Option> DETECTOR_OPTIONS =
       List.of(
           Option.DETECTOR,
+          Option.MODE,
+          Option.RETIRE_AFTER,
           Option.PAIR,
           Option.PAIRS,
           Option.BUDGET,

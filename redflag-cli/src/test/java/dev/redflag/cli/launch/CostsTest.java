@@ -36,6 +36,14 @@ class CostsTest {
   }
 
   @Test
+  void onlyAccessChecksMakeFastModeWorthwhile() {
+    samples(100, "dev.redflag.runtime.hook.SyncHooks", "java.redflag.Hook", "com.acme.A");
+    assertThat(costs.isDominatedByAccessChecks()).isFalse();
+    samples(60, "dev.redflag.runtime.hook.ElementHooks", "java.redflag.Hook", "com.acme.A");
+    assertThat(costs.isDominatedByAccessChecks()).isTrue();
+  }
+
+  @Test
   void theJdkAtWorkForTheWeaverIsWeaving() {
     samples(100, "java.util.HashMap", "dev.redflag.instrument.X", "java.lang.ClassLoader");
     assertThat(costs.summary()).contains("instrumenting classes and reporting 100%");

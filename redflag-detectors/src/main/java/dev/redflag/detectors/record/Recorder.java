@@ -98,8 +98,7 @@ public final class Recorder extends Detector {
   /** Writes out what was recorded so far. */
   public void flush() {
     ThreadState t = Threads.current(); // before the lock: a thread that is new is recorded too
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     lock();
     try {
       if (!finished) {
@@ -119,8 +118,7 @@ public final class Recorder extends Detector {
    */
   public Throwable finish() {
     ThreadState t = Threads.current();
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     lock();
     try {
       if (!finished) {
@@ -162,8 +160,7 @@ public final class Recorder extends Detector {
 
   /** Begins to record an event; hooks are off for the thread until {@link #recorded}. */
   private boolean recording(ThreadState t) {
-    boolean before = t.inRuntime;
-    t.inRuntime = true;
+    boolean before = t.enterRuntime();
     events++;
     out.mark();
     return before;

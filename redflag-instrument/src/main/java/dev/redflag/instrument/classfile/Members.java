@@ -40,17 +40,23 @@ public final class Members {
   /**
    * Plans the members of a class.
    *
+   * @param lazy whether the words of single fields are allocated at the first check of an object,
+   *     and array shadows are not cached
    * @param checked which of the class's plain fields have theirs, by name and descriptor
    * @param wanted whether the class may have members at all
    */
   public static Planned plan(
-      ClassShape shape, ShadowLayout layout, BiPredicate<String, String> checked, boolean wanted) {
+      ClassShape shape,
+      ShadowLayout layout,
+      boolean lazy,
+      BiPredicate<String, String> checked,
+      boolean wanted) {
     boolean with = wanted && !shape.isInterface();
-    Planned planned = plan(shape, layout, with ? checked : NO_FIELDS, with, 0);
+    Planned planned = plan(shape, layout, lazy, with ? checked : NO_FIELDS, with, 0);
     int added = names(planned).size();
     if (shape.fields.size() + added > MAX_FIELDS
         || shape.constants + added + SPARE_CONSTANTS > MAX_CONSTANTS) {
-      return plan(shape, layout, NO_FIELDS, false, 0);
+      return plan(shape, layout, lazy, NO_FIELDS, false, 0);
     }
     return planned;
   }
@@ -58,6 +64,7 @@ public final class Members {
   private static Planned plan(
       ClassShape shape,
       ShadowLayout layout,
+      boolean lazy,
       BiPredicate<String, String> plain,
       boolean volatiles,
       int ordinal) {
@@ -73,8 +80,8 @@ public final class Members {
         } else if (plain.test(f.name(), f.descriptor())) {
           switch (layout) {
             case WORDS -> {
-              write = ClassShape.MEMBER_PREFIX + "w" + ordinal;
-              read = ClassShape.MEMBER_PREFIX + "r" + ordinal;
+              write = lazy ? null : ClassShape.MEMBER_PREFIX + "w" + ordinal;
+              read = lazy ? null : ClassShape.MEMBER_PREFIX + "r" + ordinal;
               side = true;
             }
             case REFERENCE -> write = ClassShape.MEMBER_PREFIX + "s" + ordinal;
@@ -87,7 +94,8 @@ public final class Members {
           }
         }
       }
-      if ((layout == ShadowLayout.WORDS || layout == ShadowLayout.OBJECT)
+      if (!lazy
+          && (layout == ShadowLayout.WORDS || layout == ShadowLayout.OBJECT)
           && (f.access() & (Opcodes.ACC_STATIC | Opcodes.ACC_VOLATILE)) == 0
           && f.descriptor().startsWith("[")
           && plain.test(f.name(), f.descriptor())) {

@@ -40,19 +40,23 @@ public record MethodPlan(
     boolean needsExpandedFrames) {
 
   /** The plan that requires no analysis and is valid for every method. */
-  public static final MethodPlan EMPTY =
-      new MethodPlan(
-          Map.of(),
-          Set.of(),
-          Map.of(),
-          Set.of(),
-          Set.of(),
-          null,
-          LoopPlan.NONE,
-          FieldArrayPlan.NONE,
-          CachedValues.NONE,
-          false,
-          false);
+  public static final MethodPlan EMPTY = ofShapes(Map.of());
+
+  /** Returns a plan that has access shapes and no optimizations. */
+  public static MethodPlan ofShapes(Map<AbstractInsnNode, Long> shapes) {
+    return new MethodPlan(
+        shapes,
+        Set.of(),
+        Map.of(),
+        Set.of(),
+        Set.of(),
+        null,
+        LoopPlan.NONE,
+        FieldArrayPlan.NONE,
+        CachedValues.NONE,
+        false,
+        false);
+  }
 
   public MethodPlan {
     shapes = Map.copyOf(shapes);

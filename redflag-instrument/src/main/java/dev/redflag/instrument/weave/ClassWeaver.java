@@ -11,6 +11,7 @@ import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.ClassPlan;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -40,6 +41,7 @@ public final class ClassWeaver extends ClassVisitor {
   private final ClassPlan plan;
   private final Amount amount;
   private final MethodPlanner planner;
+  private final UnaryOperator<MethodVisitor> output;
   private final CallTables tables;
   private final List<Coverage.Lightened> lightened;
   private final boolean expanded;
@@ -60,6 +62,7 @@ public final class ClassWeaver extends ClassVisitor {
       RecordedMethod.Reader reader,
       ClassPlan plan,
       MethodPlanner planner,
+      UnaryOperator<MethodVisitor> output,
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened,
@@ -71,6 +74,7 @@ public final class ClassWeaver extends ClassVisitor {
     this.plan = plan;
     this.amount = amount;
     this.planner = planner;
+    this.output = output;
     this.tables = tables;
     this.lightened = lightened;
   }
@@ -79,6 +83,7 @@ public final class ClassWeaver extends ClassVisitor {
    * Weaves a class.
    *
    * @param planner plans each method whose accesses are checked
+   * @param output wraps the visitor that receives each woven method
    * @param members whether the class has the members of its record
    * @param lightened is given the methods that got fewer hooks than they need
    * @return the woven bytes, or null where there was nothing to weave
@@ -87,17 +92,26 @@ public final class ClassWeaver extends ClassVisitor {
       byte[] bytes,
       ClassPlan plan,
       MethodPlanner planner,
+      UnaryOperator<MethodVisitor> output,
       boolean members,
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened) {
-    byte[] woven = pass(bytes, plan, planner, members, amount, tables, lightened, 0);
+    byte[] woven = pass(bytes, plan, planner, output, members, amount, tables, lightened, 0);
     if (woven != WANTS_FRAMES) {
       return woven;
     }
     lightened.clear();
     return pass(
-        bytes, plan, planner, members, amount, tables, lightened, ClassReader.EXPAND_FRAMES);
+        bytes,
+        plan,
+        planner,
+        output,
+        members,
+        amount,
+        tables,
+        lightened,
+        ClassReader.EXPAND_FRAMES);
   }
 
   /** Says that the frames must be expanded, see {@link ExitWeaver} and {@link HookLocals}. */
@@ -107,6 +121,7 @@ public final class ClassWeaver extends ClassVisitor {
       byte[] bytes,
       ClassPlan plan,
       MethodPlanner planner,
+      UnaryOperator<MethodVisitor> output,
       boolean members,
       Amount amount,
       CallTables tables,
@@ -116,7 +131,8 @@ public final class ClassWeaver extends ClassVisitor {
     plan.code(bytes);
     ClassWriter writer = new FrameKeepingWriter(reader);
     ClassWeaver weaver =
-        new ClassWeaver(reader, plan, planner, amount, tables, lightened, flags != 0, writer);
+        new ClassWeaver(
+            reader, plan, planner, output, amount, tables, lightened, flags != 0, writer);
     reader.accept(weaver, flags);
     if (weaver.wantsFrames && flags == 0) {
       return WANTS_FRAMES;
@@ -183,7 +199,7 @@ public final class ClassWeaver extends ClassVisitor {
       node = inlined;
       indices = null;
     }
-    sized(node, indices).accept(to);
+    sized(node, indices).accept(output.apply(to));
   }
 
   /** Weaves a method as much as its size allows. */

@@ -37,7 +37,9 @@ final class FieldWeaver {
       case FINAL -> {}
       case PLAIN -> {
         FieldRecord words =
-            body.compact ? null : body.context.withShadowWords(insn.owner, insn.name, insn.desc);
+            body.compact || !body.classPlan.inlinesWords()
+                ? null
+                : body.context.withShadowWords(insn.owner, insn.name, insn.desc);
         if (!body.isChecked()) {
           return;
         }

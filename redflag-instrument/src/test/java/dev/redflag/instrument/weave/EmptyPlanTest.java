@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class EmptyPlanTest {
         original,
         plan,
         MethodPlanner.none(),
+        UnaryOperator.identity(),
         true,
         ClassWeaver.Amount.WHOLE,
         WovenLoader.TABLES,

@@ -39,6 +39,9 @@ final class SessionFormat {
   /** kind, text. Since release 0.2.0. */
   static final int NOTICE = 7;
 
+  /** Retired sites, re-armings. It follows the coverage of a run in fast mode. */
+  static final int FAST_MODE = 8;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

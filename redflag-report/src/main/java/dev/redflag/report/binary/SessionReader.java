@@ -9,6 +9,7 @@ import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -115,6 +116,8 @@ public final class SessionReader {
           findings.computeIfPresent(id, (key, f) -> f.withCount(count));
         }
         case SessionFormat.COVERAGE -> coverage = coverage();
+        case SessionFormat.FAST_MODE ->
+            coverage = coverage.withFast(new FastCoverage(in.longNumber(), in.longNumber()));
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));

@@ -87,6 +87,10 @@ public final class SessionWriter {
       out.text(u.method()).text(u.site()).longNumber(u.calls());
     }
     out.longNumber(coverage.dropped());
+    if (coverage.fast() != null) {
+      out.begin(SessionFormat.FAST_MODE);
+      out.longNumber(coverage.fast().retiredSites()).longNumber(coverage.fast().rearmings());
+    }
   }
 
   /** Adds a notice. */

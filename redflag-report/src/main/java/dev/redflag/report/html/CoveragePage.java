@@ -32,6 +32,13 @@ final class CoveragePage {
     row(html, "classes not checked", Integer.toString(coverage.untouched().size()));
     row(html, "JDK methods that may synchronize but are not modelled", unmodelled(coverage));
     row(html, "events dropped", Long.toString(coverage.dropped()));
+    if (coverage.fast() != null) {
+      row(html, "sites retired in fast mode", Long.toString(coverage.fast().retiredSites()));
+      row(
+          html,
+          "times that retired sites were re-armed",
+          Long.toString(coverage.fast().rearmings()));
+    }
     html.markup("</table>\n");
     html.element("h2", "Classes that were not checked");
     if (coverage.untouched().isEmpty()) {

@@ -95,6 +95,14 @@ public final class HtmlReport {
     }
     navigation(page, html);
     html.markup("</header>\n<main>\n");
+    if (run.coverage().fast() != null) {
+      html.markup("<p class=\"notice\">");
+      html.text(
+          "Note: this run was in "
+              + run.coverage().fast().phrase()
+              + ". Races at retired sites can be missed.");
+      html.markup("</p>\n");
+    }
     for (Notice notice : run.notices()) {
       html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
     }

@@ -13,6 +13,7 @@ import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import java.io.IOException;
@@ -114,7 +115,13 @@ public final class JsonInput {
               text(u, "method"), u.has("site") ? text(u, "site") : "", u.get("calls").getAsLong()));
     }
     return new Coverage(
-        o.get("classes").getAsInt(), untouched, unmodelled, o.get("dropped").getAsLong());
+        o.get("classes").getAsInt(),
+        untouched,
+        unmodelled,
+        o.get("dropped").getAsLong(),
+        o.has("retiredSites")
+            ? new FastCoverage(o.get("retiredSites").getAsLong(), o.get("rearmings").getAsLong())
+            : null);
   }
 
   static List<String> strings(JsonObject o, String name) {

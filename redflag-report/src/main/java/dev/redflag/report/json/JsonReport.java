@@ -168,6 +168,11 @@ public final class JsonReport {
     }
     out.endArray();
     out.name("dropped").value(coverage.dropped());
+    if (coverage.fast() != null) {
+      out.name("mode").value("fast");
+      out.name("retiredSites").value(coverage.fast().retiredSites());
+      out.name("rearmings").value(coverage.fast().rearmings());
+    }
     out.endObject();
   }
 

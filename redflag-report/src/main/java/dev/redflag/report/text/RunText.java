@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.text.Plural;
@@ -143,6 +144,7 @@ public record RunText(Run run, FailurePolicy policy) {
     if (suspected > 0) {
       passing.add(suspected + " suspected");
     }
+    FastCoverage fast = run.coverage().fast();
     String verb =
         inDependencies + suspected == 1 ? " does not fail the run" : " do not fail the run";
     return "Redflag: "
@@ -151,6 +153,7 @@ public record RunText(Run run, FailurePolicy policy) {
         + run.suppressed()
         + " suppressed) in "
         + place
+        + (fast == null ? "" : "; " + fast.phrase())
         + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
   }
 

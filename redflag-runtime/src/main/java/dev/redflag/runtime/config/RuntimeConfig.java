@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  *     thread that acquires the monitor
  * @param aims the places whose accesses always keep their stack traces
  * @param fieldFilter selects the fields that are checked; all are if it is null
+ * @param retireAfter in fast mode, how many executions of a site are checked per thread; otherwise
+ *     0
  */
 @NullMarked
 public record RuntimeConfig(
@@ -20,7 +22,8 @@ public record RuntimeConfig(
     int historySize,
     boolean lazyReleases,
     @Nullable Aims aims,
-    @Nullable FieldFilter fieldFilter) {
+    @Nullable FieldFilter fieldFilter,
+    int retireAfter) {
   /** The history size if none is configured. */
   public static final int DEFAULT_HISTORY_SIZE = 128;
 
@@ -28,6 +31,11 @@ public record RuntimeConfig(
   public static final int MAX_HISTORY_SIZE = 4096;
 
   private static volatile @Nullable RuntimeConfig installed;
+
+  /** Returns whether the words of an object's fields are allocated when it is first checked. */
+  public boolean lazyFieldWords() {
+    return retireAfter > 0 && layout == ShadowLayout.WORDS;
+  }
 
   /**
    * Installs the settings of this JVM.
@@ -49,7 +57,7 @@ public record RuntimeConfig(
 
   private static synchronized RuntimeConfig installDefaults() {
     if (installed == null) {
-      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, true, null, null);
+      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, true, null, null, 0);
     }
     return installed;
   }

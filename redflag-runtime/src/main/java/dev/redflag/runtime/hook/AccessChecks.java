@@ -8,6 +8,7 @@ import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.FieldSide;
+import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.ForceInline;
@@ -84,11 +85,14 @@ public final class AccessChecks {
     if (!ON || b.slot == Slot.UNTRACKED || b.slot == Slot.VOLATILE) {
       return false;
     }
-    if (b.slot > 0 && b.statics == null) {
+    boolean lazy = b.slot == Slot.LAZY;
+    if (lazy || (b.slot > 0 && b.statics == null)) {
       Object side = new FieldSide(target, b.sideOffset);
+      Object base = lazy ? SideAccess.lazyWords(side, site, b.declaring) : target;
+      long slot = lazy ? TableShadow.slot(b.location) : b.slot;
       return atomic
-          ? checkAtomic(t, target, b.slot, side, site, write)
-          : check(t, target, b.slot, side, site, write);
+          ? checkAtomic(t, base, slot, side, site, write)
+          : check(t, base, slot, side, site, write);
     }
     TableShadow shadow = b.statics != null ? b.statics : ShadowTable.UNWOVEN.get(target);
     return checkTable(t, shadow, b.location, site, write, atomic);

@@ -8,11 +8,13 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.FieldSide;
 import dev.redflag.runtime.site.MemberOffsets;
+import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -60,13 +62,23 @@ public final class CloneHooks {
       long slot = offsets.slot(f.ordinal());
       if (slot > 0) {
         reset(clone, slot);
-        if (site != 0 && !t.inRuntime && DETECTOR.read(t, original, slot, side, site)) {
+      }
+      if (slot > 0 || slot == Slot.LAZY) {
+        if (site != 0 && !t.inRuntime && checkRead(t, side, record, f, slot, site)) {
           Races.field(t, record, f, site, false);
         }
       } else if (offsets.sync(f.ordinal()) >= 0) {
         Memory.U.putReference(clone, offsets.sync(f.ordinal()), null);
       }
     }
+  }
+
+  private static boolean checkRead(
+      ThreadState t, FieldSide side, ClassRecord record, FieldRecord f, long slot, int site) {
+    return slot == Slot.LAZY
+        ? DETECTOR.read(
+            t, SideAccess.lazyWords(side, site, record), TableShadow.slot(f.ordinal()), side, site)
+        : DETECTOR.read(t, SideAccess.owner(side), slot, side, site);
   }
 
   private static void reset(Object clone, long slot) {

@@ -17,7 +17,9 @@ import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.Binding;
+import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -218,6 +220,9 @@ public final class FieldHooks {
     boolean race;
     if (b.slot > 0) {
       race = check(t, target, b.slot, target, site, moment.writes());
+    } else if (b.slot == Slot.LAZY) {
+      long[] words = SideAccess.lazyWords(target, site, b.declaring);
+      race = check(t, words, TableShadow.slot(b.location), target, site, moment.writes());
     } else {
       race = check(t, ShadowTable.UNWOVEN.get(target), b.location, site, moment.writes());
     }

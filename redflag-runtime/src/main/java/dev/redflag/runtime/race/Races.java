@@ -125,7 +125,7 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       Binding b = SiteBindings.binding(site);
       LocationKind kind = b.field.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
@@ -134,7 +134,7 @@ public final class Races {
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -143,14 +143,14 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       Binding b = SiteBindings.binding(site);
       field(t, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -162,13 +162,13 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       field(t, declaring.name, field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -177,13 +177,13 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       field(t, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -198,14 +198,14 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       String type = array.getClass().getTypeName();
       record(t, LocationKind.ARRAY, type, index, site, moment.writes(), array, moment);
     } catch (Throwable error) {
       Faults.caught("report of an array element", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -214,14 +214,14 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       String type = array.getClass().getTypeName();
       record(t, LocationKind.ARRAY, type, index, site, write, array, null);
     } catch (Throwable error) {
       Faults.caught("report of an array element", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 
@@ -240,13 +240,13 @@ public final class Races {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       record(t, LocationKind.OBJECT, owner, -1, site, write, object, null);
     } catch (Throwable error) {
       Faults.caught("report of an object", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -75,13 +75,13 @@ public final class Stacks {
       skipped++;
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       t.name();
       history.add(t.epoch, site, new CallChain(), locks(t));
       taken++;
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
     if (!atAnyCost) {
       history.sampler.charge(System.nanoTime() - start);

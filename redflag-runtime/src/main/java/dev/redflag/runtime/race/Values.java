@@ -63,14 +63,14 @@ public final class Values {
 
   @DontInline
   private static void noteNow(ThreadState t, Object holder, int index, int site, Moment moment) {
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       Seen seen = seen(holder, index, site, moment);
       if (seen != Seen.NOTHING) {
         t.history.noteValue(place(holder, index), seen.value, seen.replaced);
       }
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 

@@ -14,6 +14,7 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  */
 public final class ReadSets {
   private static final long LOCK = Memory.offset(ReadSets.class, "lock");
+  private static final long WORDS = Memory.offset(ReadSets.class, "words");
 
   /** Sets by field number; replaced by a longer array when too short. */
   private volatile long[][] sets = new long[2][];
@@ -23,6 +24,19 @@ public final class ReadSets {
 
   /** The atomic accesses to the fields; null until there are some. Made under the lock. */
   private volatile AtomicLocations atomics;
+
+  /** The words of the fields, if they are not in the object itself; see {@link Slot#LAZY}. */
+  private volatile long[] words;
+
+  /** Returns the words of the fields, laid out like a chunk of a table shadow. */
+  public long[] words(int fields) {
+    long[] found = words;
+    if (found == null) {
+      Memory.U.compareAndSetReference(this, WORDS, null, new long[fields << 1]);
+      found = words;
+    }
+    return found;
+  }
 
   /** The set of a field, or null. */
   public long[] get(int ordinal) {

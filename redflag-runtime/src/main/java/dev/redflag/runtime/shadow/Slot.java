@@ -34,6 +34,9 @@ public final class Slot {
   /** The declaring class was not woven: the shadow is in the identity table. */
   public static final long TABLE = -3;
 
+  /** The words are in the object's {@link ReadSets}, which are allocated at its first check. */
+  public static final long LAZY = -4;
+
   private Slot() {}
 
   /** The slot, or {@link #UNTRACKED} where the numbers do not fit. */
@@ -49,6 +52,11 @@ public final class Slot {
     return (long) ordinal << ORDINAL_SHIFT
         | (delta & (1 << DELTA_BITS) - 1) << OFFSET_BITS
         | writeOffset;
+  }
+
+  /** Returns whether a slot is that of a bound field that is checked and not volatile. */
+  public static boolean isPlain(long slot) {
+    return slot > 0 || slot <= TABLE;
   }
 
   public static long writeOffset(long slot) {

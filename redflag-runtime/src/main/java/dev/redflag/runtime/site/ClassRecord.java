@@ -74,7 +74,7 @@ public final class ClassRecord {
    */
   public volatile boolean initialised;
 
-  /** Which fields have a handle; null where none has. Replaced under the monitor of Sites. */
+  /** Which fields have a handle; null where none has. Replaced under FieldResolver's monitor. */
   private volatile boolean[] withHandle;
 
   /** Where the woven members lie; null until first asked for. */

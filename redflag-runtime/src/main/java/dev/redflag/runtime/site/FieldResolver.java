@@ -26,7 +26,7 @@ public final class FieldResolver {
       return null;
     }
     Binding found = site.isStatic() ? resolveStatic(named, site) : resolveInstance(named, site);
-    if (found.slot == Slot.VOLATILE || site.checked() && watches(found)) {
+    if (found.slot == Slot.VOLATILE || (site.checked() && watches(found))) {
       return found;
     }
     return found.unchecked();
@@ -38,7 +38,7 @@ public final class FieldResolver {
     ClassRecord record = ClassRecords.classRecord(c.getName(), c.getClassLoader());
     FieldRecord field =
         record == null ? null : record.field(f.getName(), f.getType().descriptorString());
-    if (field != null) {
+    if (record != null && field != null) {
       return bindField(c, record, field);
     }
     Field[] declared = c.getDeclaredFields();
@@ -54,11 +54,9 @@ public final class FieldResolver {
   }
 
   /** Notes that a field of a woven class may be accessed through a handle from now on. */
-  public static void noteHandle(Binding binding) {
+  public static synchronized void noteHandle(Binding binding) {
     if (binding.declaring != null && watches(binding)) {
-      synchronized (Sites.class) {
-        binding.declaring.noteHandle(binding.field);
-      }
+      binding.declaring.noteHandle(binding.field);
     }
   }
 
@@ -92,7 +90,7 @@ public final class FieldResolver {
     for (Class<?> c = named; c != null; c = c.getSuperclass()) {
       ClassRecord record = ClassRecords.classRecord(c.getName(), c.getClassLoader());
       FieldRecord field = record == null ? null : record.field(site.field(), site.descriptor());
-      if (field != null) {
+      if (record != null && field != null) {
         return bindField(c, record, field);
       }
       if (record == null) {

@@ -4,6 +4,7 @@ import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
 
 /**
  * Where the woven members of a class lie in its instances; found once, when its class is loaded.
@@ -83,7 +84,9 @@ public final class MemberOffsets {
     }
     long write = offset(c, f.writeMember());
     if (write < 0) {
-      return Slot.TABLE;
+      boolean lazy =
+          RuntimeConfig.get().lazyFieldWords() && side >= 0 && f.ordinal() < TableShadow.CHUNK;
+      return lazy ? Slot.LAZY : Slot.TABLE;
     }
     if (f.readMember() == null) { // the reference layout
       return Slot.of(write, write, f.ordinal());

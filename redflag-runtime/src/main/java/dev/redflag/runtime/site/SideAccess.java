@@ -32,6 +32,11 @@ public final class SideAccess {
     return there == null ? made : (ReadSets) there;
   }
 
+  /** Returns the lazily allocated words of the fields that a class declares in an object. */
+  public static long[] lazyWords(Object side, int site, ClassRecord declaring) {
+    return get(side, site).words(declaring.fields.length);
+  }
+
   /** What a detector keeps at a side in the object layout, or null. */
   public static Object unit(Object side, int site) {
     return side instanceof TableShadow shadow

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A site's slot is {@link Slot#UNBOUND} until its first execution binds it, and constant from
  * then on. A thread that does not see the slot yet just binds the site again. The tables are
  * stable, so the JIT compiler folds the entry of a bound site into a constant. An id is reused only
- * after its code, including compiled code, is gone. Writers hold the monitor of {@link Sites}.
+ * after its code, including compiled code, is gone.
  */
 @NullMarked
 public final class SiteBindings {
@@ -106,15 +106,10 @@ public final class SiteBindings {
     }
     // Resolution may call a class loader, which is the program's code, so no monitor is held.
     Binding resolved = FieldResolver.resolve(site, target);
-    if (resolved == null) {
-      return null;
-    }
-    synchronized (Sites.class) {
-      return publish(number, resolved);
-    }
+    return resolved == null ? null : publish(number, resolved);
   }
 
-  private static Binding publish(int number, Binding binding) {
+  private static synchronized Binding publish(int number, Binding binding) {
     int page = Sites.page(number);
     int i = Sites.index(number);
     Binding earlier = BINDINGS[page][i];
@@ -132,7 +127,7 @@ public final class SiteBindings {
     return binding;
   }
 
-  static void addPage(int page) {
+  static synchronized void addPage(int page) {
     STATICS[page] = new TableShadow[Sites.PAGE];
     SIDES[page] = new long[Sites.PAGE];
     USED_CLASSES[page] = new int[Sites.PAGE];
@@ -141,7 +136,7 @@ public final class SiteBindings {
   }
 
   /** Releases the binding of a site whose class was unloaded. */
-  static void clear(int site) {
+  static synchronized void clear(int site) {
     BINDINGS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = null;
     STATICS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = null;
     USED_CLASSES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = 0;
@@ -149,7 +144,7 @@ public final class SiteBindings {
   }
 
   /** Prepares a cleared id for a new site. */
-  static void reuse(int site) {
+  static synchronized void reuse(int site) {
     SLOTS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = Slot.UNBOUND;
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.datacollider;
 
+import dev.redflag.agent.lifecycle.JvmTime;
 import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
 import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.Reweaver;

@@ -24,6 +24,8 @@ import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +60,16 @@ public record FullMode(Options options) implements AgentMode {
             options.pruning().has(Optimization.PUT_OFF_RELEASES),
             aims,
             (owner, field) ->
-                !hidden.hidesField(owner, field) && suppressions.watches(owner, field)));
+                !hidden.hidesField(owner, field) && suppressions.watches(owner, field),
+            options.fast() == null ? 0 : options.fast().retireAfter()));
     Detectors.install(detector);
-    RuntimeClasses.initialize(
-        RuntimeClasses.packageOf(chosen.getClass()), RuntimeClasses.packageOf(detector.getClass()));
+    List<String> packages = new ArrayList<>();
+    packages.add(RuntimeClasses.packageOf(chosen.getClass()));
+    packages.add(RuntimeClasses.packageOf(detector.getClass()));
+    if (options.fast() != null) {
+      packages.add(RuntimeClasses.FAST);
+    }
+    RuntimeClasses.initialize(packages.toArray(new String[0]));
 
     Weaving weaving =
         new Weaving(options, suppressions, annotated, rules, customRules, detector.layout(), pair);

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.full;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.StandardError;
@@ -65,6 +66,9 @@ record Weaving(
     if (pair != null) {
       instrumenter = instrumenter.selecting(pair);
     }
+    if (options.fast() != null) {
+      instrumenter = instrumenter.forFastMode();
+    }
     JdkWeaver jdkWeaver = new JdkWeaver(rules, states);
     HookTransformer transformer =
         new HookTransformer(
@@ -76,7 +80,11 @@ record Weaving(
             options.classDump());
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);
-    TestFrameworks.follow(instrumentation, context.tests());
+    Runnable atTestStart =
+        options.fast() == null
+            ? () -> {}
+            : FastMode.start(options.fast(), options.reporting().projectCode(), instrumentation);
+    TestFrameworks.follow(instrumentation, context.tests(), atTestStart);
     HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
     new LoadedClasses(instrumentation, jdkWeaver, context.coverage()).weave();
   }

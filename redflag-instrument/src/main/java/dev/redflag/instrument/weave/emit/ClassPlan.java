@@ -26,6 +26,7 @@ public final class ClassPlan {
   private byte[] unsearched;
 
   private boolean namesPlainMethods;
+  private boolean inlinesWords = true;
 
   /** Some accesses of a class. */
   public interface Accesses {
@@ -101,6 +102,16 @@ public final class ClassPlan {
   public ClassPlan of(Accesses accesses) {
     selected = accesses;
     return this;
+  }
+
+  /** Makes the hooks load the shadow words themselves, which keeps the woven code small. */
+  public void omitInlineWords() {
+    inlinesWords = false;
+  }
+
+  /** Returns whether woven code loads the shadow words of a field and passes them to its hook. */
+  public boolean inlinesWords() {
+    return inlinesWords;
   }
 
   /** Whether single accesses are checked, and not all. */

@@ -78,7 +78,7 @@ public final class LockedArrays {
   }
 
   /** Whether an object's methods read arrays under a lock, and tell so; false in the runtime. */
-  static boolean isLocking(Object receiver) {
+  public static boolean isLocking(Object receiver) {
     ThreadState t = Threads.current();
     if (receiver == null || t.inRuntime) {
       return false;

@@ -1,16 +1,16 @@
-package dev.redflag.agent.mode.datacollider;
+package dev.redflag.agent.lifecycle;
 
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
 /** What the JVM's management knows of time spent, in nanoseconds; 0 where it does not know. */
-final class JvmTime {
+public final class JvmTime {
   private static final long NANOS_A_MILLI = 1_000_000;
 
   private final boolean known;
 
-  JvmTime() {
+  public JvmTime() {
     known = isPresent();
   }
 
@@ -31,12 +31,12 @@ final class JvmTime {
   }
 
   /** Spent on compiling since the JVM's start. */
-  long compiling() {
+  public long compiling() {
     return known ? Beans.COMPILER.getTotalCompilationTime() * NANOS_A_MILLI : 0;
   }
 
   /** Spent by this thread on a processor. */
-  long ofThisThread() {
+  public long ofThisThread() {
     return known ? Math.max(0, Beans.THREADS.getCurrentThreadCpuTime()) : 0;
   }
 }

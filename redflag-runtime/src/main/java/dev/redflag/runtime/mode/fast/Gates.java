@@ -1,0 +1,57 @@
+package dev.redflag.runtime.mode.fast;
+
+import dev.redflag.runtime.site.ClassRecord;
+import dev.redflag.runtime.site.Site;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Assigns sites to gates. A set of gates is a {@code long}, with the project's gates in its low
+ * half. The classes of a package share a gate, because they tend to be compiled together.
+ */
+@NullMarked
+public final class Gates {
+  /** The gates of the project's classes. */
+  public static final long PROJECT = 0xffff_ffffL;
+
+  private static final int HALF = Long.SIZE / 2;
+  private static final Gate[] ALL = new Gate[Long.SIZE];
+
+  /** Whether a class belongs to a dependency, by class id. Written under the class's monitor. */
+  private static volatile boolean[] dependencies = new boolean[1024];
+
+  static {
+    for (int i = 0; i < ALL.length; i++) {
+      ALL[i] = new Gate(i);
+    }
+  }
+
+  private Gates() {}
+
+  /** Returns the gate of the lowest bit in a set. */
+  public static Gate first(long gates) {
+    return ALL[Long.numberOfTrailingZeros(gates)];
+  }
+
+  /** Notes that a class belongs to a dependency. All other classes count as the project's. */
+  public static synchronized void noteDependency(ClassRecord record) {
+    boolean[] known = dependencies;
+    if (record.number >= known.length) {
+      known = new boolean[record.number * 2];
+      System.arraycopy(dependencies, 0, known, 0, dependencies.length);
+    }
+    known[record.number] = true;
+    dependencies = known;
+  }
+
+  static Gate of(Site site) {
+    String name = site.className();
+    int hash = 0;
+    for (int i = name.lastIndexOf('.'); i >= 0; i--) {
+      hash = hash * 37 + name.charAt(i);
+    }
+    ClassRecord owner = site.owner();
+    boolean[] known = dependencies;
+    boolean dependency = owner != null && owner.number < known.length && known[owner.number];
+    return ALL[((hash ^ (hash >>> 16)) & (HALF - 1)) + (dependency ? HALF : 0)];
+  }
+}
