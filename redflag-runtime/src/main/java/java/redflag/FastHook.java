@@ -346,6 +346,16 @@ public final class FastHook {
     }
   }
 
+  /** After {@code Objects.equals} on a JDK object. */
+  @Hidden
+  @ForceInline
+  public static void stateCompared(
+      Object receiver, Object argument, int result, int method, int site) {
+    if (Retirement.admits(site)) {
+      Hook.stateCompared(receiver, argument, result, method, site);
+    }
+  }
+
   /** After a call that writes unless it throws. */
   @Hidden
   @ForceInline
@@ -454,7 +464,7 @@ public final class FastHook {
   @Hidden
   @ForceInline
   public static void beforeHandle(Object handle, Object target, long index, int mode, int site) {
-    if (!isPlain(handle, mode) || !Retirement.skips(site)) {
+    if (!isPlain(handle, target, mode) || !Retirement.skips(site)) {
       Hook.beforeHandle(handle, target, index, mode, site);
     }
   }
@@ -464,18 +474,21 @@ public final class FastHook {
   @ForceInline
   public static void afterHandle(
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
-    if (!isPlain(handle, mode) || Retirement.admits(site)) {
+    if (!isPlain(handle, target, mode) || Retirement.admits(site)) {
       Hook.afterHandle(wrote, handle, target, index, mode, site);
     }
   }
 
   /**
-   * The mode of a reflective access or a method handle depends on its field, so it may synchronize.
+   * Returns whether an access cannot synchronize. The mode of a reflective access or a method
+   * handle depends on its field, and a static access acquires the initialization of its class.
    */
   @ForceInline
-  private static boolean isPlain(@Nullable Object handle, int mode) {
+  private static boolean isPlain(@Nullable Object handle, @Nullable Object target, int mode) {
     int kind = mode & ((1 << AccessModes.WIDTH_SHIFT) - 1);
     return (kind == AccessModes.READ || kind == AccessModes.WRITE)
+        && target != null
+        && !(target instanceof Class)
         && !(handle instanceof Field || handle instanceof MethodHandle);
   }
 }

@@ -652,6 +652,14 @@ public final class Hook {
     ResultEffects.after(receiver, argument, result, method, site);
   }
 
+  /** After {@code Objects.equals} on a JDK object, which has no hook before the call. */
+  @Hidden
+  @ForceInline
+  public static void stateCompared(
+      Object receiver, Object argument, int result, int method, int site) {
+    ResultEffects.after(receiver, argument, result, method, site);
+  }
+
   /** After such a call that returns an object, which is null or is not. */
   @Hidden
   @ForceInline

@@ -84,8 +84,8 @@ class FastModeIT {
       allowed.add(LiveOracleIT.pair(place(trace, pair.first()), place(trace, pair.second())));
     }
 
-    assertThat(racingPairs(classes, "mode=fast,retireAfter=60000"))
-        .isEqualTo(racingPairs(classes, "prune=off"));
+    assertThat(racingVariables(classes, "mode=fast,retireAfter=60000"))
+        .isEqualTo(racingVariables(classes, "mode=precise"));
     for (int threshold : new int[] {1, 3, 10}) {
       assertThat(racingPairs(classes, "mode=fast,retireAfter=" + threshold))
           .as("threshold %d", threshold)
@@ -98,7 +98,7 @@ class FastModeIT {
     return trace.names().site(trace.events().get(event).site()).toString();
   }
 
-  private Set<String> racingPairs(Path classes, String options) {
+  private List<Findings.Finding> runRandom(Path classes, String options) {
     Path json = directory.resolve("random.json");
     Outcome outcome =
         ForkedJvm.of(Jdk.running())
@@ -107,8 +107,22 @@ class FastModeIT {
             .classPath(classes)
             .run("random.Main");
     assertThat(outcome.stdout().strip()).isEqualTo("done");
+    return Findings.read(json).findings();
+  }
+
+  /** Returns each variable with the name of the program in which it races. */
+  private Set<String> racingVariables(Path classes, String options) {
+    Set<String> variables = new TreeSet<>();
+    for (Findings.Finding f : runRandom(classes, options)) {
+      variables.add(
+          f.accesses().get(0).stack().get(0).replaceAll("(P\\d+).*", "$1 ") + f.variable());
+    }
+    return variables;
+  }
+
+  private Set<String> racingPairs(Path classes, String options) {
     Set<String> pairs = new TreeSet<>();
-    for (Findings.Finding f : Findings.read(json).findings()) {
+    for (Findings.Finding f : runRandom(classes, options)) {
       pairs.add(
           LiveOracleIT.pair(
               RecordedCorpus.place(f.accesses().get(0)),

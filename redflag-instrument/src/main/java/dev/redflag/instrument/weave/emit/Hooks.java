@@ -79,6 +79,7 @@ public enum Hooks {
   CLONED_BY_CALL("clonedByCall", "(Ljava/lang/Object;Ljava/lang/Object;I)V"),
   STATE_CALL("stateCall", "(Ljava/lang/Object;II)V"),
   STATE_AFTER("stateAfter", "(Ljava/lang/Object;Ljava/lang/Object;III)V"),
+  STATE_COMPARED("stateCompared", "(Ljava/lang/Object;Ljava/lang/Object;III)V"),
   STATE_AFTER_OBJECT("stateAfter", "(Ljava/lang/Object;Ljava/lang/Object;II)V"),
   STATE_RETURNED("stateReturned", "(Ljava/lang/Object;II)V"),
   STATE_COUNT("stateCount", "(Ljava/lang/Object;II)I"),

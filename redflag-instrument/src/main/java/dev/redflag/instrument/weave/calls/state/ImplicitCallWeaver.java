@@ -69,7 +69,7 @@ final class ImplicitCallWeaver {
         .local(ILOAD, resultLocal) // result a b result
         .push(number)
         .push(site)
-        .call(Hooks.STATE_AFTER); // result
+        .call(Hooks.STATE_COMPARED); // result
   }
 
   /** Instruments the store of a collection into the argument array of {@code Objects.hash}. */
