@@ -27,6 +27,7 @@ import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
 import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
 import dev.redflag.runtime.jdk.objects.calls.CountingCalls;
 import dev.redflag.runtime.jdk.objects.calls.LocalIterators;
+import dev.redflag.runtime.jdk.objects.calls.ModelVectors;
 import dev.redflag.runtime.jdk.objects.calls.MovingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ResultEffects;
 import dev.redflag.runtime.jdk.objects.calls.StateCalls;
@@ -1453,6 +1454,14 @@ public final class Hook {
   @Hidden
   public static void coveredWait() {
     JdkWaits.covered();
+  }
+
+  // ---- the JDK's own libraries ------------------------------------------------------------------
+
+  /** Before a Swing model calls a method of a vector. */
+  @Hidden
+  public static void modelVector(Object vector, boolean write, int site) {
+    ModelVectors.check(vector, write, site);
   }
 
   // ---- hiding injected fields, and weaving hidden classes ---------------------------------------

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class FindingContexts {
   private final ProgramClasses classes;
   private final LibraryMisuse misuse;
+  private final JdkMisuse jdkMisuse;
 
   /** The names given to arrays and JDK objects, by identity hash. */
   private final Map<Integer, SharedObject> objects = new HashMap<>();
@@ -41,6 +42,7 @@ public final class FindingContexts {
             instrumentation,
             projectCode.stream().map(path -> CodeLocation.canonical(path.toFile())).toList());
     misuse = new LibraryMisuse(classes);
+    jdkMisuse = new JdkMisuse(classes);
   }
 
   /**
@@ -61,6 +63,18 @@ public final class FindingContexts {
           contextOf(finding.earlier(), earlier, attribution.earlier(), attribution));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return finding.withContext(finding.context().withTests(tests));
+    }
+  }
+
+  /**
+   * Returns the finding to report for a result of {@link #findingOf}. All races inside one object
+   * of a JDK library become one finding.
+   */
+  public synchronized Finding attribute(RaceRecord record, Finding finding) {
+    try {
+      return jdkMisuse.attribute(record, finding);
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      return finding;
     }
   }
 

@@ -25,7 +25,7 @@ public enum Option {
       Type.PATTERNS,
       Place.BOTH,
       "all outside the JDK",
-      "Check only these classes: packages, or class names with * and ?."),
+      "Check only these classes: packages, or class names with * and ?. A pattern can name JDK classes."),
   EXCLUDES(
       "excludes",
       Type.PATTERNS,

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The findings of this JVM, with their contexts and suppressions. Safe for several threads. */
 @NullMarked
@@ -25,6 +26,11 @@ public final class JvmFindings {
    */
   private final Map<String, Finding> seen = new HashMap<>();
 
+  /**
+   * By the id of a race record, the id of the finding that it counts for. Guarded by this object.
+   */
+  private final Map<String, String> findingIds = new HashMap<>();
+
   JvmFindings(FindingContexts contexts, Suppressions suppressions) {
     this.contexts = contexts;
     this.suppressions = suppressions;
@@ -32,8 +38,12 @@ public final class JvmFindings {
 
   /** Adds an occurrence of a race, and returns its finding with a count of 0. */
   Finding add(RaceRecord record) {
-    Finding finding = suppressions.apply(contexts.findingOf(record));
+    Finding ofRecord = suppressions.apply(contexts.findingOf(record));
+    // A suppression can name a field inside a JDK object, or the object.
+    Finding finding =
+        ofRecord.suppressed() ? ofRecord : suppressions.apply(contexts.attribute(record, ofRecord));
     synchronized (this) {
+      findingIds.put(ofRecord.id(), finding.id());
       seen.merge(finding.id(), finding, Findings::merge);
     }
     return finding;
@@ -43,9 +53,9 @@ public final class JvmFindings {
   List<Finding> all() {
     Map<String, Long> counts = new HashMap<>();
     for (Tally tally : Races.tallies()) {
-      String id = Findings.idOf(tally.record());
-      if (!contains(id)) {
-        add(tally.record());
+      String id = findingId(Findings.idOf(tally.record()));
+      if (id == null) {
+        id = add(tally.record()).id();
       }
       counts.merge(id, tally.count(), Long::sum);
     }
@@ -56,7 +66,7 @@ public final class JvmFindings {
     return Findings.merge(findings);
   }
 
-  private synchronized boolean contains(String id) {
-    return seen.containsKey(id);
+  private synchronized @Nullable String findingId(String recordId) {
+    return findingIds.get(recordId);
   }
 }

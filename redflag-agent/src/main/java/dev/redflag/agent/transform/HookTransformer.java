@@ -28,6 +28,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final Instrumenter unpruned;
 
   private final JdkWeaver jdkWeaver;
+  private final JdkLibraries libraries;
   private final OwnRules ownRules;
   private final JarRules jarRules;
   private final Coverage coverage;
@@ -36,6 +37,7 @@ public final class HookTransformer implements ClassFileTransformer {
   /**
    * @param instrumenter weaves the classes outside the JDK
    * @param jdkWeaver weaves the JDK's
+   * @param libraries weaves the JDK classes whose accesses are checked; null if there are none
    * @param ownRules weaves the rules for classes outside the JDK
    * @param warnings is given a sentence where the rules of a jar cannot be read, or a class not
    *     dumped
@@ -45,6 +47,7 @@ public final class HookTransformer implements ClassFileTransformer {
   public HookTransformer(
       Instrumenter instrumenter,
       JdkWeaver jdkWeaver,
+      JdkLibraries libraries,
       OwnRules ownRules,
       Consumer<String> warnings,
       Coverage coverage,
@@ -52,6 +55,7 @@ public final class HookTransformer implements ClassFileTransformer {
     this.instrumenter = instrumenter;
     this.unpruned = instrumenter.withoutPruning();
     this.jdkWeaver = jdkWeaver;
+    this.libraries = libraries;
     this.ownRules = ownRules;
     this.jarRules = new JarRules(ownRules, warnings);
     this.coverage = coverage;
@@ -79,7 +83,8 @@ public final class HookTransformer implements ClassFileTransformer {
       return null;
     }
     boolean jdk = CodeOrigin.isJdk(name, module, loader);
-    if (jdk && !concerns(jdkWeaver, name) && !waits(loader, module, bytes)) {
+    boolean library = jdk && libraries != null && libraries.concerns(module, name);
+    if (jdk && !library && !concerns(jdkWeaver, name) && !waits(loader, module, bytes)) {
       return null;
     }
     boolean before = true;
@@ -87,7 +92,12 @@ public final class HookTransformer implements ClassFileTransformer {
     try {
       t = Threads.current();
       before = t.enterRuntime();
-      byte[] woven = jdk ? weaveJdk(name, bytes) : weave(loader, name, redefined, domain, bytes);
+      byte[] woven;
+      if (library) {
+        woven = libraries.weave(module, loader, name, redefined, bytes);
+      } else {
+        woven = jdk ? weaveJdk(name, bytes) : weave(loader, name, redefined, domain, bytes);
+      }
       if (woven != null) {
         dump.write(name, woven);
       }

@@ -23,10 +23,16 @@ public final class LoadedClasses {
 
   private final Instrumentation instrumentation;
   private final JdkWeaver jdkWeaver;
+  private final JdkLibraries libraries;
   private final Coverage coverage;
   private final Set<Class<?>> done = new HashSet<>();
 
-  public LoadedClasses(Instrumentation instrumentation, JdkWeaver jdkWeaver, Coverage coverage) {
+  public LoadedClasses(
+      Instrumentation instrumentation,
+      JdkWeaver jdkWeaver,
+      JdkLibraries libraries,
+      Coverage coverage) {
+    this.libraries = libraries;
     this.instrumentation = instrumentation;
     this.jdkWeaver = jdkWeaver;
     this.coverage = coverage;
@@ -54,7 +60,8 @@ public final class LoadedClasses {
     }
     String name = c.getName().replace('.', '/');
     if (CodeOrigin.isJdk(name, c.getModule(), c.getClassLoader())) {
-      return HookTransformer.concerns(jdkWeaver, name);
+      return HookTransformer.concerns(jdkWeaver, name)
+          || (libraries != null && libraries.concernsLoaded(c));
     }
     return !(c.getClassLoader() instanceof AgentLoader) && instrumentation.isModifiableClass(c);
   }

@@ -41,7 +41,14 @@ public final class Advice {
               "java\\.text\\.(Simple)?DateFormat",
               "use java.time.format.DateTimeFormatter, which is immutable, or " + OWN_INSTANCE),
           Rule.of(
-              "java\\.util\\.(Date|\\w*Calendar)",
+              "javax\\.swing\\..*",
+              "use Swing models only on the event dispatch thread, and hand changes to it with SwingUtilities.invokeLater"),
+          Rule.of(
+              "org\\.w3c\\.dom\\..*",
+              "reading a DOM tree also changes it; give each thread its own document, or guard every use with one lock"),
+          Rule.of("(javax\\.xml|org\\.xml)\\..*", OWN_INSTANCE),
+          Rule.of(
+              "java\\.util\\.(Date|\\w*Calendar)|java\\.sql\\.(Date|Time|Timestamp)",
               "use the immutable classes of java.time, or " + OWN_INSTANCE),
           Rule.of(
               "java\\.util\\.regex\\.Matcher",

@@ -55,6 +55,11 @@ public final class Findings {
     return FindingId.of(record.variable(), record.current().site(), record.earlier().site());
   }
 
+  /** Returns the id of the finding that stands for all races inside one object of a JDK library. */
+  public static String idOf(FindingContext.SharedObject object) {
+    return FindingId.hash(object.type(), object.place(), "");
+  }
+
   private static Kind kind(LocationKind kind) {
     return switch (kind) {
       case FIELD -> Kind.FIELD;

@@ -49,6 +49,21 @@ public final class Coverage {
     this.warnings = warnings;
   }
 
+  /**
+   * Lists what another coverage found to be unchecked, without a warning. The other coverage's
+   * classes are not counted as checked.
+   */
+  public void addGapsOf(Coverage other) {
+    List<Untouched> classes = other.untouched();
+    List<Lightened> methods = other.lightened();
+    synchronized (this) {
+      untouchedClasses += classes.size();
+      lightenedMethods += methods.size();
+      untouched.addAll(classes.subList(0, Math.min(classes.size(), LISTED - untouched.size())));
+      lightened.addAll(methods.subList(0, Math.min(methods.size(), LISTED - lightened.size())));
+    }
+  }
+
   /** A class was woven for the first time. */
   public synchronized void woven(boolean checked) {
     if (checked) {

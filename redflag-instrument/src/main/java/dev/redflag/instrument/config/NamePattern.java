@@ -31,6 +31,29 @@ final class NamePattern {
     return new NamePattern(List.copyOf(patterns));
   }
 
+  /** Returns the patterns that begin with one of the prefixes. */
+  NamePattern startingWith(String[] prefixes) {
+    List<String> chosen = new ArrayList<>();
+    for (String pattern : patterns) {
+      for (String prefix : prefixes) {
+        if (pattern.startsWith(prefix)) {
+          chosen.add(pattern);
+        }
+      }
+    }
+    return new NamePattern(List.copyOf(chosen));
+  }
+
+  /** Returns true if this word is the only pattern. */
+  boolean matchesOnly(String word) {
+    return patterns.size() == 1 && patterns.get(0).equals(word);
+  }
+
+  /** Returns true if one pattern is exactly this name, and notes that pattern. */
+  boolean selectsExactly(String name) {
+    return patterns.contains(name) && selects(name);
+  }
+
   boolean isEmpty() {
     return patterns.isEmpty();
   }

@@ -99,6 +99,20 @@ public final class Scope {
     return new Scope(includes, excludes, unwatchedMethods, of, without);
   }
 
+  /** Returns the scope for the JDK classes that a {@link JdkScope} chooses. Only excludes apply. */
+  public Scope forJdk() {
+    return new Scope(
+        NamePattern.of(""), excludes, unwatchedMethods, HiddenState.NONE, UnmodelledMethods.NONE);
+  }
+
+  NamePattern includes() {
+    return includes;
+  }
+
+  NamePattern excludes() {
+    return excludes;
+  }
+
   /** The state that compilers and tools keep for themselves. */
   public HiddenState hidden() {
     return hidden;

@@ -14,7 +14,7 @@ final class CoveragePage {
   private static final String[] BLIND_SPOTS = {
     "Races in code that did not run, or in a thread schedule that did not occur.",
     "Races between accesses that an unrelated lock or other synchronization happened to order.",
-    "Races inside the JDK. Objects such as a HashMap or an ArrayList are checked where the program calls them.",
+    "Races inside the JDK, except in its XML classes, Swing models, geometry and SQL dates. Objects such as a HashMap or an ArrayList are checked where the program calls them.",
     "Races in native code, and in hidden classes that have their own bytecode.",
   };
 

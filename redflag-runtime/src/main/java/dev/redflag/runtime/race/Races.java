@@ -73,6 +73,7 @@ public final class Races {
     private boolean mayBeProved;
 
     private final RaceTests tests = new RaceTests();
+    private final RaceObjects objects = new RaceObjects();
 
     private Tally() {}
 
@@ -295,7 +296,7 @@ public final class Races {
     Key key = new Key(variable, site, priorSite);
     Tally tally;
     boolean isNew = false;
-    boolean isNewInTest;
+    boolean hasNewCause;
     boolean isProvedNow;
     RaceRecord before;
     synchronized (TALLIES) {
@@ -306,12 +307,13 @@ public final class Races {
         TALLIES.put(key, tally);
       }
       tally.count++;
-      isNewInTest = tally.tests.add(t);
+      hasNewCause = tally.tests.add(t);
+      hasNewCause |= tally.objects.add(site, holder);
       before = tally.record;
       isProvedNow =
           tally.mayBeProved && isLookedAt(tally.count) && Doubts.ofAccess(t, write) == null;
       if (!isNew
-          && !isNewInTest
+          && !hasNewCause
           && !isProvedNow
           && !isBetter(prior, isLookedAt(tally.count), tally.record)) {
         return;
@@ -325,7 +327,7 @@ public final class Races {
       } else {
         Stacks.watch(site);
       }
-      if (!isNew && !isNewInTest && !isProvedNow && !isBetter(prior, false, tally.record)) {
+      if (!isNew && !hasNewCause && !isProvedNow && !isBetter(prior, false, tally.record)) {
         return;
       }
     }
@@ -361,7 +363,7 @@ public final class Races {
           || (differsInDoubt ? doubt == null : isBetter(prior, earlier.wholeStack(), there))) {
         tally.record = made;
         tally.mayBeProved = ofAccess != null;
-      } else if (!isNewInTest) {
+      } else if (!hasNewCause) {
         return; // another thread was faster
       }
     }

@@ -9,6 +9,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.TestFrameworks;
 import dev.redflag.agent.transform.HookTransformer;
+import dev.redflag.agent.transform.JdkLibraries;
 import dev.redflag.agent.transform.LoadedClasses;
 import dev.redflag.agent.transform.ReferenceTransformer;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -17,6 +18,7 @@ import dev.redflag.happensbefore.UnmodelledMethods;
 import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
 import dev.redflag.instrument.jdk.JdkArrays;
@@ -57,23 +59,24 @@ record Weaving(
         Scope.of(options.includes(), options.excludes())
             .withoutMethods(String.join(":", suppressions.unwatchedMethods()))
             .knowing(context.hidden(), UnmodelledMethods.of(rules));
-    UnusedPatterns.reportAtEnd(scope, instrumentation);
     JvmEnd.beforeReport(new IneffectiveRules(rules, customRules, appliedRules, instrumentation));
 
-    Instrumenter instrumenter =
-        new Instrumenter(scope, layout, context.coverage(), tables, options.pruning())
-            .noting(annotated);
-    if (pair != null) {
-      instrumenter = instrumenter.selecting(pair);
-    }
-    if (options.fast() != null) {
-      instrumenter = instrumenter.forFastMode();
-    }
+    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables);
     JdkWeaver jdkWeaver = new JdkWeaver(rules, states);
+    JdkLibraries libraries =
+        pair != null
+            ? null
+            : new JdkLibraries(
+                scope,
+                jdkWeaver,
+                context.coverage(),
+                StandardError::say,
+                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables));
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
             jdkWeaver,
+            libraries,
             appliedRules,
             StandardError::say,
             context.coverage(),
@@ -86,6 +89,20 @@ record Weaving(
             : FastMode.start(options.fast(), options.reporting().projectCode(), instrumentation);
     TestFrameworks.follow(instrumentation, context.tests(), atTestStart);
     HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
-    new LoadedClasses(instrumentation, jdkWeaver, context.coverage()).weave();
+    new LoadedClasses(instrumentation, jdkWeaver, libraries, context.coverage()).weave();
+    if (libraries != null) {
+      libraries.reportRefused(instrumentation);
+      JvmEnd.beforeReport(() -> libraries.reportGaps(instrumentation));
+    }
+    UnusedPatterns.reportAtEnd(scope, instrumentation);
+  }
+
+  private Instrumenter instrumenter(Scope scope, Coverage coverage, CallTables tables) {
+    Instrumenter instrumenter =
+        new Instrumenter(scope, layout, coverage, tables, options.pruning()).noting(annotated);
+    if (pair != null) {
+      instrumenter = instrumenter.selecting(pair);
+    }
+    return options.fast() == null ? instrumenter : instrumenter.forFastMode();
   }
 }
