@@ -9,7 +9,13 @@ public enum Group {
   /** Object graphs, locks, queues. */
   CLASSIC,
   /** Libraries and servers as they are, with whatever races they have. */
-  REAL;
+  REAL,
+  /** Numeric kernels from third-party libraries. */
+  NUMERIC,
+  /** Parts of libraries' own test suites. */
+  SUITES,
+  /** A program that races all the time. */
+  RACY;
 
   /** The name on the command line. */
   public String label() {

@@ -16,14 +16,22 @@ import dev.redflag.benchmarks.grande.RayTracer;
 import dev.redflag.benchmarks.grande.Series;
 import dev.redflag.benchmarks.grande.Sor;
 import dev.redflag.benchmarks.grande.Sparse;
+import dev.redflag.benchmarks.numeric.Ciphers;
+import dev.redflag.benchmarks.numeric.Ejml;
+import dev.redflag.benchmarks.numeric.Fft;
+import dev.redflag.benchmarks.numeric.MathLu;
 import dev.redflag.benchmarks.real.CaffeineCache;
 import dev.redflag.benchmarks.real.H2;
+import dev.redflag.benchmarks.real.Hsqldb;
+import dev.redflag.benchmarks.real.Jackson;
 import dev.redflag.benchmarks.real.LuceneIndex;
 import dev.redflag.benchmarks.real.LuceneSearch;
 import dev.redflag.benchmarks.real.Netty;
 import dev.redflag.benchmarks.real.Reactor;
+import dev.redflag.benchmarks.real.RxJava;
 import dev.redflag.benchmarks.real.Tomcat;
 import dev.redflag.benchmarks.real.Xalan;
+import dev.redflag.benchmarks.suites.TestSuite;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,13 +66,29 @@ public final class Kernels {
           List.of(
               new CaffeineCache(),
               new H2(),
+              new Hsqldb(),
+              new Jackson(),
               new LuceneIndex(),
               new LuceneSearch(),
               new Netty(),
               new Reactor(),
+              new RxJava(),
               new Tomcat(),
               new Xalan());
+      case NUMERIC -> List.of(new Ciphers(), new Ejml(), new Fft(), new MathLu());
+      case SUITES -> List.of(TestSuite.codec(), TestSuite.collections());
+      case RACY -> List.of(new RaceStorm());
     };
+  }
+
+  /** Returns the group of the program with that name. */
+  public static Group groupOf(String name) {
+    for (Group group : Group.values()) {
+      if (of(group).stream().anyMatch(kernel -> kernel.name().equals(name))) {
+        return group;
+      }
+    }
+    throw new IllegalArgumentException("no benchmark is called '" + name + "'");
   }
 
   /** New instances of all programs, in the order of tables. */
@@ -82,11 +106,7 @@ public final class Kernels {
    * @throws IllegalArgumentException if there is none of that name
    */
   public static Kernel named(String name) {
-    for (Kernel kernel : all()) {
-      if (kernel.name().equals(name)) {
-        return kernel;
-      }
-    }
-    throw new IllegalArgumentException("no benchmark is called '" + name + "'");
+    // Only as many groups as necessary are created, because each loads classes of its libraries.
+    return of(groupOf(name)).stream().filter(k -> k.name().equals(name)).findFirst().orElseThrow();
   }
 }

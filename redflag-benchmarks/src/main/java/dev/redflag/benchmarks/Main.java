@@ -19,6 +19,9 @@ public final class Main {
   private static final OperatingSystemMXBean SYSTEM =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
+  /** The system property that asks for a fixed number of rounds instead, to time the process. */
+  public static final String ROUNDS = "bench.rounds";
+
   private Main() {}
 
   /** See the class. */
@@ -35,7 +38,12 @@ public final class Main {
     int status = 1;
     try {
       Kernel kernel = Kernels.named(args[0]);
-      System.out.println(measure(kernel, size, threads, warmUpMs, measureMs).toLine());
+      Integer rounds = Integer.getInteger(ROUNDS);
+      Measurement measured =
+          rounds == null
+              ? measure(kernel, size, threads, warmUpMs, measureMs)
+              : runRounds(kernel, size, threads, rounds);
+      System.out.println(measured.toLine());
       status = 0;
     } catch (Throwable e) {
       e.printStackTrace();
@@ -56,6 +64,22 @@ public final class Main {
     } finally {
       kernel.close();
     }
+  }
+
+  /** Runs a fixed amount of work. The caller of the process measures the elapsed time. */
+  private static Measurement runRounds(Kernel kernel, Size size, int threads, int rounds)
+      throws Exception {
+    try {
+      for (int i = 0; i < rounds; i++) {
+        repeat(kernel, size, threads, 0);
+      }
+    } finally {
+      kernel.close();
+    }
+    long rssKb = Files.isReadable(STATUS) ? highWaterKb(Files.readAllLines(STATUS)) : 0;
+    long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getCommitted();
+    return new Measurement(
+        kernel.name(), new double[] {0}, SYSTEM.getProcessCpuTime() / 1e6, heap >> 10, rssKb);
   }
 
   /** Wall time of each run, and the mean processor time of a run. */

@@ -73,6 +73,9 @@ class KernelsTest {
     Set<String> kernelsWithRaces = new HashSet<>();
     for (Kernel kernel : Kernels.all()) {
       for (String variable : kernel.intendedRaces()) {
+        if (variable.endsWith("[]")) {
+          continue;
+        }
         int dot = variable.lastIndexOf('.');
         Class<?> owner = Class.forName(variable.substring(0, dot));
         assertThat(owner.getDeclaredField(variable.substring(dot + 1))).isNotNull();
@@ -80,7 +83,7 @@ class KernelsTest {
       }
     }
     assertThat(kernelsWithRaces)
-        .containsExactlyInAnyOrder("mtrt", "raytracer", "tsp", "hedc", "jbb");
+        .containsExactlyInAnyOrder("mtrt", "raytracer", "tsp", "hedc", "jbb", "storm");
   }
 
   @Test

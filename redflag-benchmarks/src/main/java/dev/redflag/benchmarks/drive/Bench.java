@@ -45,6 +45,14 @@ public final class Bench {
       }
       if (words.contains("--hooks")) {
         status = hooks(words, root);
+      } else if (words.contains("--whole")) {
+        BenchOptions options =
+            WholeBench.options(without("--whole", words, List.of("fasttrack")), root);
+        status = new Bench(options).report(WholeBench.run(options));
+      } else if (words.contains("--recall")) {
+        List<String> all = new ArrayList<>(List.of("--forks", "5"));
+        all.addAll(without("--recall", words, List.of("fasttrack")));
+        status = RecallBench.run(WholeBench.options(all, root), System.out) == 0 ? 0 : 1;
       } else if (words.contains("--sampling")) {
         status = sampling(words, root);
       } else if (words.contains("--profile")) {
@@ -165,6 +173,10 @@ public final class Bench {
         }
       }
     }
+    return report(results);
+  }
+
+  private int report(Results results) throws IOException {
     System.out.print(TextTable.of(results));
     if (options.json() != null) {
       Files.writeString(options.json(), JsonResults.of(results, options, jdkVersion()));
@@ -230,7 +242,11 @@ public final class Bench {
     for (DetectorSpec detector : detectors) {
       if (!failed.contains(detector)) {
         Samples its = woven.get(detector);
-        boolean known = group != Group.REAL && options.threads() > 1 && !detector.isOfPairs();
+        boolean known =
+            group != Group.REAL
+                && group != Group.SUITES
+                && options.threads() > 1
+                && !detector.isOfPairs();
         List<String> intended = known ? kernel.intendedRaces() : null;
         results.add(Row.of(name, group, size, detector.label(), plain, its, intended));
       }

@@ -82,6 +82,10 @@ public record BenchOptions(
         --markdown FILE    writes them as a table with a column for each detector
         --proved N         counts instead in how many of N runs racechaser and litehb prove each race
                            that fasttrack reports
+        --whole            times whole processes instead, from start to exit, on as many rounds as
+                           take --measure ms without the agent (default: real and suites, 3 forks)
+        --recall           counts instead how many racy variables of five whole precise runs five
+                           runs in fast mode find, and five other precise runs
         --hooks            measures the single hooks with JMH instead, and that none allocates
         --profile          tells instead where the time goes under each detector, by samples of
                            stacks (5 s of warm-up and 5 s of samples where nothing is said)
@@ -233,7 +237,8 @@ public record BenchOptions(
   private static List<String> unnamed(boolean quick) {
     return Kernels.all().stream()
         .map(Kernel::name)
-        .filter(name -> !quick || !isReal(name))
+        .filter(
+            name -> !quick || Set.of(Group.GRANDE, Group.CLASSIC).contains(Kernels.groupOf(name)))
         .toList();
   }
 

@@ -31,6 +31,8 @@ record Fork(
     List<String> pairs,
     Map<String, Long> statistics) {
   private static final String WAITED = "the same in thousandths of the run";
+  private static final String ROUNDS_FLAG = "-D" + Main.ROUNDS + "=";
+
   private static final int LINES_OF_OUTPUT = 12;
 
   /**
@@ -43,6 +45,12 @@ record Fork(
   static Fork run(BenchOptions options, String kernel, Size size, DetectorSpec detector)
       throws IOException, InterruptedException, UsageException, FailedException {
     return run(options, kernel, size, detector, List.of());
+  }
+
+  /** Runs some rounds of a kernel, and measures the process from its start to its exit. */
+  static Fork whole(BenchOptions options, String kernel, DetectorSpec detector, int rounds)
+      throws IOException, InterruptedException, UsageException, FailedException {
+    return run(options, kernel, options.size(), detector, List.of(ROUNDS_FLAG + rounds));
   }
 
   /**
@@ -58,10 +66,21 @@ record Fork(
     Path findings = directory.resolve("findings.json");
     try {
       List<String> command = command(options, kernel, size, detector, findings, flags);
+      long start = System.nanoTime();
       List<String> lines = lines(command, output, options.timeoutSeconds());
+      double elapsedMs = (System.nanoTime() - start) / 1e6;
       Measurement measurement = measurementIn(lines);
       if (measurement == null) {
         throw new FailedException("no measurement" + lastOf(lines));
+      }
+      if (flags.stream().anyMatch(flag -> flag.startsWith(ROUNDS_FLAG))) {
+        measurement =
+            new Measurement(
+                kernel,
+                new double[] {elapsedMs},
+                measurement.cpuMs(),
+                measurement.heapKb(),
+                measurement.rssKb());
       }
       if (detector == null) {
         return new Fork(measurement, List.of(), List.of(), Map.of());

@@ -17,6 +17,8 @@ import java.util.List;
  * @param warnings the number of findings
  * @param variables the racing variables
  * @param intended the variables that race on purpose; null where that is not known
+ * @param lowestMs the time of the fastest JVM with the detector
+ * @param highestMs the time of the slowest JVM with the detector
  */
 record Row(
     String benchmark,
@@ -31,7 +33,42 @@ record Row(
     double heapRatio,
     int warnings,
     List<String> variables,
-    List<String> intended) {
+    List<String> intended,
+    double lowestMs,
+    double highestMs) {
+
+  /** A row of one JVM. */
+  Row(
+      String benchmark,
+      Group group,
+      Size size,
+      String detector,
+      double baseMs,
+      double ms,
+      double spread,
+      double cpuRatio,
+      double memoryRatio,
+      double heapRatio,
+      int warnings,
+      List<String> variables,
+      List<String> intended) {
+    this(
+        benchmark,
+        group,
+        size,
+        detector,
+        baseMs,
+        ms,
+        spread,
+        cpuRatio,
+        memoryRatio,
+        heapRatio,
+        warnings,
+        variables,
+        intended,
+        ms,
+        ms);
+  }
 
   static Row of(
       String benchmark,
@@ -55,7 +92,9 @@ record Row(
         heapRatio,
         woven.warnings(),
         woven.variables(),
-        intended);
+        intended,
+        woven.rangeMs().getMin(),
+        woven.rangeMs().getMax());
   }
 
   double slowdown() {

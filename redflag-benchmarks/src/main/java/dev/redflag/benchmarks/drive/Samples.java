@@ -3,6 +3,7 @@ package dev.redflag.benchmarks.drive;
 import dev.redflag.benchmarks.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -22,6 +23,11 @@ final class Samples {
   double medianMs() {
     return Measurement.median(
         forks.stream().mapToDouble(fork -> fork.measurement().medianMs()).toArray());
+  }
+
+  /** Returns the lowest and the highest of the forks' medians. */
+  DoubleSummaryStatistics rangeMs() {
+    return forks.stream().mapToDouble(fork -> fork.measurement().medianMs()).summaryStatistics();
   }
 
   /** The median over the forks of the processor time of a run. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** Writes results as a table for a terminal. */
 final class TextTable {
-  private static final String ROW = "%-12s %-5s %-24s %10s %10s %6s %9s %7s %7s %9s%n";
+  private static final String ROW = "%-12s %-5s %-24s %10s %10s %6s %9s %7s %7s %9s  %s%n";
 
   private TextTable() {}
 
@@ -22,7 +22,8 @@ final class TextTable {
         "slowdown",
         "cpu",
         "memory",
-        "warnings");
+        "warnings",
+        results.rows().stream().anyMatch(row -> row.lowestMs() < row.highestMs()) ? "range" : "");
     for (Row row : results.rows()) {
       line(
           text,
@@ -35,7 +36,8 @@ final class TextTable {
           number("%.2f", row.slowdown()),
           number("%.2f", row.cpuRatio()),
           number("%.2f", row.memoryRatio()),
-          row.warnings() + marks(row));
+          row.warnings() + marks(row),
+          range(row));
     }
     for (Group group : Group.values()) {
       means(text, results, group, "mean " + group.label());
@@ -61,7 +63,17 @@ final class TextTable {
                     number("%.2f", mean.slowdown()),
                     number("%.2f", mean.cpuRatio()),
                     number("%.2f", mean.memoryRatio()),
+                    "",
                     ""));
+  }
+
+  /** The slowdowns of the fastest and the slowest JVM, if there were several. */
+  private static String range(Row row) {
+    return row.lowestMs() < row.highestMs()
+        ? number("%.2f", row.lowestMs() / row.baseMs())
+            + " to "
+            + number("%.2f", row.highestMs() / row.baseMs())
+        : "";
   }
 
   /** A plus for a warning that is not intended, a minus for an intended race not found. */

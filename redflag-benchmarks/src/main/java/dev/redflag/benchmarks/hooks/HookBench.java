@@ -29,7 +29,17 @@ public final class HookBench {
   private static final String ALLOCATION = "gc.alloc.rate.norm";
 
   /** Methods with a release in them, which makes a clock, beside the access that is measured. */
-  private static final Set<String> WITH_RELEASE = Set.of("exclusiveRead", "exclusiveWrite");
+  private static final Set<String> WITH_RELEASE =
+      Set.of(
+          "exclusiveRead",
+          "exclusiveWrite",
+          "volatileWrite",
+          "atomic",
+          "fieldUpdater",
+          "varHandle",
+          "monitor",
+          "reentrantLock",
+          "queueHandOver");
 
   private HookBench() {}
 
@@ -44,7 +54,8 @@ public final class HookBench {
    */
   public static int run(Path java, String agentFlag, Size size) throws RunnerException {
     boolean quick = size == Size.QUICK;
-    Map<String, Cost> plain = measure(java, List.of(), quick, "HookBenchmark|SharedRead");
+    Map<String, Cost> plain =
+        measure(java, List.of(), quick, "HookBenchmark|SharedRead|SynchronizationBenchmark");
     String flag = agentFlag + ",includes=dev.redflag.benchmarks.hooks.*Benchmark*";
     Map<String, Cost> woven = measure(java, List.of(flag), quick, "dev.redflag.benchmarks.hooks");
     System.out.print(table(plain, woven));

@@ -1,0 +1,2 @@
+/** Numeric kernels whose loops are in third-party libraries. */
+package dev.redflag.benchmarks.numeric;

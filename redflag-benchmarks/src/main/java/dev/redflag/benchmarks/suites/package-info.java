@@ -1,0 +1,2 @@
+/** Parts of libraries' own test suites. */
+package dev.redflag.benchmarks.suites;
