@@ -1,8 +1,10 @@
 package java.redflag;
 
 import dev.redflag.runtime.handle.AccessModes;
+import dev.redflag.runtime.hook.VolatileHooks;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import dev.redflag.runtime.mode.fast.ColdWrites;
+import dev.redflag.runtime.mode.fast.HotClasses;
 import dev.redflag.runtime.mode.fast.Retirement;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.site.SiteBindings;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The hooks that retire in fast mode. Each public method stands in for the method of {@link Hook}
  * with the same signature, and calls it while the site is armed. All other hooks are called
- * directly, so synchronization is never skipped.
+ * directly, so synchronization is never skipped, except as {@link HotClasses} describes.
  *
  * <p>If a hook passes a value to the hook after the call, that value also says whether it ran.
  */
@@ -54,10 +56,13 @@ public final class FastHook {
   @Hidden
   @ForceInline
   public static void afterReadField(@Nullable Object target, int site) {
-    if (Slot.isPlain(SiteBindings.slot(site))) {
+    long slot = SiteBindings.slot(site);
+    if (Slot.isPlain(slot)) {
       readField(target, site);
-    } else {
-      Hook.afterReadField(target, site);
+    } else if (target != null && onlySynchronizes(site)) {
+      VolatileHooks.acquireField(target, SiteBindings.syncOffset(site));
+    } else if (slot != Slot.UNTRACKED) {
+      finishRead(target, site);
     }
   }
 
@@ -68,11 +73,19 @@ public final class FastHook {
     long slot = SiteBindings.slot(site);
     if (Slot.isPlain(slot)) {
       writeField(target, site);
-    } else if (slot == Slot.UNBOUND) {
-      writeUnbound(target, site);
-    } else {
-      Hook.beforeWriteField(target, site);
+    } else if (target != null && onlySynchronizes(site)) {
+      VolatileHooks.releaseField(target, SiteBindings.syncOffset(site));
+    } else if (slot != Slot.UNTRACKED) {
+      startWrite(target, site);
     }
+  }
+
+  /**
+   * Returns whether a site accesses a volatile field, and is not checked against plain handles now.
+   */
+  @ForceInline
+  private static boolean onlySynchronizes(int site) {
+    return SiteBindings.syncOffset(site) > 0 && Retirement.skips(site);
   }
 
   @Hidden
@@ -91,13 +104,25 @@ public final class FastHook {
     }
   }
 
-  /** The first write at a site, which is the cold write if there is only one. */
+  /** Handles a read that is volatile, or the first one at its site. */
   @Hidden
   @DontInline
-  private static void writeUnbound(@Nullable Object target, int site) {
+  private static void finishRead(@Nullable Object target, int site) {
+    Hook.afterReadField(target, site);
+    if (SiteBindings.syncOffset(site) > 0) {
+      Retirement.spend(site);
+    }
+  }
+
+  /** Handles a write that is volatile, or the first one at its site, which may be a cold write. */
+  @Hidden
+  @DontInline
+  private static void startWrite(@Nullable Object target, int site) {
     Hook.beforeWriteField(target, site);
     if (Slot.isPlain(SiteBindings.slot(site))) {
       ColdWrites.admit(site);
+    } else if (SiteBindings.syncOffset(site) > 0) {
+      Retirement.spend(site);
     }
   }
 
@@ -156,7 +181,7 @@ public final class FastHook {
   private static void useClass(int site) {
     int used = SiteBindings.usedClass(site);
     if (used != SiteBindings.NO_CLASS) {
-      Hook.classUsed(used);
+      classUsed(used);
     }
   }
 
@@ -191,6 +216,16 @@ public final class FastHook {
   private static void checkStaticWrite(int site) {
     if (ColdWrites.admit(site)) {
       Hook.writeStatic(site);
+    }
+  }
+
+  /** At the start of a static method or constructor of a class that may have an initializer. */
+  @Hidden
+  @ForceInline
+  public static void classUsed(int classNumber) {
+    if (!HotClasses.isRetired(classNumber)) {
+      Hook.classUsed(classNumber);
+      HotClasses.count(classNumber);
     }
   }
 
@@ -464,8 +499,10 @@ public final class FastHook {
   @Hidden
   @ForceInline
   public static void beforeHandle(Object handle, Object target, long index, int mode, int site) {
-    if (!isPlain(handle, target, mode) || !Retirement.skips(site)) {
+    if (!hasFixedMode(handle, target) || !Retirement.skips(site)) {
       Hook.beforeHandle(handle, target, index, mode, site);
+    } else if (!isPlain(mode)) {
+      Hook.beforeHandle(handle, target, index, mode | AccessModes.UNCHECKED, site);
     }
   }
 
@@ -474,21 +511,27 @@ public final class FastHook {
   @ForceInline
   public static void afterHandle(
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
-    if (!isPlain(handle, target, mode) || Retirement.admits(site)) {
+    if (!hasFixedMode(handle, target) || Retirement.admits(site)) {
       Hook.afterHandle(wrote, handle, target, index, mode, site);
+    } else if (!isPlain(mode)) {
+      Hook.afterHandle(wrote, handle, target, index, mode | AccessModes.UNCHECKED, site);
     }
   }
 
   /**
-   * Returns whether an access cannot synchronize. The mode of a reflective access or a method
-   * handle depends on its field, and a static access acquires the initialization of its class.
+   * Returns whether the mode of the call says how an access synchronizes. The mode of a reflective
+   * access or a method handle depends on its field, and a static access also acquires the
+   * initialization of its class.
    */
   @ForceInline
-  private static boolean isPlain(@Nullable Object handle, @Nullable Object target, int mode) {
+  private static boolean hasFixedMode(@Nullable Object handle, @Nullable Object target) {
+    return target != null
+        && !(target instanceof Class || handle instanceof Field || handle instanceof MethodHandle);
+  }
+
+  @ForceInline
+  private static boolean isPlain(int mode) {
     int kind = mode & ((1 << AccessModes.WIDTH_SHIFT) - 1);
-    return (kind == AccessModes.READ || kind == AccessModes.WRITE)
-        && target != null
-        && !(target instanceof Class)
-        && !(handle instanceof Field || handle instanceof MethodHandle);
+    return kind == AccessModes.READ || kind == AccessModes.WRITE;
   }
 }

@@ -26,6 +26,9 @@ public final class AccessModes {
   /** The write is done only if the location held what was expected. */
   public static final int COMPARES = 32;
 
+  /** The access synchronizes as usual, but is not checked for races. */
+  public static final int UNCHECKED = 64;
+
   /**
    * By how much the width in bytes of an access by {@code Unsafe} is shifted; 0 for a reference.
    */

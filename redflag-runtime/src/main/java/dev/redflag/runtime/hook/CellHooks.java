@@ -2,13 +2,13 @@ package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.handle.BoundHandles;
 import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.handle.HandleTargets;
 import dev.redflag.runtime.jdk.sync.CallRule;
 import dev.redflag.runtime.jdk.sync.CallRules;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.sync.Cells;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
@@ -54,7 +54,7 @@ public final class CellHooks {
     }
     boolean outer = t.enterRuntime();
     try {
-      SyncObject sync = index < 0 ? t.objects.syncOf(self) : Cells.get(self, index);
+      SyncObject sync = index < 0 ? t.objects.syncOf(self) : t.cells.get(self, index);
       if (t.writingByHandle) {
         HandleHooks.leave(t);
       }
@@ -82,7 +82,7 @@ public final class CellHooks {
       return;
     }
     try {
-      SyncObject sync = index < 0 ? t.objects.find(self) : Cells.find(self, index);
+      SyncObject sync = index < 0 ? t.objects.find(self) : t.cells.find(self, index);
       if (sync != null) {
         int spins = 0;
         while (sync.isLocked()) {
@@ -153,11 +153,16 @@ public final class CellHooks {
   }
 
   private static SyncObject syncOf(Object target, Object updater, boolean make) {
-    long offset = HandleTargets.offsetOf(updater);
-    HandleTarget place = HandleTargets.of(updater, target, offset);
-    return place.kind == HandleTarget.Kind.INSTANCE
-        ? HandleHooks.sync(place, target, offset, make)
-        : null;
+    int slot = System.identityHashCode(updater); // the hook is inside the JDK, and has no site
+    HandleTarget place = BoundHandles.find(slot, updater, target, 0);
+    if (place == null) {
+      place = HandleTargets.of(updater, target, HandleTargets.offsetOf(updater));
+      if (place.kind != HandleTarget.Kind.INSTANCE) {
+        return null;
+      }
+      BoundHandles.keep(slot, updater, target, 0, place);
+    }
+    return HandleHooks.sync(place, target, 0, make);
   }
 
   /** All fences meet here: where it is not certain that a pair of them orders, it orders. */

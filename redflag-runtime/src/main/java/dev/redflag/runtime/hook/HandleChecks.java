@@ -51,6 +51,9 @@ final class HandleChecks {
       int mode,
       boolean write,
       int call) {
+    if ((mode & AccessModes.UNCHECKED) != 0) {
+      return;
+    }
     Site callSite = Sites.site(call);
     if (callSite == null || !callSite.checked()) {
       return;

@@ -15,6 +15,7 @@ import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Accesses to volatile fields (JLS 17.4.4).
@@ -29,7 +30,7 @@ import jdk.internal.vm.annotation.DontInline;
  * field's short lock around the operation and publish before they give it back; a reader waits for
  * that.
  */
-final class VolatileHooks {
+public final class VolatileHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
       DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
@@ -58,6 +59,44 @@ final class VolatileHooks {
     } catch (Throwable error) {
       Faults.lostOrder(error);
       Faults.caughtOrdering("volatile read", error);
+    }
+  }
+
+  /** Acquires after a read of a volatile field with an injected sync object. It checks nothing. */
+  @ForceInline
+  public static void acquireField(Object target, long syncOffset) {
+    Object sync = Memory.U.getReferenceAcquire(target, syncOffset);
+    if (sync != null) {
+      acquireUnchecked((SyncObject) sync);
+    }
+  }
+
+  @DontInline
+  private static void acquireUnchecked(SyncObject sync) {
+    try {
+      ThreadState t = Threads.current();
+      if (!t.inRuntime) {
+        acquire(t, sync);
+      }
+    } catch (Throwable error) {
+      Faults.lostOrder(error);
+      Faults.caughtOrdering("volatile read", error);
+    }
+  }
+
+  /**
+   * Releases before a write of a volatile field with an injected sync object. It checks nothing.
+   */
+  @DontInline
+  public static void releaseField(Object target, long syncOffset) {
+    try {
+      ThreadState t = Threads.current();
+      if (!t.inRuntime) {
+        DETECTOR.release(t, get(target, syncOffset), EdgeKind.VOLATILE);
+      }
+    } catch (Throwable error) {
+      Faults.lostOrder(error);
+      Faults.caughtOrdering("volatile write", error);
     }
   }
 
@@ -169,10 +208,11 @@ final class VolatileHooks {
 
   /** The sync object of a volatile field, made now where there is none. */
   static SyncObject get(Object target, Binding b) {
-    if (b.syncOffset < 0) {
-      return SyncTable.VOLATILES.get(target);
-    }
-    SyncObject found = find(target, b);
+    return b.syncOffset < 0 ? SyncTable.VOLATILES.get(target) : get(target, b.syncOffset);
+  }
+
+  private static SyncObject get(Object target, long syncOffset) {
+    SyncObject found = (SyncObject) Memory.U.getReferenceAcquire(target, syncOffset);
     if (found != null) {
       return found;
     }
@@ -180,7 +220,7 @@ final class VolatileHooks {
     if (ShadowRoom.isOrderGivenUp()) {
       return made;
     }
-    Object there = Memory.U.compareAndExchangeReference(target, b.syncOffset, null, made);
+    Object there = Memory.U.compareAndExchangeReference(target, syncOffset, null, made);
     return there == null ? made : (SyncObject) there;
   }
 }

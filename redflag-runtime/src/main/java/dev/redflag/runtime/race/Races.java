@@ -72,6 +72,9 @@ public final class Races {
     /** Whether the record has a doubt that a later occurrence of the race may be free of. */
     private boolean mayBeProved;
 
+    /** Counts further occurrences once the race is frequent; null before that. */
+    private Repeats repeats;
+
     private final RaceTests tests = new RaceTests();
     private final RaceObjects objects = new RaceObjects();
 
@@ -83,7 +86,7 @@ public final class Races {
     }
 
     public long count() {
-      return count;
+      return repeats == null ? count : count + repeats.count();
     }
   }
 
@@ -101,6 +104,7 @@ public final class Races {
   public static void forget() {
     synchronized (TALLIES) {
       TALLIES.clear();
+      Repeats.clear();
     }
   }
 
@@ -123,7 +127,7 @@ public final class Races {
    * @param target the object; null for a static field
    */
   public static void field(ThreadState t, Object target, int site, Moment moment) {
-    if (t.inRuntime) {
+    if (t.inRuntime || Repeats.tryCount(t, site, 0)) {
       return;
     }
     boolean outer = t.enterRuntime();
@@ -196,7 +200,7 @@ public final class Races {
 
   /** The detector found a race on an array element. */
   public static void element(ThreadState t, Object array, int index, int site, Moment moment) {
-    if (t.inRuntime) {
+    if (t.inRuntime || Repeats.tryCount(t, site, System.identityHashCode(array.getClass()))) {
       return;
     }
     boolean outer = t.enterRuntime();
@@ -212,7 +216,7 @@ public final class Races {
 
   /** The detector found a race on an array element, by one access of several or long ago. */
   public static void element(ThreadState t, Object array, int index, int site, boolean write) {
-    if (t.inRuntime) {
+    if (t.inRuntime || Repeats.tryCount(t, site, System.identityHashCode(array.getClass()))) {
       return;
     }
     boolean outer = t.enterRuntime();
@@ -238,7 +242,7 @@ public final class Races {
    * @param owner the name of its class in reports
    */
   public static void state(ThreadState t, Object object, String owner, int site, boolean write) {
-    if (t.inRuntime) {
+    if (t.inRuntime || Repeats.tryCount(t, site, owner.hashCode())) {
       return;
     }
     boolean outer = t.enterRuntime();
@@ -288,7 +292,7 @@ public final class Races {
       boolean write,
       Object holder,
       Moment moment) {
-    if (Faults.isOrderLost()) {
+    if (Faults.isOrderLost() || AssumedOrder.covers(t.prior.word)) {
       return;
     }
     PriorAccess prior = t.prior;
@@ -310,6 +314,9 @@ public final class Races {
       hasNewCause = tally.tests.add(t);
       hasNewCause |= tally.objects.add(site, holder);
       before = tally.record;
+      if (tally.count >= Repeats.FREQUENT && before != null && !tally.mayBeProved) {
+        countRepeats(t, tally, kind, variable, site, holder, moment);
+      }
       isProvedNow =
           tally.mayBeProved && isLookedAt(tally.count) && Doubts.ofAccess(t, write) == null;
       if (!isNew
@@ -371,6 +378,29 @@ public final class Races {
     if (to != null) {
       to.race(made, !isNew);
     }
+  }
+
+  /** Lets further occurrences of a frequent race skip {@link #record}. */
+  private static void countRepeats(
+      ThreadState t,
+      Tally tally,
+      LocationKind kind,
+      String variable,
+      int site,
+      Object holder,
+      Moment moment) {
+    int hash = 0;
+    if (kind == LocationKind.ARRAY) {
+      hash = System.identityHashCode(holder.getClass());
+    } else if (kind == LocationKind.OBJECT) {
+      hash = variable.hashCode();
+    } else if (moment == null) {
+      return; // the site of a handle or a clone does not determine the field
+    }
+    if (tally.repeats == null) {
+      tally.repeats = new Repeats();
+    }
+    tally.repeats.install(t, site, hash);
   }
 
   private static String doubtOfFinalFields(

@@ -28,6 +28,8 @@ public final class SiteBindings {
 
   @Stable private static final long[][] SIDES = new long[Sites.PAGES][];
 
+  @Stable private static final long[][] SYNCS = new long[Sites.PAGES][];
+
   @Stable private static final int[][] USED_CLASSES = new int[Sites.PAGES][];
 
   /** Written with release stores. */
@@ -61,6 +63,15 @@ public final class SiteBindings {
   @ForceInline
   public static int usedClass(int site) {
     return USED_CLASSES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
+  }
+
+  /**
+   * Returns the offset of the injected sync object of a volatile field; not positive if there is
+   * none.
+   */
+  @ForceInline
+  public static long syncOffset(int site) {
+    return SYNCS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
   }
 
   /** Returns the offset at which the objects that a bound site accesses keep their read sets. */
@@ -118,6 +129,7 @@ public final class SiteBindings {
     }
     STATICS[page][i] = binding.statics;
     SIDES[page][i] = binding.sideOffset;
+    SYNCS[page][i] = binding.syncOffset;
     ClassRecord declaring = binding.declaring;
     USED_CLASSES[page][i] =
         declaring != null && declaring.needsInitialization() ? declaring.number : NO_CLASS;
@@ -129,6 +141,7 @@ public final class SiteBindings {
 
   static synchronized void addPage(int page) {
     STATICS[page] = new TableShadow[Sites.PAGE];
+    SYNCS[page] = new long[Sites.PAGE];
     SIDES[page] = new long[Sites.PAGE];
     USED_CLASSES[page] = new int[Sites.PAGE];
     BINDINGS[page] = new Binding[Sites.PAGE];
@@ -140,6 +153,7 @@ public final class SiteBindings {
     BINDINGS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = null;
     STATICS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = null;
     USED_CLASSES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = 0;
+    SYNCS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = 0;
     SLOTS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = Slot.UNTRACKED;
   }
 

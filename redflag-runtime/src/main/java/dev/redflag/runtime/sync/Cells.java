@@ -32,6 +32,12 @@ public final class Cells extends IdentityTable<Cells.Entry> {
       return index < s.length ? s[index] : null;
     }
 
+    /** A thread's cache may outlive the array, and must not keep the clocks. */
+    @Override
+    protected void dispose() {
+      syncs = new SyncObject[1];
+    }
+
     @Override
     public long weight() {
       return (made + 1L) * SyncObject.WEIGHT;
@@ -63,6 +69,11 @@ public final class Cells extends IdentityTable<Cells.Entry> {
   public static SyncObject find(Object array, int index) {
     Entry entry = TABLE.find(array);
     return entry == null ? null : entry.find(index);
+  }
+
+  /** Returns the entry of an array, or null if no element was written. */
+  static Entry entryOf(Object array) {
+    return TABLE.find(array);
   }
 
   /** The sync object of an element. */

@@ -7,6 +7,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ArrayCache;
 import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.RangeCache;
+import dev.redflag.runtime.sync.CellCache;
 import dev.redflag.runtime.sync.SyncCache;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
@@ -124,6 +125,9 @@ public final class ThreadState {
 
   /** Sync objects of the locks, atomic variables and containers used last. */
   public final SyncCache objects = new SyncCache(SyncTable.OBJECTS);
+
+  /** Sync objects of the elements of the atomic arrays used last. */
+  public final CellCache cells = new CellCache();
 
   /** The atomic variable that this thread is updating now, its sync object locked; else null. */
   public SyncObject writing;

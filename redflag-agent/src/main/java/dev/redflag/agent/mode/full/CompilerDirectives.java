@@ -23,7 +23,7 @@ final class CompilerDirectives {
       [{match: ["dev/redflag/shaded/*.*", "dev/redflag/instrument/*.*",
                 "dev/redflag/happensbefore/*.*"],
         c2: {Exclude: true}},
-       {match: "*.*", c1: {inline: "-java/redflag/Hook.*"}}]
+       {match: "*.*", c1: {inline: ["-java/redflag/Hook.*", "-java/redflag/FastHook.*"]}}]
       """;
 
   /** Parts of the names of flags that choose the compilers, or tell them what to do. */

@@ -77,6 +77,14 @@ class FastModeIT {
   }
 
   @Test
+  void aHotClassStillOrdersItsInitializerBeforeALateThread() {
+    assertThat(run("budget=0", "HotInitializer").stdout().strip()).isEqualTo("3");
+    assertThat(Findings.read(json()).findings())
+        .extracting(Findings.Finding::variable)
+        .containsExactly("programs.HotInitializer.racy");
+  }
+
+  @Test
   void anUncheckedObjectGrowsByOneReference() {
     // The header takes 12 bytes, the fields 32, and the reference 4.
     assertThat(run("budget=0", "FastFootprint").stdout().strip()).isEqualTo("48");
