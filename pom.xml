@@ -92,6 +92,7 @@
     <!-- The profile "full" runs integration tests on all JDKs, and includes those tagged "full". -->
     <jdk.scope>running</jdk.scope>
     <full.excluded>full</full.excluded>
+    <full.only></full.only>
     <!-- Options of a module's own for its test JVM. -->
     <test.jvm></test.jvm>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
@@ -238,6 +239,8 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <forkCount>2</forkCount>
+            <groups>${full.only}</groups>
             <excludedGroups>${full.excluded}</excludedGroups>
             <systemPropertyVariables>
               <redflag.jdk.scope>${jdk.scope}</redflag.jdk.scope>

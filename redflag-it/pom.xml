@@ -17,8 +17,8 @@
     <!-- Programs of others take hours: mvn verify -P real runs those, and only those; so do
          mvn verify -P soak those that run for long, -P pairs those that prove many pairs, and
          -P caper those that hold Caper against what FastTrack finds in many programs. -->
-    <slow.excluded>real | pruned | soak | pairs | caper</slow.excluded>
-    <slow.only></slow.only>
+    <slow.excluded>real | pruned | soak | pairs | caper | ${full.excluded}</slow.excluded>
+    <slow.only>${full.only}</slow.only>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** {@code redflag attach}, with real processes. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class AttachIT {
   private static final String PROGRAMS = Path.of("target/test-classes").toAbsolutePath().toString();
 

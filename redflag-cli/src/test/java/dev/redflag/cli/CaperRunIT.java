@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** {@code redflag pairs}, then {@code redflag run --detector caper}, as a user has them. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class CaperRunIT {
   private static final String PROGRAMS = Path.of("target/test-classes").toAbsolutePath().toString();
 

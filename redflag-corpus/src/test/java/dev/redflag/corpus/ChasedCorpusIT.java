@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of which most must be caught, so that a new program need not be looked into by who adds it;
  * {@code -Dredflag.chased=N} takes every N-th, and prints how many were proved in which run.
  */
+@Tag("full")
 class ChasedCorpusIT {
   /** Every which program is taken by default. */
   private static final int FEW = 40;

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,12 +69,14 @@ class FastModeIT {
 
   @ParameterizedTest
   @MethodSource("jdks")
+  @Tag("full")
   void raceFreeProgramsStaySilentWhileSitesRetireAndAreRearmed(Jdk jdk) {
     List<CorpusProgram> raceFree = programs(jdk).stream().filter(p -> !p.races()).toList();
     assertThat(complaints(jdk, raceFree, "retireAfter=2,budget=100%")).isEmpty();
   }
 
   @Test
+  @Tag("full")
   void onRandomProgramsTheOracleAllowsEveryFinding() throws IOException {
     Path classes = RandomProgram.compile(directory, 0, RANDOM_PROGRAMS);
     Path recording = directory.resolve("trace");

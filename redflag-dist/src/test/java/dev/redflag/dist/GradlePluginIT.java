@@ -107,6 +107,14 @@ class GradlePluginIT {
   }
 
   @Test
+  void inFastModeEachTestRearmsTheProjectsSites() throws Exception {
+    Sample sample = withPlugin("hot");
+    sample.write("build.gradle", sample.read("build.gradle") + "redflag { mode = 'fast' }\n");
+    assertThat(run(sample, "check", "--continue").failed()).contains("fast mode, ");
+    assertThat(sample.failedTests()).containsExactly("races");
+  }
+
+  @Test
   void aBaselineCoversKnownRaces() throws Exception {
     Sample sample = withPlugin("junit5");
     run(sample, "redflagBaseline", "--configuration-cache").passed();

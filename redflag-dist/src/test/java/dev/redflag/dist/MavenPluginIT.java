@@ -157,6 +157,29 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
+  void aBuildThatCheckedNoClassFailsEvenIfItsLastModuleIsSkipped() throws Exception {
+    Sample shop = Maven.withPlugin("shop");
+    shop.replace(
+        "app/pom.xml",
+        "</project>",
+        "<properties><redflag.skip>true</redflag.skip></properties></project>");
+    assertThat(Maven.run(shop, "verify", "-Dredflag.includes=org.absent").failed())
+        .contains("Redflag is skipped", "no class was checked");
+  }
+
+  @Test
+  @Tag("full")
+  void inFastModeEachTestRearmsTheProjectsSites() throws Exception {
+    Sample sample = Maven.withPlugin("hot");
+    assertThat(Maven.run(sample, "verify", "-Dredflag.mode=fast", "-Dredflag.budget=0").passed())
+        .contains("Redflag: 0 findings", "fast mode, ");
+    Maven.run(sample, "verify", "-Dredflag.mode=fast").failed();
+    assertThat(sample.failedTests()).containsExactly("races");
+    assertThat(sample.read("target/redflag/index.html")).contains("this run was in fast mode");
+  }
+
+  @Test
+  @Tag("full")
   void aWrongOptionFailsTheBuild() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     assertThat(Maven.run(sample, "verify", "-Dredflag.detector=fasttrak").failed())

@@ -8,6 +8,7 @@ import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What one run prints as a pair, another run proves, and one that samples catches. All examples but
  * the one that races on the state of a JDK object, which is no access of the program's.
  */
+@Tag("full")
 class ChasedExamplesIT {
   /**
    * Runs within which a race must be proved, in turn with each of the two sites as the first, by

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * what these put into classes, and what their runtimes keep for themselves, is no finding; the one
  * race of each program is.
  */
+@Tag("full")
 class LanguagesIT {
   private static final Path LIBRARIES = Path.of("target/libraries");
   private static final Path DRIVERS = Path.of("src/drivers");

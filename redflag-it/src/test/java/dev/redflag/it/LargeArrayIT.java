@@ -8,6 +8,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A program whose arrays fit into the heap runs, also where their shadows do not. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class LargeArrayIT {
   private final Jdk jdk;
   @TempDir Path folder;

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * silent may meet none; elsewhere a race that nobody has looked into fails the test only where
  * {@code -Dredflag.others=true} asks for it.
  */
+@Tag("full")
 class LibrariesIT {
   @TempDir Path directory;
 

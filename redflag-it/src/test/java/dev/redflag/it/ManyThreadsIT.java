@@ -8,6 +8,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Memory follows the threads that live, not all that ever lived. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class ManyThreadsIT {
   private final Jdk jdk;
 

@@ -161,6 +161,12 @@ class OptionReaderTest {
         .hasMessageStartingWith("option 'sites' is ',', but must be names of accesses");
   }
 
+  @Test
+  void aPairWithALineBreakIsQuotedOnOneLine() {
+    assertThatThrownBy(() -> Options.check(Option.PAIR, "a\nb"))
+        .hasMessageContaining("pair 'a?b' is not");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

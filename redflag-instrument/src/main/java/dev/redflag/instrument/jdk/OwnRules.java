@@ -29,7 +29,7 @@ public final class OwnRules {
   private static final String ACQUIRES = "Ldev/redflag/api/Acquires;";
 
   /** What the constant pool of a class with such annotations has in it. */
-  private static final byte[] MARK = "Ldev/redflag/api/".getBytes(StandardCharsets.US_ASCII);
+  private static final String MARK = "Ldev/redflag/api/";
 
   private final Map<String, List<Row>> rows = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
@@ -119,16 +119,7 @@ public final class OwnRules {
   }
 
   private static boolean isMarked(byte[] bytes) {
-    for (int i = 0; i <= bytes.length - MARK.length; i++) {
-      int k = 0;
-      while (k < MARK.length && bytes[i + k] == MARK[k]) {
-        k++;
-      }
-      if (k == MARK.length) {
-        return true;
-      }
-    }
-    return false;
+    return new String(bytes, StandardCharsets.ISO_8859_1).contains(MARK); // a JIT intrinsic
   }
 
   /** Reads the methods of a class, and the rows that annotations on them state. */

@@ -124,9 +124,14 @@ public record SiteName(
     throw bad(whole);
   }
 
-  /** Shortens what a message quotes. */
+  /** Shortens what a message quotes, and keeps it on one line. */
   static String shown(String text) {
-    return text.length() <= 400 ? text : text.substring(0, 400) + "...";
+    StringBuilder shown = new StringBuilder();
+    for (int i = 0; i < Math.min(text.length(), 400); i++) {
+      char c = text.charAt(i);
+      shown.append(Character.isISOControl(c) || c == '\u2028' || c == '\u2029' ? '?' : c);
+    }
+    return shown.append(text.length() > 400 ? "..." : "").toString();
   }
 
   private static SiteNameException bad(String text) {

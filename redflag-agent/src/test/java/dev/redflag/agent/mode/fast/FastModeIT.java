@@ -10,6 +10,7 @@ import dev.redflag.testkit.jvm.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -68,6 +69,7 @@ class FastModeIT {
   }
 
   @Test
+  @Tag("full")
   void withoutABudgetRetirementIsPermanent() throws IOException {
     Outcome outcome = run("budget=0", "LateRaces", "field", "new", "1");
 

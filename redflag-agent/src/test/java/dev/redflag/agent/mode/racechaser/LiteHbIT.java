@@ -7,6 +7,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The detectors litehb and fullhb in JVMs of their own. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class LiteHbIT {
   private final Jdk jdk;
 
