@@ -72,7 +72,7 @@ final class JdkMisuse {
           || paths.stream().anyMatch(path -> path.usesStatic(race))) {
         return ofJdk(finding, evidence.module());
       }
-      if (!isOnJdkObject(race, paths)) {
+      if (!isOnJdkObject(race, evidence, paths)) {
         return certain ? finding : suspected(finding);
       }
       object = objects.add(evidence);
@@ -119,9 +119,11 @@ final class JdkMisuse {
   }
 
   /** Returns false for an array or collection that the program accesses itself. */
-  private boolean isOnJdkObject(RaceRecord race, List<JdkPath> paths) {
+  private boolean isOnJdkObject(RaceRecord race, Evidence evidence, List<JdkPath> paths) {
     String variable = race.variable();
+    boolean isDateOfSql = variable.equals("java.util.Date") && evidence.module().equals("java.sql");
     return paths.stream().allMatch(path -> path.accessingClass() != null)
+        || isDateOfSql
         || (race.kind() == LocationKind.FIELD
             && classes.checkedClass(variable.substring(0, variable.lastIndexOf('.'))) != null);
   }
