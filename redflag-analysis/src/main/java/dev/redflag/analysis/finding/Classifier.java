@@ -55,12 +55,6 @@ final class Classifier {
 
   private static final String CONTINUATION = "invokeSuspend";
 
-  /** Words by which programs name numbers that are for people to read. */
-  private static final Pattern STATISTIC =
-      Pattern.compile(
-          "(?i).*(hits?|miss(es)?|stat(s|istics?)|metrics?|evict(ed|ions?)|lookups?|calls|requests"
-              + "|retries|errors|failures|alloc(s|ations)|\\w(count|counter|counts))");
-
   private final RaceRecord record;
   private final AccessRecord current;
   private final AccessRecord earlier;
@@ -205,15 +199,12 @@ final class Classifier {
       return null;
     }
     Site site = write.site();
-    if (site == null
-        || site.field() == null
-        || !STATISTIC.matcher(site.field()).matches()
-        || !isOnlyCounted(site)) {
+    if (site == null || site.field() == null || !isOnlyCounted(site)) {
+
       return null;
     }
     return new Classification(
-        RaceClass.STATISTICS_COUNTER,
-        "the code only increments or resets it, and no branch depends on it");
+        RaceClass.STATISTICS_COUNTER, "the code only increments, resets and prints it");
   }
 
   private static boolean isIncrement(AccessRecord access) {
@@ -226,8 +217,13 @@ final class Classifier {
         && !AccessShape.has(shape, RESULT_USED);
   }
 
-  /** Whether all code that was woven does with the field what is done with a statistic. */
+  /**
+   * Returns true if the known code formats the field as text and makes no other use of it. A value
+   * that is returned or passed on may decide something, and a value that {@code main} prints is the
+   * program's result.
+   */
   private static boolean isOnlyCounted(Site of) {
+    boolean shown = false;
     Site site;
     for (int number = 1; (site = Sites.site(number)) != null; number++) {
       if (of.field().equals(site.field()) && of.fieldOwner().equals(site.fieldOwner())) {
@@ -235,14 +231,17 @@ final class Classifier {
         boolean counts = isIncrement(shape);
         boolean resets =
             AccessShape.has(shape, CONSTANT) && !AccessShape.hasAny(shape, AFTER_ANY_TEST);
+        boolean shows = AccessShape.has(shape, AccessShape.SHOWN) && !site.method().equals("main");
         boolean looks =
-            AccessShape.hasAny(shape, UPDATES | LEAVES) && !AccessShape.hasAny(shape, ANY_TEST);
+            (shows || AccessShape.has(shape, UPDATES))
+                && !AccessShape.hasAny(shape, ANY_TEST | AccessShape.USED);
+        shown |= shows;
         if (!counts && !resets && !looks) {
           return false;
         }
       }
     }
-    return true;
+    return shown;
   }
 
   private Classification bits() {

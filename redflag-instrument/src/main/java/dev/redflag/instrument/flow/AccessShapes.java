@@ -192,7 +192,14 @@ public final class AccessShapes {
   /** A value is returned, passed, stored or computed with. */
   static void leaves(FlowValue value) {
     if (value.read() != null) {
-      value.read().add(AccessShape.LEAVES);
+      value.read().add(AccessShape.LEAVES | AccessShape.USED);
+    }
+  }
+
+  /** A value is passed to a call that only formats it as text. */
+  static void shown(FlowValue value) {
+    if (value.read() != null) {
+      value.read().add(AccessShape.LEAVES | AccessShape.SHOWN);
     }
   }
 

@@ -288,7 +288,10 @@ final class ValueFlow {
       case Opcodes.RETURN, Opcodes.ATHROW, Opcodes.RET, Opcodes.JSR -> end();
       case Opcodes.GETSTATIC, Opcodes.GETFIELD, Opcodes.PUTSTATIC, Opcodes.PUTFIELD ->
           field((FieldInsnNode) insn, op, at);
-      case Opcodes.INVOKEDYNAMIC -> call(((InvokeDynamicInsnNode) insn).desc, false, Kind.NEW);
+      case Opcodes.INVOKEDYNAMIC -> {
+        InvokeDynamicInsnNode dynamic = (InvokeDynamicInsnNode) insn;
+        call(dynamic.desc, false, Kind.NEW, dynamic.name.startsWith("makeConcat"));
+      }
       case Opcodes.INVOKEVIRTUAL,
           Opcodes.INVOKESPECIAL,
           Opcodes.INVOKESTATIC,
@@ -362,18 +365,32 @@ final class ValueFlow {
       return;
     }
     boolean clock = CLOCKS.contains(insn.name) && insn.desc.endsWith(")J");
-    call(insn.desc, op != Opcodes.INVOKESTATIC, clock ? Kind.CLOCK : Kind.CALL);
+    call(insn.desc, op != Opcodes.INVOKESTATIC, clock ? Kind.CLOCK : Kind.CALL, formatsText(insn));
+  }
+
+  private static boolean formatsText(MethodInsnNode call) {
+    return switch (call.name) {
+      case "append" -> call.owner.startsWith("java/lang/StringB");
+      case "print", "println" -> call.owner.startsWith("java/io/Print");
+      case "valueOf", "toString" ->
+          call.owner.startsWith("java/lang/") && call.desc.endsWith(")Ljava/lang/String;");
+      default -> call.owner.endsWith("/Logger") || call.owner.endsWith("/Log");
+    };
   }
 
   private static boolean isOfOne(String descriptor) {
     return descriptor.length() > 2 && descriptor.charAt(2) == ')';
   }
 
-  private void call(String descriptor, boolean hasTarget, Kind result) {
+  private void call(String descriptor, boolean hasTarget, Kind result, boolean formats) {
     Set<AccessFacts> from = new HashSet<>();
     for (int i = Type.getArgumentTypes(descriptor).length; i > 0; i--) {
       FlowValue argument = pop();
-      AccessShapes.leaves(argument);
+      if (formats) {
+        AccessShapes.shown(argument);
+      } else {
+        AccessShapes.leaves(argument);
+      }
       addTo(from, argument);
     }
     FlowValue target = hasTarget ? pop() : null;

@@ -22,6 +22,7 @@ import static dev.redflag.runtime.site.AccessShape.TESTED;
 import static dev.redflag.runtime.site.AccessShape.TESTED_ZERO;
 import static dev.redflag.runtime.site.AccessShape.UPDATE;
 import static dev.redflag.runtime.site.AccessShape.UPDATES;
+import static dev.redflag.runtime.site.AccessShape.USED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.site.AccessShape;
@@ -71,7 +72,7 @@ class AccessShapesTest {
             shape(UPDATES | READ_ONCE | ON_THIS, 0), shape(UPDATE | ADDS | READ_ONCE | ON_THIS, 1));
     assertThat(shapes("postIncrement"))
         .containsExactly(
-            shape(UPDATES | LEAVES | READ_ONCE | ON_THIS, 0),
+            shape(UPDATES | LEAVES | USED | READ_ONCE | ON_THIS, 0),
             shape(UPDATE | ADDS | RESULT_USED | READ_ONCE | ON_THIS, 1));
     assertThat(shapes("decrementWide").get(1))
         .isEqualTo(shape(UPDATE | ADDS | READ_ONCE | ON_THIS, -3));
@@ -89,7 +90,7 @@ class AccessShapesTest {
   void whatACallMadeOfTheOldValueIsAnUpdate() {
     assertThat(shapes("wrapped"))
         .containsExactly(
-            shape(UPDATES | LEAVES | READ_ONCE | ON_THIS, 0),
+            shape(UPDATES | LEAVES | USED | READ_ONCE | ON_THIS, 0),
             shape(UPDATE | CALL | READ_ONCE | ON_THIS, 0));
   }
 
@@ -129,7 +130,7 @@ class AccessShapesTest {
         .containsExactly(
             shape(TESTED_ZERO | ON_THIS, 0),
             shape(NEW | AFTER_ZERO_TEST | ON_THIS, 0),
-            shape(LEAVES | ON_THIS, 0));
+            shape(LEAVES | USED | ON_THIS, 0));
     assertThat(AccessShape.has(shapes("lazyOnce").get(0), TESTED_ZERO | READ_ONCE)).isTrue();
     assertThat(AccessShape.has(shapes("lazyOnce").get(1), CALL | AFTER_ZERO_TEST | READ_ONCE))
         .isTrue();

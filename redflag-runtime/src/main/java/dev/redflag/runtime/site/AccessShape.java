@@ -39,6 +39,12 @@ public final class AccessShape {
   /** A branch depends on what a field, an element or a method of the value gave. */
   public static final long CHECKED = 1L << 39;
 
+  /** The value leaves, and for another purpose than to be formatted as text. */
+  public static final long USED = 1L << 40;
+
+  /** The value is formatted as text. */
+  public static final long SHOWN = 1L << 41;
+
   // ---- of a write -------------------------------------------------------------------------------
 
   /** The value is the constant; null and false are zero. */
