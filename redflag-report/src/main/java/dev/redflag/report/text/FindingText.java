@@ -1,6 +1,7 @@
 package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.CoarseWarnings;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
@@ -11,6 +12,7 @@ import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.text.Plural;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** One finding as text: what raced, where, why nothing ordered it, and how to fix it. */
@@ -141,8 +143,17 @@ public final class FindingText {
         finding.kind() == Finding.Kind.ARRAY
             ? "element " + finding.index() + " of " + finding.variable()
             : finding.variable();
+    if (access.equals(finding.earlier())) {
+      location = Objects.requireNonNullElse(CoarseWarnings.earlierLocation(finding), location);
+    }
     if (unseen) {
-      line(kind + " of " + location + " by " + access.thread() + ", writing " + access.value());
+      line(
+          kind
+              + " of "
+              + location
+              + " by "
+              + access.thread()
+              + (access.seen() == null ? "" : ", " + access.seen()));
       return;
     }
     String value = access.seen() == null ? "" : access.seen() + ", ";

@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.FastCoverage;
@@ -91,6 +92,28 @@ public record RunText(Run run, FailurePolicy policy) {
     return out.toString();
   }
 
+  /** Returns one line for each cluster of lockset warnings that have similar stack traces. */
+  public String clusters() {
+    List<RaceGroup> warnings =
+        shown().stream()
+            .filter(group -> !group.lead().suppressed() && group.lead().accuracy() != null)
+            .toList();
+    StringBuilder out = new StringBuilder();
+    for (List<RaceGroup> cluster : StackClusters.of(warnings)) {
+      if (cluster.size() > 1) {
+        List<String> names =
+            cluster.stream().map(group -> RaceGroup.subject(group.lead())).toList();
+        out.append(
+                "Redflag: the warnings on "
+                    + names.size()
+                    + " variables have similar stack traces and may have one cause: ")
+            .append(Printable.of(String.join(", ", names)))
+            .append(".\n");
+      }
+    }
+    return out.toString();
+  }
+
   /** Returns the notices of the run, one per line. */
   public String notices() {
     StringBuilder out = new StringBuilder();
@@ -159,7 +182,7 @@ public record RunText(Run run, FailurePolicy policy) {
 
   /** Returns everything that precedes the summary line at the end of a run. */
   public String remarks() {
-    return dependencies() + unmodelledCalls() + notices();
+    return clusters() + dependencies() + unmodelledCalls() + notices();
   }
 
   /** Returns the remarks and the summary line. */

@@ -1,0 +1,30 @@
+package dev.redflag.analysis.finding;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The warnings that a detector gives for a whole object or array. Their two accesses may be to
+ * different variables.
+ */
+@NullMarked
+public final class CoarseWarnings {
+  private CoarseWarnings() {}
+
+  /**
+   * Returns what the earlier access of such a warning is known to have accessed, or null if the
+   * finding is about one variable.
+   */
+  public static @Nullable String earlierLocation(Finding finding) {
+    String accuracy = finding.accuracy();
+    if (accuracy == null
+        || !(accuracy.startsWith("object level") || accuracy.endsWith("of one unit"))) {
+      return null;
+    }
+    return switch (finding.kind()) {
+      case FIELD -> "some field of the same object";
+      case ARRAY -> "some element of the same " + finding.variable();
+      case STATIC, OBJECT -> null;
+    };
+  }
+}
