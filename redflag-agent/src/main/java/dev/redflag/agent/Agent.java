@@ -12,6 +12,7 @@ import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.suppress.SuppressionException;
+import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.report.session.BuildToolMark;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -46,7 +47,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
   }
 
   private static AgentMode mode(Options options) {
-    if (options.caper() != null) {
+    if (options.detector().equals(CaperDetector.NAME)) {
       return new CaperMode(options);
     } else if (options.collide() != null) {
       return new DataColliderMode(options);

@@ -8,8 +8,8 @@ import dev.redflag.detectors.eraser.EraserDetector;
 import dev.redflag.detectors.fasttrack.CountingFastTrackDetector;
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
 import dev.redflag.detectors.goldilocks.GoldilocksDetector;
-import dev.redflag.detectors.multirace.Granularity;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
+import dev.redflag.detectors.multirace.MultiRaceSettings;
 import dev.redflag.detectors.racetrack.Ablation;
 import dev.redflag.detectors.racetrack.CountingRaceTrackDetector;
 import dev.redflag.detectors.racetrack.RaceTrackBasicDetector;
@@ -63,7 +63,7 @@ public final class DetectorCatalog {
     }
     try {
       if (name.equals("multirace")) {
-        Granularity.of(settings);
+        MultiRaceSettings.of(settings);
       } else if (name.equals("racetrack")) {
         Ablation.of(settings);
       } else if (settings.length > 0 && !selection.equals(ALL_ALIASES)) {
@@ -117,7 +117,7 @@ public final class DetectorCatalog {
       case "goldilocks":
         return new GoldilocksDetector();
       case "multirace":
-        return new MultiRaceDetector(Granularity.of(settings(selection)));
+        return new MultiRaceDetector(MultiRaceSettings.of(settings(selection)));
       case "racetrack":
         Ablation ablation = Ablation.of(settings(selection));
         return ablation == Ablation.BASIC

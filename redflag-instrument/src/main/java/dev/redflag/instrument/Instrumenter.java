@@ -230,7 +230,7 @@ public final class Instrumenter {
 
   private Set<AccessSite> selected(String className, byte[] bytes) {
     return selection.concerns(className)
-        ? selection.of(className, SiteWeaver.of(bytes).accesses())
+        ? selection.of(className, SiteWeaver.of(bytes, call -> selection.choosesCalls()).accesses())
         : Set.of();
   }
 

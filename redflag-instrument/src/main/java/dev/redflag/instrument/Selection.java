@@ -20,6 +20,11 @@ public interface Selection {
    */
   Set<AccessSite> of(String className, List<AccessSite> accesses);
 
+  /** Returns true if {@link #of} should be offered the calls of a class too. */
+  default boolean choosesCalls() {
+    return false;
+  }
+
   /** Whether a field may be accessed by them, as far as is known: its shadow is put beside it. */
   boolean mayAccess(String field, String descriptor);
 }

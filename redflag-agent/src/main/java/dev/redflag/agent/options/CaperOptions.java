@@ -1,31 +1,38 @@
 package dev.redflag.agent.options;
 
+import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.caper.CaperDetector;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 
 /**
- * What the detector caper works on.
+ * The pairs that caper narrows down, or to which another detector is limited.
  *
  * @param pairs the file of {@code redflag pairs}, which can be read
  */
 public record CaperOptions(Path pairs) {
-  /** Those of a run with caper; null for every other run. */
+  /** Returns null for a run without a pairs file. */
   static CaperOptions of(String detector, Map<Option, String> texts) throws OptionException {
     String pairs = texts.get(Option.PAIRS);
-    if (!detector.equals(CaperDetector.NAME)) {
-      if (pairs != null) {
-        throw new OptionException(
-            "option 'pairs' requires detector 'caper', but the detector is '" + detector + "'");
-      }
+    boolean isCaper = detector.equals(CaperDetector.NAME);
+    if (!isCaper && pairs == null) {
       return null;
+    }
+    if (!isCaper
+        && (DetectorCatalog.problem(detector.toLowerCase(Locale.ROOT)) != null
+            || FastOptions.isFast(texts.get(Option.MODE)))) {
+      throw new OptionException(
+          "option 'pairs' requires detector 'caper', or a detector that checks all accesses in precise mode; for datacollider, use 'aim'");
     }
     if (pairs == null) {
       throw new OptionException(
           "detector 'caper' needs the option 'pairs', the file that redflag pairs wrote");
     }
-    Options.refuseRecord(detector, texts);
+    if (isCaper) {
+      Options.refuseRecord(detector, texts);
+    }
     Path file = Options.path(Option.PAIRS, pairs);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       throw new OptionException("cannot read the pairs file '" + pairs + "'; check its path");

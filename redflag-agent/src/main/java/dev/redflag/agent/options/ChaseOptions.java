@@ -7,21 +7,28 @@ import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.runtime.site.SiteNameException;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.text.Excerpt;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /**
  * What a run chases, and what it may spend.
  *
- * @param pair the two accesses
+ * @param pairs the pairs of accesses, at least one
  * @param maxShare share of the run's time, 0 to 1, in which a thread may be waiting
  * @param delayMillis how long a thread waits
  * @param seed from which all chance is made
  * @param forMillis how long to chase; 0 for until the end
  */
 public record ChaseOptions(
-    SitePair pair, double maxShare, int delayMillis, long seed, long forMillis) {
+    List<SitePair> pairs, double maxShare, int delayMillis, long seed, long forMillis) {
+  private static final int MAX_PAIRS = 16;
   private static final int LONGEST_DELAY = 1_000;
+
+  /** Returns the first pair. */
+  public SitePair pair() {
+    return pairs.get(0);
+  }
 
   /** Those of a run that chases a pair; null for every other run. */
   static ChaseOptions of(String detector, Map<Option, String> texts) throws OptionException {
@@ -38,7 +45,7 @@ public record ChaseOptions(
       return null;
     }
     return new ChaseOptions(
-        pair(detector, texts),
+        pairs(detector, texts),
         share(texts.get(Option.BUDGET)),
         delay(texts.get(Option.DELAY), ChaserSettings.DELAY_MILLIS),
         seed(texts.get(Option.SEED)),
@@ -47,10 +54,19 @@ public record ChaseOptions(
 
   /** The pair of a run that tracks order and checks that pair; null for every other run. */
   static SitePair ordered(String detector, Map<Option, String> texts) throws OptionException {
-    return LiteHbDetector.isSelection(detector) ? pair(detector, texts) : null;
+    if (!LiteHbDetector.isSelection(detector)) {
+      return null;
+    }
+    List<SitePair> pairs = pairs(detector, texts);
+    if (pairs.size() > 1) {
+      throw new OptionException(
+          "option 'pair' has several pairs, which only detector 'racechaser' takes");
+    }
+    return pairs.get(0);
   }
 
-  private static SitePair pair(String detector, Map<Option, String> texts) throws OptionException {
+  private static List<SitePair> pairs(String detector, Map<Option, String> texts)
+      throws OptionException {
     String pair = texts.get(Option.PAIR);
     if (pair == null) {
       throw new OptionException(
@@ -59,12 +75,22 @@ public record ChaseOptions(
               + "' needs the option 'pair', two sites as in the 'Pair:' line of a finding");
     }
     Options.refuseRecord(detector, texts);
-    return pair(pair);
+    return pairs(pair);
   }
 
-  static SitePair pair(String pair) throws OptionException {
+  /** Parses pairs that are separated by semicolons. */
+  static List<SitePair> pairs(String text) throws OptionException {
+    String[] parts = text.split(";", -1);
+    if (parts.length > MAX_PAIRS) {
+      throw new OptionException(
+          "option 'pair' has " + parts.length + " pairs, but takes at most " + MAX_PAIRS);
+    }
     try {
-      return SitePair.parse(pair);
+      List<SitePair> pairs = new ArrayList<>();
+      for (String part : parts) {
+        pairs.add(SitePair.parse(part));
+      }
+      return List.copyOf(pairs);
     } catch (SiteNameException e) {
       throw new OptionException("option 'pair': " + e.getMessage());
     }

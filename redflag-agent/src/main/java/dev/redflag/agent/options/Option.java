@@ -134,13 +134,13 @@ public enum Option {
       Type.PAIR,
       Place.BOTH,
       "none",
-      "For racechaser, litehb and fullhb: the two accesses to test, from the Pair: line of a finding (docs/production.md)."),
+      "For racechaser, litehb and fullhb: the two accesses to test, from the Pair: line of a finding. racechaser takes several, separated by ; (docs/production.md)."),
   PAIRS(
       "pairs",
       Type.FILE,
       Place.BOTH,
       "none",
-      "For caper: the file that redflag pairs wrote. The run adds what it observes to FILE.seen (docs/caper.md)."),
+      "The file that redflag pairs wrote. Only its lines are checked, and caper adds what it observes to FILE.seen (docs/caper.md)."),
   BUDGET(
       "budget",
       Type.SHARE,

@@ -48,7 +48,7 @@ import java.util.TreeMap;
  * @param chase what the detector racechaser chases; null for every other detector
  * @param pair what the detectors litehb and fullhb check; null for every other detector
  * @param collide how the detector datacollider samples; null for every other detector
- * @param caper what the detector caper works on; null for every other detector
+ * @param caper the pairs file; null if none is given
  * @param fast the options of fast mode; null in precise mode
  * @param reporting which findings matter, and how they are reported
  * @param exitCode exit status of {@code redflag run} where a race was found
@@ -145,7 +145,7 @@ public record Options(
       case PRUNE -> pruning(text);
       case HISTORY -> history(text);
       case EXIT_CODE -> exitCode(text);
-      case PAIR -> ChaseOptions.pair(text);
+      case PAIR -> ChaseOptions.pairs(text);
       case BUDGET -> ChaseOptions.share(text);
       case DELAY -> ChaseOptions.delay(text, 0);
       case SEED -> ChaseOptions.seed(text);

@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.FindingText;
+import dev.redflag.runtime.race.RaceBreakpoint;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceSink;
 import java.util.HashMap;
@@ -74,6 +75,7 @@ public final class FindingPrinter implements RaceSink {
     }
     if (isNew(finding, fails)) {
       FlightEvents.tell(finding);
+      RaceBreakpoint.offer(finding.variable());
       afterNew.accept(finding);
     }
   }

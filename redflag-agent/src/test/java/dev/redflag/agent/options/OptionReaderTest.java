@@ -204,7 +204,7 @@ class OptionReaderTest {
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),for=1h|option 'for' is '1h'",
         "detector=datacollider,for=1h|option 'for' is '1h', but must be a time like 60s or 5m",
         "detector=caper|detector 'caper' needs the option 'pairs'",
-        "pairs=x|option 'pairs' requires detector 'caper', but the detector is 'fasttrack'",
+        "pairs=x,detector=datacollider|option 'pairs' requires detector 'caper', or a detector that",
         "detector=caper,pairs=/none/there|cannot read the pairs file '/none/there'",
         "detector=caper,pairs=x,record=y|option 'record' needs a detector that sees all events",
         "stats=maybe|option 'stats' is 'maybe', but must be true or false",

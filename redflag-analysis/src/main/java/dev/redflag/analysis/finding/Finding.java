@@ -145,7 +145,7 @@ public record Finding(
 
   /** Whether the value was changed while a thread waited, and nobody was seen to do it. */
   public boolean unseen() {
-    return caught && earlier.site() == null;
+    return caught && earlier.site() == null && earlier.stack().isEmpty();
   }
 
   /**

@@ -55,6 +55,8 @@ public final class Bench {
         status = RecallBench.run(WholeBench.options(all, root), System.out) == 0 ? 0 : 1;
       } else if (words.contains("--sampling")) {
         status = sampling(words, root);
+      } else if (words.contains("--counts")) {
+        status = counts(words, root);
       } else if (words.contains("--profile")) {
         status = profile(words, root);
       } else if (words.contains("--windows")) {
@@ -116,6 +118,19 @@ public final class Bench {
       options = BenchOptions.parse(all.toArray(new String[0]), root);
     }
     return SamplingBench.run(options, System.out) == 0 ? 0 : 1;
+  }
+
+  /** The counts of the FastTrack paper. */
+  private static int counts(List<String> words, Path root) throws Exception {
+    List<String> all = new ArrayList<>(CountsBench.DEFAULTS);
+    all.addAll(without("--counts", words, CountsBench.DETECTORS));
+    BenchOptions options = BenchOptions.parse(all.toArray(new String[0]), root);
+    if (options.detectors().isEmpty()
+        || options.detectors().stream().anyMatch(d -> d.isOfPairs())) {
+      throw new UsageException(
+          UsageException.WRONG_USE, "--counts needs the agent, and detectors of whole programs");
+    }
+    return CountsBench.run(options, System.out) == 0 ? 0 : 1;
   }
 
   /** Where the time goes; options that are given go before those of the table. */

@@ -87,6 +87,8 @@ public record BenchOptions(
         --recall           counts instead how many racy variables of five whole precise runs five
                            runs in fast mode find, and five other precise runs
         --hooks            measures the single hooks with JMH instead, and that none allocates
+        --counts           prints instead the warnings, vector clocks and O(n) operations of the
+                           detectors that the FastTrack paper compares
         --profile          tells instead where the time goes under each detector, by samples of
                            stacks (5 s of warm-up and 5 s of samples where nothing is said)
         --sampling         measures instead what datacollider costs and finds at several rates, in

@@ -13,7 +13,6 @@ import dev.redflag.runtime.mode.sampling.WaitingAccess;
 import dev.redflag.runtime.mode.sampling.WaitingRoom;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.RaceRecord;
-import dev.redflag.runtime.race.Races;
 import java.util.Arrays;
 
 /**
@@ -419,7 +418,7 @@ public final class Collider extends SiteProbe {
       met = waiters.at(place, thread, site.write) != null; // both came before one waited
       if (!met && allowed == Danger.Delay.WAIT) {
         waits++;
-        Object before = place.snapshot();
+
         WaitBudget spent = budget;
         long delay = settings.nextDelayNanos(chance.next());
         enter(w, now);
@@ -428,7 +427,7 @@ public final class Collider extends SiteProbe {
         } finally {
           leave(w, spent, now, delay);
         }
-        made = change(w, before);
+        made = change(w);
       }
     }
     if (met) {
@@ -437,7 +436,7 @@ public final class Collider extends SiteProbe {
       made = spin(w);
     }
     if (made != null) {
-      Races.caught(made, site.number, 0);
+      lock.tellChanged(made, w);
     }
     if (wasInterrupted) {
       interrupted++;
@@ -500,8 +499,8 @@ public final class Collider extends SiteProbe {
     return lock.awaitReport(w) || wasInterrupted;
   }
 
-  private RaceRecord change(WaitingAccess w, Object before) {
-    if (w.caught || !w.place.changed(before, w.place.snapshot())) {
+  private RaceRecord change(WaitingAccess w) {
+    if (w.caught || !w.hasChanged()) {
       return null;
     }
     changed++;
@@ -510,7 +509,6 @@ public final class Collider extends SiteProbe {
 
   /** Where a thread may not wait, it is caught or not while it spins a little. */
   private RaceRecord spin(WaitingAccess w) {
-    Object before;
     WaitBudget spent;
     long start;
     long nanos;
@@ -518,7 +516,7 @@ public final class Collider extends SiteProbe {
       spent = budget;
       start = clock.nanos();
       nanos = (long) (chance.next() * SPIN_NANOS);
-      before = w.place.snapshot();
+
       enter(w, start);
     }
     while (clock.nanos() - start < nanos && active) {
@@ -526,7 +524,7 @@ public final class Collider extends SiteProbe {
     }
     synchronized (lock) {
       leave(w, spent, start, nanos);
-      return change(w, before);
+      return change(w);
     }
   }
 
@@ -539,6 +537,7 @@ public final class Collider extends SiteProbe {
     synchronized (lock) {
       found = waiters.at(place, thread, site.write);
       if (found == null) {
+        lock.notePossibleWrite(waiters, site, place);
         return;
       }
       caught++;

@@ -8,7 +8,7 @@ import dev.redflag.runtime.thread.Threads;
 /**
  * Suspends and disables MultiRace from within the program that it watches (MultiRace, section
  * 10.3). Does nothing where another detector, or none, is installed. The narrowest setting holds:
- * of the object, else of the thread, else of all.
+ * of the object, else of the thread, else of all. A null mode removes a setting.
  */
 public final class Detection {
   private Detection() {}

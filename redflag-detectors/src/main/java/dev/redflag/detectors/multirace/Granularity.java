@@ -27,7 +27,7 @@ public record Granularity(boolean wholeObjects, int arrayBlock) {
         made = new Granularity(made.wholeObjects, block(setting));
       } else {
         throw new IllegalArgumentException(
-            "has no setting '" + setting + "', but objects, array=N, array=whole");
+            "has no setting '" + setting + "', but objects, array=N, array=whole, all");
       }
     }
     return made;

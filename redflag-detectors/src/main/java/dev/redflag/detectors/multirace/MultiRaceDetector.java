@@ -6,6 +6,8 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
@@ -21,7 +23,7 @@ import dev.redflag.runtime.thread.ThreadState;
  * between.
  *
  * <p>Misses what races while a location is thought to be initialized, or thought to be cleaned by a
- * barrier.
+ * barrier, unless the setting {@code all} is given.
  */
 public final class MultiRaceDetector extends HappensBeforeDetector {
   /** The level of a violation between whose accesses no time frame lies. */
@@ -31,6 +33,15 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   private static final int SUSPENDED = 1000;
 
   private final Granularity granularity;
+  private final MultiRaceSettings settings;
+
+  /** Whether every unit is one location. */
+  private final boolean finest;
+
+  private final boolean dependsOnType;
+
+  /** Whether the program has ever set a mode. */
+  private volatile boolean hasModes;
 
   /** How accesses are checked where neither thread nor object say otherwise. */
   private volatile Mode mode = Mode.ON;
@@ -50,7 +61,35 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   }
 
   public MultiRaceDetector(Granularity granularity) {
+    this(granularity, MultiRaceSettings.of(new String[0]));
+  }
+
+  public MultiRaceDetector(MultiRaceSettings settings) {
+    this(settings.granularityOf(""), settings);
+  }
+
+  private MultiRaceDetector(Granularity granularity, MultiRaceSettings settings) {
     this.granularity = granularity;
+    this.settings = settings;
+    this.dependsOnType = settings.dependsOnType();
+    this.finest = granularity.isFinest() && !dependsOnType;
+  }
+
+  /** Returns the granularity of the object or array that a side belongs to. */
+  Granularity granularityOf(Object side) {
+    if (!dependsOnType) {
+      return granularity;
+    }
+    Object object = side instanceof TableShadow shadow ? shadow.get() : SideAccess.owner(side);
+    return object == null ? granularity : settings.granularityOf(object.getClass().getTypeName());
+  }
+
+  /**
+   * Only the first access in a time frame counts, unless the program suspends or disables checking.
+   */
+  @Override
+  public boolean ignoresRepeatedRanges() {
+    return !hasModes;
   }
 
   @Override
@@ -60,23 +99,29 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
 
   @Override
   public ShadowLayout layout() {
-    return granularity.isFinest() ? ShadowLayout.REFERENCE : ShadowLayout.OBJECT;
+    return finest ? ShadowLayout.REFERENCE : ShadowLayout.OBJECT;
   }
 
   // ---- modes -----------------------------------------------------------------------------------
 
   /** Sets how accesses of all threads are checked. */
   public void everywhere(Mode to) {
-    mode = to;
+    hasModes = true;
+    mode = to == null ? Mode.ON : to;
   }
 
-  /** Sets how accesses by a thread are checked; called by that thread. */
+  /**
+   * Sets how accesses by a thread are checked, or removes its setting if null; called by that
+   * thread.
+   */
   public void inThread(ThreadState t, Mode to) {
+    hasModes = true;
     MultiRaceThread.of(t).mode = to;
   }
 
   /** Sets how accesses by a thread to an object or array are checked; called by that thread. */
   public void ofObject(ThreadState t, Object object, Mode to) {
+    hasModes = true;
     MultiRaceThread me = MultiRaceThread.of(t);
     if (me.objectModes == null) {
       me.objectModes = new ObjectModes();
@@ -87,7 +132,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   /** The narrowest mode that is set: of the object, of the thread, of all. */
   private Mode mode(MultiRaceThread me, Object side) {
     Mode own = me.objectModes == null ? null : me.objectModes.of(side);
-    return own != null ? own : me.mode != Mode.ON ? me.mode : mode;
+    return own != null ? own : me.mode != null ? me.mode : mode;
   }
 
   // ---- barriers --------------------------------------------------------------------------------
@@ -175,16 +220,16 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
     MultiRaceVarState v = location(base, slot, side, site);
     v.lock();
     try {
-      return v.isEmpty() && djit(t, v, false);
+      return (v.isEmpty() || settings.reportsAll()) && djit(t, v, false);
     } finally {
       v.unlock();
     }
   }
 
   private MultiRaceVarState location(Object base, long slot, Object side, int site) {
-    return granularity.isFinest()
+    return finest
         ? MultiRaceVarState.of(base, slot)
-        : MultiRaceUnits.of(side, site, Slot.ordinal(slot), granularity);
+        : MultiRaceUnits.of(side, site, Slot.ordinal(slot), this);
   }
 
   /** The first read or first write of a location in a time frame, or any while suspended. */
@@ -198,7 +243,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
         clean(v);
       }
       boolean violation = step(t, me, v, write);
-      if (v.isEmpty()) {
+      if (v.isEmpty() || settings.reportsAll()) {
         counters.historyChecked++;
         race = djit(t, v, write) || violation && suspect(t, v, write);
       }
@@ -282,7 +327,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
       return false;
     }
     t.prior.set(other, otherWrites);
-    if (!granularity.isFinest()) {
+    if (v.coarse) {
       t.prior.suspect(other, otherWrites, 0, "unordered, but perhaps on other parts of one unit");
     }
     return true;

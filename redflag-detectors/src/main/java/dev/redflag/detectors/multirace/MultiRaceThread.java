@@ -18,8 +18,8 @@ final class MultiRaceThread {
 
   private int passedCount;
 
-  /** How accesses by this thread are checked. */
-  Mode mode = Mode.ON;
+  /** How accesses by this thread are checked; null if the global mode applies. */
+  Mode mode;
 
   /** The epoch of the last suspended access: in it every access is checked. */
   long suspendedEpoch;

@@ -17,13 +17,21 @@ final class MultiRaceUnits {
    */
   private volatile MultiRaceVarState[] units = new MultiRaceVarState[1];
 
+  private final Granularity granularity;
+
+  private MultiRaceUnits(Granularity granularity) {
+    this.granularity = granularity;
+  }
+
   /** The unit of a location, made at its first access. */
-  static MultiRaceVarState of(Object side, int site, int ordinal, Granularity granularity) {
+  static MultiRaceVarState of(Object side, int site, int ordinal, MultiRaceDetector detector) {
     Object there = SideAccess.unit(side, site);
     MultiRaceUnits all =
         (MultiRaceUnits)
-            (there != null ? there : SideAccess.putUnit(side, site, new MultiRaceUnits()));
-    return all.get(number(side, ordinal, granularity));
+            (there != null
+                ? there
+                : SideAccess.putUnit(side, site, new MultiRaceUnits(detector.granularityOf(side))));
+    return all.get(number(side, ordinal, all.granularity));
   }
 
   private static int number(Object side, int ordinal, Granularity granularity) {
@@ -61,7 +69,9 @@ final class MultiRaceUnits {
         units = u;
       }
       if (u[number] == null) {
-        Memory.U.putReferenceRelease(u, offset(number), new MultiRaceVarState());
+        MultiRaceVarState made = new MultiRaceVarState();
+        made.coarse = !granularity.isFinest();
+        Memory.U.putReferenceRelease(u, offset(number), made);
       }
       return u[number];
     } finally {

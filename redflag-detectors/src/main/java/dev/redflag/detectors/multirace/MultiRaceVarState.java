@@ -26,6 +26,9 @@ public final class MultiRaceVarState extends VarState {
 
   State state = State.VIRGIN;
 
+  /** Whether this state may stand for several locations, so that a race on it is not certain. */
+  boolean coarse;
+
   /** In Initializing and Exclusive the one thread. */
   MultiRaceThread owner;
 

@@ -23,7 +23,7 @@ final class ObjectModes {
       }
     }
     size = kept;
-    if (mode == Mode.ON) {
+    if (mode == null) {
       return;
     }
     if (size == objects.length) {

@@ -53,7 +53,7 @@ public final class Chaser extends SiteProbe {
   private volatile ChaserSettings settings;
 
   private volatile WaitBudget budget;
-  private volatile Threads threads;
+  private volatile Threads[] threads;
 
   /**
    * By number; an entry is final once it is there, and published before its hook is woven. A number
@@ -67,6 +67,17 @@ public final class Chaser extends SiteProbe {
   private final boolean[] isFirst = new boolean[MAX_SITES];
 
   private final boolean[] isSecond = new boolean[MAX_SITES];
+
+  /**
+   * By number, the pairs of which the site is the first and the second, one bit per pair. Written
+   * under the lock.
+   */
+  private final int[] firstOf = new int[MAX_SITES];
+
+  private final int[] secondOf = new int[MAX_SITES];
+
+  /** The pairs that are neither proved nor given up. Guarded by the lock. */
+  private int openPairs;
 
   /** Passes when the chase began, and as of the last look at how hot a site is. */
   private final long[] before = new long[MAX_SITES];
@@ -140,15 +151,27 @@ public final class Chaser extends SiteProbe {
 
   /** A chase begins, with a pair that is armed from now on. Can be called anew once it is over. */
   public void begin(ChaserSettings with) {
+    begin(with, 1);
+  }
+
+  /** Begins to test several pairs within one budget. Each pair has its own sampling frequency. */
+  public void begin(ChaserSettings with, int pairs) {
     synchronized (lock) {
       long now = clock.nanos();
       settings = with;
       budget = new WaitBudget(with.maxShare(), with.delayNanos(), with.leastNanos(), now);
-      threads = new Threads(with.seed());
+      Threads[] perPair = new Threads[pairs];
+      for (int i = 0; i < pairs; i++) {
+        perPair[i] = new Threads(with.seed() + i);
+      }
+      threads = perPair;
+      openPairs = (1 << pairs) - 1;
       lastLook = now;
       for (int i = 1; i < siteCount; i++) {
         isFirst[i] = false;
         isSecond[i] = false;
+        firstOf[i] = 0;
+        secondOf[i] = 0;
         hot[i] = false;
         wanted[i] = false;
         before[i] = passes[i].passes();
@@ -176,15 +199,28 @@ public final class Chaser extends SiteProbe {
    * @return the number for its hook; 0 where there are too many
    */
   public int arm(ArmedSite site, boolean first, boolean second) {
+    return arm(site, first, second, 0);
+  }
+
+  /** Arms a site for one of several pairs, which are numbered from 0. */
+  public int arm(ArmedSite site, boolean first, boolean second, int pair) {
     synchronized (lock) {
       int number = numberOf(site);
       if (number != 0) {
         // Other threads are inside the initializer's class, waiting for it: nobody can come.
-        isFirst[number] = first && !site.site.method().equals("<clinit>");
-        isSecond[number] = second;
+        int bit = 1 << pair;
+        boolean waits = first && !site.site.method().equals("<clinit>");
+        firstOf[number] = waits ? firstOf[number] | bit : firstOf[number] & ~bit;
+        secondOf[number] = second ? secondOf[number] | bit : secondOf[number] & ~bit;
+        updateRoles(number);
       }
       return number;
     }
+  }
+
+  private void updateRoles(int number) {
+    isFirst[number] = (firstOf[number] & openPairs) != 0;
+    isSecond[number] = (secondOf[number] & openPairs) != 0;
   }
 
   /** That of an earlier chase, or a new one. */
@@ -213,6 +249,37 @@ public final class Chaser extends SiteProbe {
     synchronized (lock) {
       finish();
     }
+  }
+
+  /** Gives up one of several pairs. */
+  public void giveUp(int pair) {
+    synchronized (lock) {
+      finishPairs(1 << pair);
+    }
+  }
+
+  /** Ends the pairs whose sites a race was seen at. */
+  private void proved(ArmedSite waited, ArmedSite came) {
+    hits++;
+    finishPairs(firstOf[numberOf(waited)] & secondOf[numberOf(came)]);
+  }
+
+  /** The sites of the last pair keep their roles, by which their passes are counted. */
+  private void finishPairs(int pairs) {
+    if ((openPairs & ~pairs) == 0) {
+      finish();
+      return;
+    }
+    openPairs &= ~pairs;
+    for (int i = 1; i < siteCount; i++) {
+      updateRoles(i);
+    }
+  }
+
+  /** Returns the current thread's state for the first pair of a site. */
+  private ChaserThread thread(int pairs) {
+    Threads[] all = threads;
+    return all[Integer.numberOfTrailingZeros(pairs) % all.length].get();
   }
 
   private void finish() {
@@ -360,7 +427,7 @@ public final class Chaser extends SiteProbe {
   // ---- at the first site ------------------------------------------------------------------------
 
   private void meet(int number, Object base, int index, long bits, Object value) {
-    ChaserThread t = threads.get();
+    ChaserThread t = thread(firstOf[number]);
     if (!t.busy && t.wantsSample()) {
       decide(t, number, base, index, bits, value);
     }
@@ -401,6 +468,7 @@ public final class Chaser extends SiteProbe {
    */
   private boolean sample(ChaserThread t, WaitingAccess w) {
     boolean wasInterrupted = false;
+    RaceRecord made = null;
     synchronized (lock) {
       if (waiters.isAt(w.place)) {
         return false;
@@ -431,6 +499,13 @@ public final class Chaser extends SiteProbe {
       if (wasInterrupted) {
         interrupted++;
       }
+      if (!over && lock.wasChangedByCall(w)) {
+        proved(w.site, w.possibleWriter());
+        made = lock.changed(w);
+      }
+    }
+    if (made != null) {
+      lock.tellChanged(made, w);
     }
     if (wasInterrupted) {
       ThreadMethods.interrupt(w.thread); // it was for the program
@@ -441,7 +516,7 @@ public final class Chaser extends SiteProbe {
   /** Waits; returns whether an interrupt came, which ends it. */
   private boolean await(WaitingAccess w, long deadline) {
     boolean wasInterrupted = false;
-    while (!over && !wasInterrupted) {
+    while (!over && !w.caught && !wasInterrupted) {
       long left = deadline - clock.nanos();
       if (left <= 0) {
         break;
@@ -454,7 +529,7 @@ public final class Chaser extends SiteProbe {
   // ---- at the second site -----------------------------------------------------------------------
 
   private void look(ArmedSite site, Object base, int index, long bits, Object value) {
-    ChaserThread t = threads.get();
+    ChaserThread t = thread(1);
     if (over || t.busy) {
       return;
     }
@@ -479,10 +554,12 @@ public final class Chaser extends SiteProbe {
     synchronized (lock) {
       found = over ? null : waiters.at(place, thread, site.write);
       if (found == null) {
+        if (!over) {
+          lock.notePossibleWrite(waiters, site, place);
+        }
         return;
       }
-      hits++;
-      finish();
+      proved(found.site, site);
       found.caughtAt = clock.nanos();
       made = lock.caught(found, site, place, bits, value);
     }

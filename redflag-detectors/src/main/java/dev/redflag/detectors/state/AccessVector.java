@@ -1,5 +1,6 @@
 package dev.redflag.detectors.state;
 
+import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
@@ -35,6 +36,7 @@ public final class AccessVector {
    * The word of an access that is not ordered before the thread's present; zero if there is none.
    */
   public long unordered(ThreadState t) {
+    ClockCounts.countOperation();
     for (long word : words) {
       if (word != 0 && !t.knows(word)) {
         return word;
@@ -76,6 +78,9 @@ public final class AccessVector {
       i++;
     }
     if (i == w.length) {
+      if (w.length == 0) {
+        ClockCounts.countAllocation();
+      }
       long[] longer = new long[Math.max(1, w.length << 1)];
       System.arraycopy(w, 0, longer, 0, w.length);
       w = longer;

@@ -33,6 +33,7 @@ public final class VectorClock {
     this.root = root;
     this.height = height;
     this.maker = maker;
+    ClockCounts.countAllocation();
   }
 
   /**
@@ -135,6 +136,7 @@ public final class VectorClock {
     if (root == NO_LEAF) {
       return other;
     }
+    ClockCounts.countOperation();
     VectorClock high = height >= other.height ? this : other;
     VectorClock low = high == this ? other : this;
     Object lowRoot = low.root;

@@ -109,6 +109,14 @@ public abstract class Detector implements ThreadObserver {
     return from;
   }
 
+  /**
+   * Returns true if a thread that accesses a range again in one epoch need not be passed to the
+   * detector.
+   */
+  public boolean ignoresRepeatedRanges() {
+    return false;
+  }
+
   /** After a thread acquired. Called for the outermost acquire of a lock only. */
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {}
 

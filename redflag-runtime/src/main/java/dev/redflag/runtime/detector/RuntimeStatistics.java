@@ -1,5 +1,6 @@
 package dev.redflag.runtime.detector;
 
+import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Stacks;
@@ -45,6 +46,10 @@ public final class RuntimeStatistics {
       Integer.toString(SyncTable.MONITORS.size()),
       "locks, tasks and the like",
       Integer.toString(SyncTable.OBJECTS.size()),
+      "vector clocks allocated",
+      Long.toString(ClockCounts.allocations()),
+      "vector clock operations",
+      Long.toString(ClockCounts.operations()),
       "optimistic reads not checked",
       Long.toString(HeldReads.dropped()),
       "call chains taken for the history",

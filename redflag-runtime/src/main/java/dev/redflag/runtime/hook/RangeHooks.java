@@ -205,7 +205,8 @@ public final class RangeHooks {
           && afterRedundant(t, shadow, begin, end, write) == end) {
         return;
       }
-      if (EPOCHS && t.ranges.has(shadow, begin, end, t.epoch, write)) {
+      boolean cached = EPOCHS || DETECTOR.ignoresRepeatedRanges();
+      if (cached && t.ranges.has(shadow, begin, end, t.epoch, write)) {
         return;
       }
       for (int i = begin; i < end; i++) {
@@ -221,7 +222,7 @@ public final class RangeHooks {
           Races.element(t, array, i, of, write);
         }
       }
-      if (EPOCHS && t.heldReads == null) {
+      if (cached && t.heldReads == null) {
         t.ranges.keep(shadow, begin, end, t.epoch, write);
       }
     } catch (Throwable error) {

@@ -390,6 +390,16 @@ class MultiRaceTest {
     }
 
     @Test
+    void aNarrowerSettingOverridesTheGlobalOne() {
+      detector.everywhere(Mode.DISABLED);
+      detector.inThread(replay.thread(0), Mode.ON);
+      detector.ofObject(replay.thread(1), replay.shadow(0).side, Mode.ON);
+      play(0, 1);
+
+      assertThat(replay.warnings()).hasSize(1);
+    }
+
+    @Test
     void oneThreadCanBeDisabled() {
       detector.inThread(replay.thread(0), Mode.DISABLED);
       play(0, 1);

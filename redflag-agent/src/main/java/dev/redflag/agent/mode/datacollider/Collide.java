@@ -159,6 +159,9 @@ public final class Collide implements SiteRun {
             options.seed()));
     made.met = collider.met();
     made.sampling.learning(made.code);
+    if (!named && options.rate() > 0) {
+      made.sampling.hookEndlessLoops();
+    }
     warmUp();
     made.look();
     made.reweaver = Reweaver.begin(instrumentation, made.sampling);
@@ -275,6 +278,7 @@ public final class Collide implements SiteRun {
       weaveNamed();
       sampling.arm();
     } else if (options.rate() > 0) {
+      sampling.armEndlessLoops((int) Math.ceil(options.rate() / 2));
       measure();
       if (isAffordable()) {
         learnBatch();

@@ -13,9 +13,9 @@ import java.lang.reflect.Modifier;
  */
 record FieldName(String owner, String name, String type) {
 
-  /** The field that an access names; null for an element. */
+  /** The field that an access names; null for an element or a call. */
   static FieldName of(AccessSite access) {
-    return access.isElement()
+    return access.isElement() || access.isCall()
         ? null
         : new FieldName(access.fieldOwner(), access.field(), access.type());
   }

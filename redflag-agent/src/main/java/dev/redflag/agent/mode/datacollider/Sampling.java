@@ -7,6 +7,7 @@ import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.instrument.mode.sampling.EndlessLoops;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.Sites;
@@ -19,13 +20,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * What is sampled now: groups of accesses that are armed, and with each all other accesses that may
  * be to the same field, which have a hook too and look whether a thread waits there. For array
- * elements these are the accesses to elements of that type in the same class.
+ * elements these are the accesses to elements of that type in the same class. Calls on JDK objects
+ * count as elements of one more type.
  *
  * <p>Where sites are named, these are armed and no others, from the loading of their class on, and
  * again in each period.
@@ -69,6 +72,16 @@ final class Sampling implements SiteSelector {
   private final Set<SiteName> told = new HashSet<>();
 
   private boolean namedFieldsGrew;
+
+  /**
+   * By class, the accesses in loops that may never end. They get their hooks when the class loads.
+   */
+  private final Map<String, Set<EndlessLoops.Position>> endless = new ConcurrentHashMap<>();
+
+  /** The numbers of those hooks, the one that is armed next first. */
+  private final Set<Integer> endlessNumbers = new LinkedHashSet<>();
+
+  private volatile boolean hooksEndlessLoops;
 
   /** Learns how many accesses to elements a class has. */
   private LoadedCode code;
@@ -197,6 +210,20 @@ final class Sampling implements SiteSelector {
     namedNumbers.keySet().forEach(collider::arm);
   }
 
+  /** From now on, loops that may never end get hooks when their class loads. */
+  void hookEndlessLoops() {
+    hooksEndlessLoops = true;
+  }
+
+  /** Arms the next sites in such loops, in rotation. */
+  synchronized void armEndlessLoops(int most) {
+    for (int number : endlessNumbers.stream().limit(most).toList()) {
+      collider.armAgain(number);
+      endlessNumbers.remove(number);
+      endlessNumbers.add(number);
+    }
+  }
+
   /** Sites where the budget did not allow a wait fire still. */
   void armMissed() {
     collider.armMissed();
@@ -251,9 +278,20 @@ final class Sampling implements SiteSelector {
   // ---- asked by the JVM -------------------------------------------------------------------------
 
   @Override
+  public void loads(String className, byte[] bytes) {
+    if (hooksEndlessLoops && scope.of(className) == Scope.Verdict.WHOLE) {
+      Set<EndlessLoops.Position> positions = EndlessLoops.accessesIn(bytes);
+      if (!positions.isEmpty()) {
+        endless.put(className, positions);
+      }
+    }
+  }
+
+  @Override
   public boolean concerns(String internalName) {
     return named.isEmpty()
         ? wanted.containsKey(internalName.replace('/', '.'))
+            || endless.containsKey(internalName.replace('/', '.'))
         : scope.of(internalName.replace('/', '.')) == Scope.Verdict.WHOLE;
   }
 
@@ -285,6 +323,10 @@ final class Sampling implements SiteSelector {
     for (AccessSite access : accesses) {
       if (!isSampled(access)) {
         continue;
+      }
+      if (endless.getOrDefault(className, Set.of()).contains(EndlessLoops.Position.of(access))
+          && hook(access, hooks) != 0) {
+        endlessNumbers.add(hooks.get(access));
       }
       FieldName field = FieldName.of(access);
       if (field == null) {
@@ -331,7 +373,7 @@ final class Sampling implements SiteSelector {
   }
 
   private void named(String className, List<AccessSite> accesses, Map<AccessSite, Integer> hooks) {
-    List<AccessSite> elements = accesses.stream().filter(a -> a.isElement()).toList();
+    List<AccessSite> elements = accesses.stream().filter(a -> FieldName.of(a) == null).toList();
     for (SiteName site : named.getOrDefault(className, List.of())) {
       NamedAccesses those = NamedAccesses.of(site, accesses);
       for (AccessSite access : those.free()) {
@@ -340,7 +382,7 @@ final class Sampling implements SiteSelector {
           if (namedNumbers.put(hooks.get(access), access.name()) == null) {
             collider.arm(hooks.get(access));
           }
-          if (access.isElement()) {
+          if (FieldName.of(access) == null) {
             watch(access, elements, hooks);
           } else {
             namedFieldsGrew |= namedFields.add(FieldName.of(access));

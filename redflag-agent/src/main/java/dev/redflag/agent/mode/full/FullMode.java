@@ -18,6 +18,7 @@ import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.Optimization;
+import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.config.Aims;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.detector.Detector;
@@ -41,6 +42,8 @@ public record FullMode(Options options) implements AgentMode {
     RuleSet rules = RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     RuleSet customRules = RuleFiles.addTo(RuleSet.empty(), options.rules());
     Aims aims = aims();
+    CandidateLines candidates =
+        options.caper() == null ? null : CandidateLines.read(options.caper().pairs());
 
     PairSelection pair =
         options.pair() == null
@@ -63,6 +66,9 @@ public record FullMode(Options options) implements AgentMode {
                 !hidden.hidesField(owner, field) && suppressions.watches(owner, field),
             options.fast() == null ? 0 : options.fast().retireAfter()));
     Detectors.install(detector);
+    if (options.stats()) {
+      ClockCounts.enable();
+    }
     List<String> packages = new ArrayList<>();
     packages.add(RuntimeClasses.packageOf(chosen.getClass()));
     packages.add(RuntimeClasses.packageOf(detector.getClass()));
@@ -72,7 +78,15 @@ public record FullMode(Options options) implements AgentMode {
     RuntimeClasses.initialize(packages.toArray(new String[0]));
 
     Weaving weaving =
-        new Weaving(options, suppressions, annotated, rules, customRules, detector.layout(), pair);
+        new Weaving(
+            options,
+            suppressions,
+            annotated,
+            rules,
+            customRules,
+            detector.layout(),
+            pair,
+            candidates);
     return new Installed(
         suppressions, recording, context -> start(weaving, recording, context, instrumentation));
   }

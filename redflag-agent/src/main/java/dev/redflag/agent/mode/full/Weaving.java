@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rules the JDK's rules and the custom rules
  * @param pair the only pair of sites to check, if there is one
+ * @param candidates the only lines to check, if a pairs file is given
  */
 @NullMarked
 record Weaving(
@@ -46,7 +47,8 @@ record Weaving(
     RuleSet rules,
     RuleSet customRules,
     ShadowLayout layout,
-    @Nullable PairSelection pair) {
+    @Nullable PairSelection pair,
+    @Nullable CandidateLines candidates) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(RunContext context, Instrumentation instrumentation) {
@@ -62,6 +64,9 @@ record Weaving(
     JvmEnd.beforeReport(new IneffectiveRules(rules, customRules, appliedRules, instrumentation));
 
     Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables);
+    if (candidates != null) {
+      instrumenter = instrumenter.selecting(candidates);
+    }
     JdkWeaver jdkWeaver = new JdkWeaver(rules, states);
     JdkLibraries libraries =
         pair != null

@@ -28,10 +28,10 @@ public final class Chase implements SiteRun {
 
   private static final long NANOS_A_MILLI = 1_000_000;
 
-  private final PairSelector selector;
+  private final PairSelectors selector;
   private final Chaser chaser;
   private final Reweaver reweaver;
-  private final Consumer<String> says;
+
   private final LongCalls calls;
   private final long forNanos;
   private final long start = System.nanoTime();
@@ -45,16 +45,11 @@ public final class Chase implements SiteRun {
   /** Whether all hooks are out for good. Guarded by this. */
   private boolean ended;
 
-  private Chase(
-      PairSelector selector,
-      Chaser chaser,
-      Reweaver reweaver,
-      Consumer<String> says,
-      long forMillis) {
+  private Chase(PairSelectors selector, Chaser chaser, Reweaver reweaver, long forMillis) {
     this.selector = selector;
     this.chaser = chaser;
     this.reweaver = reweaver;
-    this.says = says;
+
     this.calls = new LongCalls(selector.classNames(), Thread::getAllStackTraces);
     this.forNanos = forMillis == 0 ? Long.MAX_VALUE : forMillis * NANOS_A_MILLI;
   }
@@ -89,11 +84,12 @@ public final class Chase implements SiteRun {
             options.maxShare(),
             options.delayMillis() * NANOS_A_MILLI,
             WaitBudget.LEAST_NANOS,
-            options.seed()));
-    PairSelector selector = new PairSelector(options.pair(), chaser, coverage, says);
+            options.seed()),
+        options.pairs().size());
+    PairSelectors selector = new PairSelectors(options.pairs(), chaser, coverage, says);
     Reweaver reweaver = Reweaver.begin(instrumentation, selector);
     reweaver.reweave(selector.classes());
-    return new Chase(selector, chaser, reweaver, says, options.forMillis());
+    return new Chase(selector, chaser, reweaver, options.forMillis());
   }
 
   @Override
@@ -174,9 +170,6 @@ public final class Chase implements SiteRun {
   @Override
   public void complain() {
     selector.checkFields();
-    String missing = selector.missing();
-    if (missing != null) {
-      says.accept(missing);
-    }
+    selector.reportMissing();
   }
 }

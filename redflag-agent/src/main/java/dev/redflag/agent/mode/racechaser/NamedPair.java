@@ -149,15 +149,20 @@ final class NamedPair {
       return "both accesses are reads, which cannot race";
     }
     boolean same =
-        a.isElement()
-            ? b.isElement()
-            : a.field().equals(b.field())
-                && a.type().equals(b.type())
-                && a.isStatic() == b.isStatic();
+        a.isCall() || b.isCall()
+            ? a.isCall() && b.isCall()
+            : a.isElement()
+                ? b.isElement()
+                : a.field().equals(b.field())
+                    && a.type().equals(b.type())
+                    && a.isStatic() == b.isStatic();
     return same ? null : "the first is an access to " + what(a) + ", the second to " + what(b);
   }
 
   private static String what(AccessSite site) {
+    if (site.isCall()) {
+      return "a JDK object";
+    }
     return site.isElement()
         ? "an array element"
         : (site.isStatic() ? "the static field " : "the field ")

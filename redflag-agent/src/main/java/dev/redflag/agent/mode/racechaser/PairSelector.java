@@ -22,6 +22,10 @@ import java.util.function.Consumer;
  */
 final class PairSelector implements SiteSelector {
   private final SitePair pair;
+
+  /** The number of the pair among those of the run. */
+  private final int index;
+
   private final Chaser chaser;
   private final Coverage coverage;
   private final Consumer<String> says;
@@ -41,8 +45,9 @@ final class PairSelector implements SiteSelector {
   /** Whether the chase was given up. */
   private boolean over;
 
-  PairSelector(SitePair pair, Chaser chaser, Coverage coverage, Consumer<String> says) {
+  PairSelector(SitePair pair, int index, Chaser chaser, Coverage coverage, Consumer<String> says) {
     this.pair = pair;
+    this.index = index;
     this.named = new NamedPair(pair);
     this.chaser = chaser;
     this.coverage = coverage;
@@ -75,7 +80,7 @@ final class PairSelector implements SiteSelector {
   @Override
   public synchronized Map<AccessSite, Integer> armed(String className, List<AccessSite> accesses) {
     Map<AccessSite, Integer> armed = new HashMap<>();
-    if (chaser.isOver()) {
+    if (over || chaser.isOver()) {
       return armed;
     }
     named.find(className, accesses);
@@ -103,7 +108,7 @@ final class PairSelector implements SiteSelector {
         }
       }
       ArmedSite made = new ArmedSite(site.site(), register(site), site.isWrite());
-      number = chaser.arm(made, named.first().contains(site), named.second().contains(site));
+      number = chaser.arm(made, named.first().contains(site), named.second().contains(site), index);
       numbers.put(site, number);
       sites.put(site, made);
     }
@@ -130,7 +135,7 @@ final class PairSelector implements SiteSelector {
   synchronized void giveUp(String reason) {
     if (!over) {
       over = true;
-      chaser.giveUp();
+      chaser.giveUp(index);
       says.accept("the pair cannot be checked: " + reason + ".");
     }
   }
@@ -149,8 +154,11 @@ final class PairSelector implements SiteSelector {
     }
   }
 
-  /** What of the pair was never met, as a sentence; null where both sites were armed. */
-  synchronized String missing() {
-    return over ? null : named.missing();
+  /** Reports the pair if one of its classes was never loaded. */
+  synchronized void reportMissing() {
+    String missing = over ? null : named.missing();
+    if (missing != null) {
+      says.accept(missing);
+    }
   }
 }

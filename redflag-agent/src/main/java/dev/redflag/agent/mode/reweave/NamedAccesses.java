@@ -22,7 +22,9 @@ public record NamedAccesses(SiteName name, List<AccessSite> found, List<AccessSi
     for (AccessSite access : accesses) {
       if (access.method().equals(name.method())) {
         inMethod.add(access);
-        if (name.matches(access.line(), access.isWrite(), access.index())) {
+        // Whether a call writes depends on its receiver, so it fits both kinds.
+        boolean write = access.isCall() ? name.kind() == SiteName.Kind.WRITE : access.isWrite();
+        if (name.matches(access.line(), write, access.index())) {
           found.add(access);
         }
       }

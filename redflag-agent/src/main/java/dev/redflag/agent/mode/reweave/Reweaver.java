@@ -1,7 +1,9 @@
 package dev.redflag.agent.mode.reweave;
 
+import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.instrument.mode.sampling.ObjectCalls;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
@@ -99,6 +101,13 @@ public final class Reweaver implements ClassFileTransformer {
         restored.add(redefined);
       }
     }
+    if (!detached
+        && name != null
+        && redefined == null
+        && !(loader instanceof AgentLoader)
+        && !CodeOrigin.isJdk(name, module, loader)) {
+      announce(name, bytes);
+    }
     if (detached || name == null || !selector.concerns(name)) {
       if (redefined != null) {
         keep(redefined, false);
@@ -142,13 +151,24 @@ public final class Reweaver implements ClassFileTransformer {
     if (known != null && known.version == version && Arrays.equals(known.bytes, bytes)) {
       return known.result;
     }
-    SiteWeaver weaver = SiteWeaver.of(bytes);
+    SiteWeaver weaver = SiteWeaver.of(bytes, ObjectCalls::isWatchable);
     Map<AccessSite, Integer> armed = selector.armed(name.replace('/', '.'), weaver.accesses());
     byte[] result = armed.isEmpty() ? null : weaver.weave(armed);
     if (version != SiteSelector.UNKNOWN) {
       last.put(name, new SoftReference<>(new Woven(version, bytes, result)));
     }
     return result;
+  }
+
+  private void announce(String name, byte[] bytes) {
+    long start = System.nanoTime();
+    try {
+      selector.loads(name.replace('/', '.'), bytes);
+    } catch (RuntimeException unreadable) {
+      // The class is reported if one of its sites is chosen.
+    } finally {
+      loading.add(System.nanoTime() - start);
+    }
   }
 
   private void keep(Class<?> changed, boolean hasHooks) {

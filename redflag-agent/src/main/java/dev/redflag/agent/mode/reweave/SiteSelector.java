@@ -31,6 +31,9 @@ public interface SiteSelector {
     return UNKNOWN;
   }
 
+  /** Receives each class outside the JDK when it is loaded, before {@link #concerns} is asked. */
+  default void loads(String className, byte[] bytes) {}
+
   /** A class of a name that it is concerned with is the JDK's, which keeps its code. */
   void ofJdk(String className);
 

@@ -8,6 +8,8 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +61,11 @@ class CollideIT {
         .contains("Variable: int[] (array, element 0)")
         .contains("At the same time, write of element 0 of int[] by a thread that was not seen,")
         .contains("The value changed while the thread waited before its access");
+    Matcher values =
+        Pattern.compile("reading (\\d+),.*not seen, writing (\\d+) over \\1\n", Pattern.DOTALL)
+            .matcher(outcome.stderr());
+    assertThat(values.find()).as(outcome.stderr()).isTrue();
+    assertThat(values.group(2)).isNotEqualTo(values.group(1));
   }
 
   @ParameterizedTest

@@ -39,7 +39,15 @@ public record AccessSite(
 
   /** Whether it writes. */
   public boolean isWrite() {
-    return opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC || isStore(opcode);
+    return opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC || isStore(opcode) || isCall();
+  }
+
+  /**
+   * Returns true for a call, which may read or write its receiver. Then {@link #field} is the
+   * method.
+   */
+  public boolean isCall() {
+    return opcode >= Opcodes.INVOKEVIRTUAL && opcode <= Opcodes.INVOKEINTERFACE;
   }
 
   /** Whether it accesses a static field. */
@@ -54,7 +62,8 @@ public record AccessSite(
 
   /** Its name, in full. */
   public SiteName name() {
-    return new SiteName(className, method, file, line, SiteName.Kind.of(isWrite()), index);
+    return new SiteName(
+        className, method, file, line, isCall() ? null : SiteName.Kind.of(isWrite()), index);
   }
 
   /** As the runtime knows it. */
@@ -76,7 +85,7 @@ public record AccessSite(
 
   /** For an element a number that tells the types of array apart that instructions know. */
   public int elementType() {
-    return opcode - (isLoad(opcode) ? Opcodes.IALOAD : Opcodes.IASTORE);
+    return isCall() ? -1 : opcode - (isLoad(opcode) ? Opcodes.IALOAD : Opcodes.IASTORE);
   }
 
   static boolean isLoad(int opcode) {

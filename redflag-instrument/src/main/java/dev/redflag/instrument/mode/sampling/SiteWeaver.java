@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
@@ -38,9 +39,11 @@ public final class SiteWeaver {
   private final byte[] bytes;
   private final String internalName;
   private final List<AccessSite> accesses = new ArrayList<>();
+  private final Predicate<MethodInsnNode> calls;
   private String file;
 
-  private SiteWeaver(byte[] bytes) {
+  private SiteWeaver(byte[] bytes, Predicate<MethodInsnNode> calls) {
+    this.calls = calls;
     this.bytes = bytes;
     this.reader = new RecordedMethod.Reader(bytes);
     this.internalName = reader.getClassName();
@@ -52,7 +55,12 @@ public final class SiteWeaver {
    * @throws IllegalArgumentException where it is of a version that is not known
    */
   public static SiteWeaver of(byte[] bytes) {
-    SiteWeaver weaver = new SiteWeaver(bytes);
+    return of(bytes, call -> false);
+  }
+
+  /** Reads a class file, and lists the calls that a predicate accepts among its accesses. */
+  public static SiteWeaver of(byte[] bytes, Predicate<MethodInsnNode> calls) {
+    SiteWeaver weaver = new SiteWeaver(bytes, calls);
     weaver.reader.accept(weaver.new Finder(), 0);
     return weaver;
   }
@@ -109,6 +117,22 @@ public final class SiteWeaver {
       AbstractInsnNode insn = method.instructions.get(i);
       if (insn instanceof LineNumberNode number) {
         line = number.line;
+      } else if (insn instanceof MethodInsnNode call && calls.test(call)) {
+        accesses.add(
+            new AccessSite(
+                internalName.replace('/', '.'),
+                method.name,
+                method.desc,
+                file,
+                line,
+                indices[i],
+                call.getOpcode(),
+                call.owner.replace('/', '.'),
+                call.name,
+                call.desc,
+                0,
+                null,
+                false));
       } else if (AccessSite.isAccess(insn.getOpcode())) {
         FieldInsnNode field = insn instanceof FieldInsnNode f ? f : null;
         accesses.add(
@@ -184,8 +208,12 @@ public final class SiteWeaver {
     AbstractInsnNode[] code = method.instructions.toArray();
     int[] indices = method.indices();
     for (int i = 0; i < code.length; i++) {
-      Integer number = AccessSite.isAccess(code[i].getOpcode()) ? hooks.get(indices[i]) : null;
-      if (number != null) {
+      boolean isSite =
+          AccessSite.isAccess(code[i].getOpcode()) || code[i] instanceof MethodInsnNode;
+      Integer number = isSite ? hooks.get(indices[i]) : null;
+      if (number != null && code[i] instanceof MethodInsnNode call) {
+        method.instructions.insertBefore(call, ObjectCalls.hook(call, method.maxLocals, number));
+      } else if (number != null) {
         method.instructions.insertBefore(
             code[i],
             code[i] instanceof FieldInsnNode field

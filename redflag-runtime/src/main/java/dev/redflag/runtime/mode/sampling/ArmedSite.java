@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.sampling;
 
+import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Site;
@@ -18,6 +19,9 @@ public final class ArmedSite {
   public final boolean write;
 
   private final boolean element;
+
+  /** For a call, its number in the table of JDK states. */
+  private final int method;
 
   /** What the field was last found to be; replaced where another class of that name comes by. */
   private volatile Bound bound;
@@ -59,6 +63,8 @@ public final class ArmedSite {
     this.number = number;
     this.write = write;
     this.element = site.field() == null;
+    this.method =
+        site.operation() == null ? 0 : StateTable.numberOf(site.field(), site.descriptor());
   }
 
   /**
@@ -71,6 +77,9 @@ public final class ArmedSite {
   public Place place(Object base, int index) {
     if (base == null) {
       return null;
+    }
+    if (index == CallPlaces.INDEX && site.operation() != null) {
+      return CallPlaces.of(base, method);
     }
     if (element) {
       return index < 0 || index >= java.lang.reflect.Array.getLength(base)

@@ -27,6 +27,9 @@ public final class Place {
   /** False for a static field whose class initializer may still write it. */
   private final boolean initialized;
 
+  /** What a call does to a JDK object; null for a field or an element. */
+  private final CallPlaces.Effect call;
+
   Place(
       Object holder,
       long offset,
@@ -35,6 +38,24 @@ public final class Place {
       String variable,
       int index,
       boolean initialized) {
+    this(holder, offset, type, kind, variable, index, initialized, null);
+  }
+
+  /** Creates the place of a JDK object's structure. */
+  Place(Object object, String name, CallPlaces.Effect call) {
+    this(object, 0, 'J', LocationKind.OBJECT, name, -1, true, call);
+  }
+
+  private Place(
+      Object holder,
+      long offset,
+      char type,
+      LocationKind kind,
+      String variable,
+      int index,
+      boolean initialized,
+      CallPlaces.Effect call) {
+    this.call = call;
     this.initialized = initialized;
     this.holder = holder;
     this.offset = offset;
@@ -42,6 +63,16 @@ public final class Place {
     this.kind = kind;
     this.variable = variable;
     this.index = index;
+  }
+
+  /** Returns true if the access is certain to write, given whether its instruction is a write. */
+  boolean isWritten(boolean byInstruction) {
+    return call == null ? byInstruction : call == CallPlaces.Effect.WRITES;
+  }
+
+  /** Returns true if the access may write, given whether its instruction is a write. */
+  boolean mayBeWritten(boolean byInstruction) {
+    return call == null ? byInstruction : call != CallPlaces.Effect.READS;
   }
 
   /** Whether both are the same memory. */
@@ -56,11 +87,17 @@ public final class Place {
    * @param accessed as of {@link SiteProbe#read}
    */
   public boolean mayBe(Object base, int accessed) {
+    if (call != null) {
+      return accessed == CallPlaces.INDEX; // the receiver may be a view of the holder
+    }
     return kind == LocationKind.STATIC || holder == base && accessed == index;
   }
 
   /** What lies there now, for {@link #changed}: a reference, or the bits of a number. */
   public Object snapshot() {
+    if (call != null) {
+      return CallPlaces.fingerprint(holder);
+    }
     if (kind == LocationKind.ARRAY) {
       return Array.get(holder, index);
     }
@@ -85,6 +122,9 @@ public final class Place {
 
   /** What lies there now, as a report shows it. */
   public String content() {
+    if (call != null) {
+      return null;
+    }
     if (kind == LocationKind.ARRAY) {
       return isReference() ? shown(Array.get(holder, index)) : element();
     }

@@ -51,10 +51,16 @@ final class RedHanded {
         null,
         true,
         access(
-            thread, site, withFiles(Stacks.current()), held[0], content(site, place, bits, value)),
+            thread,
+            site,
+            place,
+            withFiles(Stacks.current()),
+            held[0],
+            content(site, place, bits, value)),
         access(
             w.thread,
             w.site,
+            w.place,
             withFiles(outside(ThreadMethods.stack(w.thread))),
             held[1],
             content(w.site, w.place, w.bits, w.value)));
@@ -83,9 +89,10 @@ final class RedHanded {
         access(
             w.thread,
             w.site,
+            place,
             withFiles(Stacks.current()),
             held,
-            content(w.site, place, w.bits, w.value)),
+            w.site.write ? content(w.site, place, w.bits, w.value) : w.found),
         new AccessRecord(
             true,
             null,
@@ -97,7 +104,7 @@ final class RedHanded {
             null,
             null,
             Values.leftOut() ? null : place.content(),
-            null));
+            w.found));
   }
 
   private static String[][] held(HeldLocks locks, Thread one, Thread other) {
@@ -108,16 +115,21 @@ final class RedHanded {
   }
 
   private static AccessRecord access(
-      Thread thread, ArmedSite site, StackTraceElement[] stack, String[] held, String value) {
+      Thread thread,
+      ArmedSite site,
+      Place place,
+      StackTraceElement[] stack,
+      String[] held,
+      String value) {
     return new AccessRecord(
-        site.write,
+        place.mayBeWritten(site.write),
         site.site,
         Threads.nameOf(thread),
         new StackTraceElement[0],
         stack,
         true,
         held,
-        null,
+        site.site.operation(),
         null,
         value,
         null);
@@ -127,7 +139,7 @@ final class RedHanded {
     if (Values.leftOut()) {
       return null;
     }
-    if (!site.write) {
+    if (!site.write || place.kind == RaceRecord.LocationKind.OBJECT) {
       return place.content();
     }
     return place.isReference() ? place.shown(value) : place.shown(bits);

@@ -1,5 +1,8 @@
 package dev.redflag.runtime.mode.sampling;
 
+import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.race.Values;
+
 /**
  * A thread that waits before its access, to be caught there. What can change is guarded by the lock
  * of who lets it wait.
@@ -18,6 +21,25 @@ public final class WaitingAccess {
   final long bits;
 
   final Object value;
+
+  /**
+   * What the location held when the wait began, as a report shows it; null if that is not shown.
+   */
+  final String found;
+
+  /** The race with a call that may be changing the JDK object, and that call's site; else null. */
+  RaceRecord possibleRace;
+
+  ArmedSite possibleWriter;
+
+  /** The content of the location when that call arrived. */
+  Object beforePossibleWrite;
+
+  /** How often {@link #possibleRace} was set. */
+  int possibleRaces;
+
+  /** The content of the location when the wait began. */
+  private final Object snapshot;
 
   /** The next one of a list. */
   private WaitingAccess next;
@@ -41,6 +63,23 @@ public final class WaitingAccess {
     this.place = place;
     this.bits = bits;
     this.value = value;
+    this.snapshot = place.snapshot();
+    this.found = Values.leftOut() ? null : place.content();
+  }
+
+  /** Returns true if the JDK object has changed since a call arrived that may write it. */
+  boolean hasChangedSinceCall() {
+    return possibleRace != null && place.changed(beforePossibleWrite, place.snapshot());
+  }
+
+  /** Returns the site of the call that may be changing the JDK object, or null. */
+  public ArmedSite possibleWriter() {
+    return possibleWriter;
+  }
+
+  /** Returns true if the location has changed since the thread arrived before its access. */
+  public boolean hasChanged() {
+    return place.changed(snapshot, place.snapshot());
   }
 
   /** Those that wait now. Guarded by the lock of who has it. */
@@ -94,10 +133,23 @@ public final class WaitingAccess {
       return false;
     }
 
+    /**
+     * Returns another thread that waits at a place which no call is known to have changed, or null.
+     */
+    WaitingAccess unchangedAt(Place place, Thread thread) {
+      for (WaitingAccess w = first; w != null; w = w.next) {
+        if (w.thread != thread && !w.caught && w.place.is(place) && !w.hasChangedSinceCall()) {
+          return w;
+        }
+      }
+      return null;
+    }
+
     /** One that races with an access of a thread, and was not caught yet, or null. */
     public WaitingAccess at(Place place, Thread thread, boolean write) {
       for (WaitingAccess w = first; w != null; w = w.next) {
-        boolean races = w.thread != thread && (write || w.site.write);
+        boolean races =
+            w.thread != thread && (place.isWritten(write) || w.place.isWritten(w.site.write));
         if (races && !w.caught && w.place.is(place)) {
           return w;
         }

@@ -13,6 +13,9 @@ public final class WaitingRoom {
   /** How long a thread that was caught waits for the report, in milliseconds. */
   private static final long REPORT_MILLIS = 5_000;
 
+  /** How many calls are recorded during one wait. Each costs two stack traces. */
+  private static final int POSSIBLE_RACES = 16;
+
   private static final long NANOS_A_MILLI = 1_000_000;
 
   private final String detector;
@@ -84,11 +87,43 @@ public final class WaitingRoom {
   }
 
   /**
-   * What a thread waited to access has changed meanwhile, and nobody was seen to do it. Called
-   * under this lock.
+   * Notes a call that may change the JDK object before which another thread waits. It races with
+   * that thread if the object does change. Called under this lock.
+   */
+  public void notePossibleWrite(WaitingAccess.Some waiters, ArmedSite site, Place place) {
+    if (!place.mayBeWritten(false)) {
+      return;
+    }
+    WaitingAccess w = waiters.unchangedAt(place, Thread.currentThread());
+    if (w != null && w.possibleRaces++ < POSSIBLE_RACES) {
+      w.possibleRace = RedHanded.record(detector, locks, w, site, place, 0, null);
+      w.possibleWriter = site;
+      w.beforePossibleWrite = place.snapshot();
+    }
+  }
+
+  /**
+   * Returns true if a call that {@link #notePossibleWrite} saw has changed the object. Called under
+   * this lock.
+   */
+  public boolean wasChangedByCall(WaitingAccess w) {
+    return !w.caught && w.hasChangedSinceCall();
+  }
+
+  /**
+   * Returns the race of a thread whose location changed while it waited. Called under this lock.
    */
   public RaceRecord changed(WaitingAccess w) {
+    if (w.hasChangedSinceCall()) {
+      return w.possibleRace;
+    }
+    w.possibleWriter = null;
     return RedHanded.changed(detector, locks, w);
+  }
+
+  /** Reports the result of {@link #changed}, without this lock. */
+  public void tellChanged(RaceRecord made, WaitingAccess w) {
+    Races.caught(made, w.site.number, w.possibleWriter == null ? 0 : w.possibleWriter.number);
   }
 
   /** Tells of a race, without this lock, and lets the thread go that was caught. */

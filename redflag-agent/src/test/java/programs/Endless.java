@@ -1,0 +1,19 @@
+package programs;
+
+/** Two threads race in a loop that never returns. */
+public final class Endless {
+  private static int count;
+
+  private Endless() {}
+
+  public static void main(String[] args) {
+    Runnable loop =
+        () -> {
+          while (!Thread.currentThread().isInterrupted()) {
+            count++;
+          }
+        };
+    new Thread(loop).start();
+    loop.run();
+  }
+}

@@ -1,0 +1,56 @@
+package programs.model;
+
+import static programs.model.Scenario.inTurn;
+import static programs.model.Scenario.use;
+
+/** Races that the papers' reports classify, cluster or describe in a certain way. */
+public class Papers {
+  static class Account {
+    int a;
+    int b;
+  }
+
+  static class Point {
+    int x;
+    int y;
+  }
+
+  static int n;
+  static int ticketCount;
+  static int once;
+
+  public static void main(String[] args) throws Exception {
+    inTurn(Papers::count, Papers::count);
+    inTurn(Papers::sell, Papers::sell);
+    inTurn(() -> once = 1, () -> use(once));
+    Account account = new Account();
+    Scenario.Body first =
+        () -> {
+          synchronized (Account.class) {
+            account.a = 1;
+          }
+        };
+    Scenario.Body second =
+        () -> {
+          synchronized (Point.class) {
+            account.b = 1;
+          }
+        };
+    inTurn(first, second, first, second);
+    Point point = new Point();
+    inTurn(() -> point.x = 1, () -> point.y = 1);
+  }
+
+  static void count() {
+    n++;
+  }
+
+  static String describe() {
+    return "calls: " + n;
+  }
+
+  static void sell() {
+    ticketCount++;
+    use(ticketCount);
+  }
+}

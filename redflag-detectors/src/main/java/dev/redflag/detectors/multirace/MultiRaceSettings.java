@@ -1,0 +1,71 @@
+package dev.redflag.detectors.multirace;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The settings of a selection such as {@code multirace:all:objects@com.acme:array=16@int[]}.
+ *
+ * @param reportsAll whether every access is checked by happens-before, whatever its lockset is
+ * @param granularities the settings that choose a granularity, each with an optional type
+ */
+@NullMarked
+public record MultiRaceSettings(boolean reportsAll, List<String> granularities) {
+  private static final String ALL = "all";
+
+  /**
+   * Parses the settings that follow the detector's name.
+   *
+   * @throws IllegalArgumentException if one is invalid
+   */
+  public static MultiRaceSettings of(String[] settings) {
+    boolean all = false;
+    List<String> granularities = new ArrayList<>();
+    for (String setting : settings) {
+      if (setting.equals(ALL)) {
+        all = true;
+      } else if (setting.endsWith("@")) {
+        throw new IllegalArgumentException(
+            "needs a class, a package or an array type after '" + setting + "'");
+      } else {
+        Granularity.of(new String[] {withoutType(setting)});
+        granularities.add(setting);
+      }
+    }
+    return new MultiRaceSettings(all, List.copyOf(granularities));
+  }
+
+  /** Returns true if some setting names a type. */
+  boolean dependsOnType() {
+    for (String setting : granularities) {
+      if (setting.indexOf('@') >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the granularity for objects of a type. A later setting overrides an earlier one. */
+  Granularity granularityOf(String type) {
+    List<String> chosen = new ArrayList<>();
+    for (String setting : granularities) {
+      int at = setting.indexOf('@');
+      if (at < 0 || isNamed(type, setting.substring(at + 1))) {
+        chosen.add(withoutType(setting));
+      }
+    }
+    return Granularity.of(chosen.toArray(new String[0]));
+  }
+
+  /** Case is ignored, because the whole selection is. */
+  private static boolean isNamed(String type, String name) {
+    return type.regionMatches(true, 0, name, 0, name.length())
+        && (type.length() == name.length() || type.charAt(name.length()) == '.');
+  }
+
+  private static String withoutType(String setting) {
+    int at = setting.indexOf('@');
+    return at < 0 ? setting : setting.substring(0, at);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.redflag.instrument.mode.sampling;
+
+import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.jdk.JdkStates;
+import dev.redflag.runtime.mode.sampling.CallPlaces;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** The calls at which the sampling detectors can watch a non-thread-safe JDK object. */
+@NullMarked
+public final class ObjectCalls {
+  private static final List<String> STATELESS =
+      List.of(
+          "java/util/Optional",
+          "java/util/Random",
+          "java/util/Locale",
+          "java/util/UUID",
+          "java/util/Comparator",
+          "java/util/Map$Entry");
+
+  /** The table is loaded when the first call is armed. */
+  private static final class Table {
+    static final JdkStates STATES = new JdkStates(RuleSet.ofJdk());
+  }
+
+  private ObjectCalls() {}
+
+  /**
+   * Returns true for a call on a type of {@code java.util} or {@code java.text} that may have
+   * state.
+   */
+  public static boolean isWatchable(MethodInsnNode call) {
+    boolean virtual =
+        call.getOpcode() == Opcodes.INVOKEVIRTUAL || call.getOpcode() == Opcodes.INVOKEINTERFACE;
+    String owner = call.owner;
+    return virtual
+        && (owner.startsWith("java/util/") || owner.startsWith("java/text/"))
+        && owner.lastIndexOf('/') == "java/util".length()
+        && STATELESS.stream().noneMatch(owner::startsWith);
+  }
+
+  /** Returns the code that passes the receiver to the hook. The arguments wait in unused locals. */
+  static InsnList hook(MethodInsnNode call, int firstFreeLocal, int number) {
+    Objects.requireNonNull(Table.STATES);
+    InsnList hook = new InsnList();
+    InsnList reload = new InsnList();
+    int local = firstFreeLocal;
+    for (Type argument : Type.getArgumentTypes(call.desc)) {
+      hook.insert(new VarInsnNode(argument.getOpcode(Opcodes.ISTORE), local));
+      reload.add(new VarInsnNode(argument.getOpcode(Opcodes.ILOAD), local));
+      local += argument.getSize();
+    }
+    hook.add(new InsnNode(Opcodes.DUP)); // receiver receiver
+    hook.add(new LdcInsnNode(CallPlaces.INDEX));
+    hook.add(new LdcInsnNode(number)); // receiver receiver index number
+    hook.add(
+        new MethodInsnNode(
+            Opcodes.INVOKESTATIC, SiteWeaver.OWNER, "read", "(Ljava/lang/Object;II)V", false));
+    hook.add(reload); // receiver arguments
+    return hook;
+  }
+}
