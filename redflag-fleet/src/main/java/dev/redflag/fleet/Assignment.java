@@ -1,7 +1,9 @@
 package dev.redflag.fleet;
 
 import dev.redflag.analysis.pairs.Pairs;
+import java.util.List;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /** What a run shall do. */
 public sealed interface Assignment {
@@ -16,8 +18,21 @@ public sealed interface Assignment {
    * @param second site where they look
    * @param needsPairs whether the pair is of a version before, and the store has no pairs of this
    *     version's code yet
+   * @param others pairs on other variables, which the run tests within the same budget
    */
-  record Chase(String run, String first, String second, boolean needsPairs) implements Assignment {}
+  record Chase(
+      String run, String first, String second, boolean needsPairs, List<SitePairName> others)
+      implements Assignment {
+    /** Creates the assignment of a single pair. */
+    public Chase(String run, String first, String second, boolean needsPairs) {
+      this(run, first, second, needsPairs, List.of());
+    }
+
+    /** Returns all pairs of the run. */
+    public List<SitePairName> pairs() {
+      return Stream.concat(Stream.of(new SitePairName(first, second)), others.stream()).toList();
+    }
+  }
 
   /**
    * To see which sites meet shared objects.

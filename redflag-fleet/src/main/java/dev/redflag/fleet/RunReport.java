@@ -22,6 +22,7 @@ import java.util.Map;
  * @param proved whether the pair was proved
  * @param seen sites that it saw first
  * @param findings what was found, as JSON of one finding, by the finding's id
+ * @param othersProved the further pairs of the run that were proved
  */
 public record RunReport(
     String run,
@@ -38,7 +39,45 @@ public record RunReport(
     long waits,
     boolean proved,
     List<String> seen,
-    Map<String, String> findings) {
+    Map<String, String> findings,
+    List<SitePairName> othersProved) {
+
+  /** Creates the report of a run that proved no further pair. */
+  public RunReport(
+      String run,
+      String program,
+      String version,
+      Kind kind,
+      String first,
+      String second,
+      long ended,
+      int status,
+      long totalMillis,
+      long waitedMillis,
+      long lateMillis,
+      long waits,
+      boolean proved,
+      List<String> seen,
+      Map<String, String> findings) {
+    this(
+        run,
+        program,
+        version,
+        kind,
+        first,
+        second,
+        ended,
+        status,
+        totalMillis,
+        waitedMillis,
+        lateMillis,
+        waits,
+        proved,
+        seen,
+        findings,
+        List.of());
+  }
+
   /** What a run does. */
   public enum Kind {
     CHASE,
@@ -49,5 +88,6 @@ public record RunReport(
   public RunReport {
     seen = List.copyOf(seen);
     findings = Map.copyOf(findings);
+    othersProved = List.copyOf(othersProved);
   }
 }

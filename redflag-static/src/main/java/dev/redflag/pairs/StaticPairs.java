@@ -44,6 +44,7 @@ public final class StaticPairs {
   private final Set<String> loaded;
   private final Consumer<String> progress;
   private boolean trustsLocks;
+  private boolean notesLocks;
 
   /**
    * What was found.
@@ -87,6 +88,15 @@ public final class StaticPairs {
    */
   public StaticPairs trustingLocks() {
     trustsLocks = true;
+    return this;
+  }
+
+  /**
+   * From now on each site has the names of the locks that it holds, but no pair is dropped for
+   * them.
+   */
+  public StaticPairs notingLocks() {
+    notesLocks = true;
     return this;
   }
 
@@ -172,7 +182,7 @@ public final class StaticPairs {
   }
 
   private List<PairGroup> groups(ClassTable table, TypeFlow flow, EscapedTypes escaped) {
-    EntryLocks locks = trustsLocks ? new EntryLocks(table, flow) : null;
+    EntryLocks locks = trustsLocks || notesLocks ? new EntryLocks(table, flow) : null;
     CallEffects effects = new CallEffects(table, flow, escaped);
     Map<String, Set<PairSite>> byVariable = new TreeMap<>();
     for (MethodCode method : flow.methods()) {
@@ -208,7 +218,10 @@ public final class StaticPairs {
               Comparator.comparing((PairSite site) -> site.name().className())
                   .thenComparing(site -> site.name().line())
                   .thenComparing(site -> site.name().toString()));
-          PairGroup group = PairGroup.of(variable, sites);
+          PairGroup group =
+              trustsLocks
+                  ? PairGroup.of(variable, sites)
+                  : PairGroup.ignoringLocks(variable, sites);
           if (!group.sites().isEmpty()) {
             groups.add(group);
           }

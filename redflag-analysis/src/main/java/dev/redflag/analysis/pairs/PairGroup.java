@@ -28,6 +28,24 @@ public record PairGroup(String variable, List<PairSite> sites) {
         variable, all.stream().filter(site -> racing.contains(site.kind())).toList());
   }
 
+  /**
+   * Makes a group of the sites that would be in a pair if they held no locks. They keep their
+   * locks.
+   */
+  public static PairGroup ignoringLocks(String variable, List<PairSite> all) {
+    Set<PairSite> paired =
+        new HashSet<>(
+            of(
+                    variable,
+                    all.stream().map(site -> new PairSite(site.name(), site.mainOnly())).toList())
+                .sites());
+    return new PairGroup(
+        variable,
+        all.stream()
+            .filter(site -> paired.contains(new PairSite(site.name(), site.mainOnly())))
+            .toList());
+  }
+
   private static Map<PairSite.Kind, Long> counts(List<PairSite> sites) {
     Map<PairSite.Kind, Long> counts = new HashMap<>();
     sites.forEach(site -> counts.merge(site.kind(), 1L, Long::sum));

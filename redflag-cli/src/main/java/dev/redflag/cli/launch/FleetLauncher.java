@@ -3,6 +3,7 @@ package dev.redflag.cli.launch;
 import dev.redflag.agent.options.Option;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.run.FleetRun;
@@ -72,11 +73,11 @@ public final class FleetLauncher implements Launcher<CommandException> {
   }
 
   @Override
-  public int testPair(List<String> command, String first, String second, Listener listener)
+  public int testPairs(List<String> command, List<SitePairName> pairs, Listener listener)
       throws CommandException, IOException, InterruptedException {
     Map<Option, String> options = new EnumMap<>(given);
     options.put(Option.DETECTOR, "racechaser");
-    options.put(Option.PAIR, first + "," + second);
+    options.put(Option.PAIR, String.join(";", pairs.stream().map(SitePairName::toString).toList()));
     List<Launch.Trial> ended = new ArrayList<>(1);
     int status =
         new Launch(options, command)

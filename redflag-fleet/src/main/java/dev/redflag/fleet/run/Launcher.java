@@ -1,6 +1,7 @@
 package dev.redflag.fleet.run;
 
 import dev.redflag.analysis.run.Run;
+import dev.redflag.fleet.SitePairName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,8 +32,8 @@ public interface Launcher<E extends Exception> {
   /** Runs a command without a detector. */
   int runUnchecked(List<String> command) throws E, IOException, InterruptedException;
 
-  /** Runs a command with RaceChaser, which pauses threads at the site {@code first}. */
-  int testPair(List<String> command, String first, String second, Listener listener)
+  /** Runs a command with RaceChaser, which tests all pairs within one budget. */
+  int testPairs(List<String> command, List<SitePairName> pairs, Listener listener)
       throws E, IOException, InterruptedException;
 
   /** Runs a command with Caper, which records the sites that it sees next to the pairs file. */

@@ -4,6 +4,7 @@ import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.fleet.ClassDigests;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.Fleet;
+import dev.redflag.pairs.HeldObjects;
 import dev.redflag.pairs.SiteAnchors;
 import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.CodeSource;
@@ -70,12 +71,13 @@ final class PairUpload {
 
   private void analyze(String main, List<Path> classPath) throws IOException {
     try (CodeSource source = new CodeSource(classPath)) {
-      StaticPairs.Result result = new StaticPairs(source, loadedClasses, progress -> {}).of(main);
+      StaticPairs.Result result =
+          new StaticPairs(source, loadedClasses, progress -> {}).notingLocks().of(main);
       if (result == null) {
         printNoPairs("since no class '" + main + "' with a main method is on its class path");
         return;
       }
-      Pairs pairs = result.pairs().without(result.calls()); // RaceChaser cannot test JDK calls.
+      Pairs pairs = HeldObjects.regroup(source, result.pairs(), result.calls());
       fleet.addStaticPairs(version, pairs, SiteAnchors.of(source, pairs));
       List<String> absent = result.absent();
       if (!absent.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.redflag.fleet.run;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.analysis.pairs.SeenSites;
@@ -9,6 +10,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.Version;
 import dev.redflag.report.json.JsonReport;
 import java.io.IOException;
@@ -47,8 +49,8 @@ final class Task {
   <E extends Exception> int run(Launcher<E> launcher, List<String> command)
       throws E, IOException, InterruptedException {
     if (assignment instanceof Assignment.Chase chase) {
-      return launcher.testPair(
-          command, chase.first(), chase.second(), result -> report = pairReport(chase, result));
+      return launcher.testPairs(
+          command, chase.pairs(), result -> report = pairReport(chase, result));
     }
     if (assignment instanceof Assignment.Observe observe) {
       return observe(launcher, command, observe);
@@ -152,9 +154,25 @@ final class Task {
         counters.getOrDefault("milliseconds in which a thread waited", 0L),
         (lateMicros + MICROS_PER_MILLI - 1) / MICROS_PER_MILLI, // rounded up
         counters.getOrDefault("waits", 0L),
-        !findings.isEmpty(),
+        chase.others().isEmpty() ? !findings.isEmpty() : isProved(chase.pairs().get(0), result),
         List.of(),
-        findings);
+        findings,
+        chase.others().stream().filter(pair -> isProved(pair, result)).toList());
+  }
+
+  private static boolean isProved(SitePairName pair, Launcher.Result result) {
+    return result.runs().stream()
+        .flatMap(run -> run.findings().stream())
+        .anyMatch(
+            finding ->
+                isAt(finding.earlier(), pair.first()) && isAt(finding.current(), pair.second()));
+  }
+
+  /** A call on a JDK object has no site name in a finding, so it is matched by its line. */
+  private static boolean isAt(FindingAccess access, String site) {
+    return access.site() != null
+        ? site.equals(access.site())
+        : !access.stack().isEmpty() && site.startsWith(access.stack().get(0) + "#");
   }
 
   /** Returns one JSON report per finding, by finding id. */

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Turns a version's static pairs into candidate pairs, once runs have seen both their sites. */
 @NullMarked
 final class Candidates {
-  /** Two writes have a higher priority than a read and a write, whose weight is 1. */
-  private static final int TWO_WRITES_WEIGHT = 2;
 
   private Candidates() {}
 
@@ -32,7 +30,7 @@ final class Candidates {
       Tables tables, Version version, Pairs pairs, String text, Map<String, String> anchors)
       throws SQLException {
     VersionKey key = VersionKey.of(version);
-    tables.versions().setStaticPairs(key, text, pairs.pairs(), anchors);
+    tables.versions().setStaticPairs(key, text, withoutLocks(pairs).pairs(), anchors);
     Set<String> classes = new HashSet<>();
     for (PairGroup group : pairs.groups()) {
       group.sites().forEach(site -> classes.add(site.name().className()));
@@ -75,15 +73,17 @@ final class Candidates {
       throws SQLException {
     Set<String> seen = tables.pairs().seenSites(key);
     List<PairTable.Candidate> candidates = new ArrayList<>();
+    Suspicion suspicion = Suspicion.of(tables.versions(), key);
     for (PairGroup group : pairs.groups()) {
       List<PairSite> sites =
           group.sites().stream().filter(site -> seen.contains(site.name().toString())).toList();
       List<String> names = sites.stream().map(site -> site.name().toString()).toList();
+      List<PairSite> lockless = sites.stream().map(Candidates::withoutLocks).toList();
       List<Boolean> isNew = names.stream().map(newSites::contains).toList();
       for (int i = 0; i < sites.size(); i++) {
         for (int k = i; k < sites.size(); k++) {
-          if ((isNew.get(i) || isNew.get(k)) && sites.get(i).mayRaceWith(sites.get(k))) {
-            long weight = sites.get(i).isWrite() && sites.get(k).isWrite() ? TWO_WRITES_WEIGHT : 1;
+          if ((isNew.get(i) || isNew.get(k)) && lockless.get(i).mayRaceWith(lockless.get(k))) {
+            long weight = suspicion.weigh(group.variable(), sites.get(i), sites.get(k));
             candidates.add(
                 new PairTable.Candidate(
                     new Sites(names.get(i), names.get(k)), group.variable(), weight));
@@ -92,6 +92,26 @@ final class Candidates {
       }
     }
     tables.pairs().add(key, candidates);
+  }
+
+  /**
+   * Two locks can have one name, so the store uses the names only to order pairs, never to drop
+   * one.
+   */
+  static Pairs withoutLocks(Pairs pairs) {
+    return new Pairs(
+        pairs.main(),
+        pairs.groups().stream()
+            .map(
+                group ->
+                    new PairGroup(
+                        group.variable(),
+                        group.sites().stream().map(Candidates::withoutLocks).toList()))
+            .toList());
+  }
+
+  private static PairSite withoutLocks(PairSite site) {
+    return new PairSite(site.name(), site.mainOnly());
   }
 
   static Optional<Pairs> readStaticPairs(Tables tables, VersionKey key) throws SQLException {

@@ -65,7 +65,8 @@ public final class Fleet {
       SqliteLibrary.keepIn(folder);
     }
     try (Store store = Store.open(address)) {
-      Assignment assignment = store.assign(asked.join(), System.currentTimeMillis());
+      Assignment assignment =
+          store.assign(asked.join(), System.currentTimeMillis(), Policy.PAIRS_PER_RUN);
       if (!answer.complete(assignment)) {
         store.withdraw(assignment); // too late, nobody runs it
       }

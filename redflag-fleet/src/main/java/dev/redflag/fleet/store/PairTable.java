@@ -3,6 +3,7 @@ package dev.redflag.fleet.store;
 import static dev.redflag.fleet.store.VersionKey.OF_VERSION;
 
 import dev.redflag.fleet.RunReport;
+import dev.redflag.fleet.SitePairName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ final class PairTable {
   static final String BY_PRIORITY = " order by tries, weight desc, last_try, site1, site2";
 
   private static final String OF_SITES = " and site1 = ? and site2 = ?";
+
+  /** How far the queue is searched for pairs on further variables. */
+  private static final int WINDOW = 256;
 
   /** The two sites of a pair, in the order in which they are stored. */
   record Sites(String first, String second) {
@@ -105,6 +110,42 @@ final class PairTable {
     String locking = sql.locksRows() ? " for update skip locked" : "";
     List<Row> rows = select(OPEN + BY_PRIORITY + " limit 1" + locking, key);
     return rows.isEmpty() ? null : rows.get(0);
+  }
+
+  /**
+   * Returns up to {@code count} pairs near the head of the queue whose variables differ from each
+   * other and from that of a pair.
+   */
+  List<Row> nextOnOtherVariables(VersionKey key, Sites chosen, int count) throws SQLException {
+    List<Row> rows = new ArrayList<>();
+    if (count == 0) {
+      return rows;
+    }
+    Set<String> variables = new TreeSet<>();
+    variables.add(
+        sql.texts(
+                "select variable from pair" + OF_VERSION + OF_SITES,
+                key.program(),
+                key.digest(),
+                chosen.first,
+                chosen.second)
+            .get(0)[0]);
+    String locking = sql.locksRows() ? " for update skip locked" : "";
+    for (String[] head :
+        sql.texts(
+            "select site1, site2, variable from pair"
+                + OF_VERSION
+                + OPEN
+                + BY_PRIORITY
+                + " limit "
+                + WINDOW,
+            key.program(),
+            key.digest())) {
+      if (rows.size() < count && variables.add(head[2])) {
+        rows.addAll(select(OF_SITES + OPEN + locking, key, head[0], head[1]));
+      }
+    }
+    return rows;
   }
 
   /** Copies pairs with their history to another version of the program. */
@@ -192,6 +233,19 @@ final class PairTable {
     if (!tested.first.equals(tested.second)) {
       recordResult(report, tested.reversed());
     }
+    for (SitePairName pair : report.othersProved()) {
+      sql.update(
+          "update pair set proved_at = coalesce(proved_at, ?)"
+              + OF_VERSION
+              + " and ((site1 = ? and site2 = ?) or (site1 = ? and site2 = ?))",
+          report.ended(),
+          report.program(),
+          report.version(),
+          pair.first(),
+          pair.second(),
+          pair.second(),
+          pair.first());
+    }
   }
 
   private void recordResult(RunReport report, Sites pair) throws SQLException {
@@ -209,9 +263,11 @@ final class PairTable {
         pair.second);
   }
 
-  private List<Row> select(String clauses, VersionKey key) throws SQLException {
+  private List<Row> select(String clauses, VersionKey key, String... values) throws SQLException {
+    Object[] parameters =
+        Stream.concat(Stream.of(key.program(), key.digest()), Stream.of(values)).toArray();
     List<Row> rows = new ArrayList<>();
-    for (String[] row : sql.texts(SELECT_ROWS + clauses, key.program(), key.digest())) {
+    for (String[] row : sql.texts(SELECT_ROWS + clauses, parameters)) {
       rows.add(
           new Row(
               new Sites(row[0], row[1]),

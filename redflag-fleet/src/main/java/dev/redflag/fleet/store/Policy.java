@@ -13,6 +13,9 @@ final class Policy {
   /** Runs that chase between two that observe: every eighth observes. */
   static final int CHASES_BETWEEN = 7;
 
+  /** The most pairs that one run tests. */
+  static final int PAIRS_PER_RUN = 8;
+
   private Policy() {}
 
   /**

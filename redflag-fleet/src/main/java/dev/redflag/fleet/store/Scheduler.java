@@ -2,10 +2,13 @@ package dev.redflag.fleet.store;
 
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport.Kind;
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.PairTable.Row;
 import dev.redflag.fleet.store.PairTable.Sites;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +23,8 @@ final class Scheduler {
 
   private Scheduler() {}
 
-  static PendingAssignment assign(Tables tables, Version version, long now) throws SQLException {
+  static PendingAssignment assign(Tables tables, Version version, long now, int maxPairs)
+      throws SQLException {
     VersionKey key = VersionKey.of(version);
     if (tables.versions().tryInsert(key, now)) {
       new Inheritance(tables, version).inheritUnchanged(now);
@@ -37,28 +41,45 @@ final class Scheduler {
     Row next = kind == Kind.CHASE ? tables.pairs().next(key) : null;
     if (next != null) {
       tables.pairs().countTry(key, next.sites(), now);
-      Sites sites = next.tries() % 2 == 1 ? next.sites().reversed() : next.sites();
+      Sites sites = inTurn(next);
+      List<SitePairName> others = new ArrayList<>();
+      for (Row other : tables.pairs().nextOnOtherVariables(key, next.sites(), maxPairs - 1)) {
+        tables.pairs().countTry(key, other.sites(), now);
+        others.add(new SitePairName(inTurn(other).first(), inTurn(other).second()));
+      }
       tables.runs().insert(run, key, Kind.CHASE, sites, now);
-      return () -> new Assignment.Chase(run, sites.first(), sites.second(), !hasPairs);
+      return () -> new Assignment.Chase(run, sites.first(), sites.second(), !hasPairs, others);
     }
     String pairs = hasPairs ? tables.versions().staticPairs(key) : null;
     if (pairs != null) {
       tables.runs().insert(run, key, Kind.OBSERVE, null, now);
       SortedSet<String> seen = tables.pairs().seenSites(key);
-      return () -> new Assignment.Observe(run, Candidates.parse(pairs), seen);
+      return () ->
+          new Assignment.Observe(run, Candidates.withoutLocks(Candidates.parse(pairs)), seen);
     }
     tables.runs().insert(run, key, Kind.IDLE, null, now);
     return () -> new Assignment.Idle(run, true);
   }
 
-  /** Deletes a run that has not ended, and undoes the try of its pair. */
-  static void withdraw(Tables tables, String run) throws SQLException {
+  /** Threads pause at the two sites of a pair in alternate runs. */
+  private static Sites inTurn(Row pair) {
+    return pair.tries() % 2 == 1 ? pair.sites().reversed() : pair.sites();
+  }
+
+  /** Deletes a run that has not ended, and undoes the tries of its pairs. */
+  static void withdraw(Tables tables, Assignment assignment) throws SQLException {
+    String run = assignment.run();
     RunTable.Pending pending = tables.runs().findPending(run);
     if (pending == null) {
       return;
     }
     if (pending.pair() != null) {
       tables.pairs().uncountTry(pending.version(), pending.pair());
+    }
+    if (assignment instanceof Assignment.Chase chase) {
+      for (SitePairName other : chase.others()) {
+        tables.pairs().uncountTry(pending.version(), new Sites(other.first(), other.second()));
+      }
     }
     tables.runs().delete(run);
   }

@@ -6,6 +6,7 @@ import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;
+import dev.redflag.fleet.SitePairName;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -97,6 +98,8 @@ final class Spool {
     text.setProperty("waits", Long.toString(report.waits()));
     text.setProperty("proved", Boolean.toString(report.proved()));
     put(text, "seen", report.seen());
+    put(text, "provedFirst", report.othersProved().stream().map(SitePairName::first).toList());
+    put(text, "provedSecond", report.othersProved().stream().map(SitePairName::second).toList());
     List<String> ids = new ArrayList<>(new TreeMap<>(report.findings()).keySet());
     put(text, "finding", ids);
     put(text, "content", ids.stream().map(report.findings()::get).toList());
@@ -131,6 +134,11 @@ final class Spool {
     for (int i = 0; i < ids.size(); i++) {
       findings.put(ids.get(i), contents.get(i));
     }
+    List<SitePairName> othersProved = new ArrayList<>();
+    for (String first : list(text, "provedFirst")) {
+      othersProved.add(
+          new SitePairName(first, needed(text, "provedSecond." + othersProved.size())));
+    }
     return new RunReport(
         needed(text, "run"),
         needed(text, "program"),
@@ -146,7 +154,8 @@ final class Spool {
         Long.parseLong(needed(text, "waits")),
         Boolean.parseBoolean(needed(text, "proved")),
         list(text, "seen"),
-        findings);
+        findings,
+        othersProved);
   }
 
   private static String needed(Properties text, String key) {

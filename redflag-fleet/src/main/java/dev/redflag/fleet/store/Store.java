@@ -43,8 +43,13 @@ public final class Store implements AutoCloseable {
    * of its predecessor. A version that runs again gets its retired pairs back.
    */
   public Assignment assign(Version version, long now) throws StoreException {
+    return assign(version, now, 1);
+  }
+
+  /** Assigns a task that tests up to {@code maxPairs} pairs, each on another variable. */
+  public Assignment assign(Version version, long now, int maxPairs) throws StoreException {
     Scheduler.PendingAssignment pending =
-        database.query(tables -> Scheduler.assign(tables, version, now));
+        database.query(tables -> Scheduler.assign(tables, version, now, maxPairs));
     try {
       return pending.complete();
     } catch (SQLException e) {
@@ -54,7 +59,7 @@ public final class Store implements AutoCloseable {
 
   /** Cancels an assignment that no run will carry out. */
   public void withdraw(Assignment assignment) throws StoreException {
-    database.update(tables -> Scheduler.withdraw(tables, assignment.run()));
+    database.update(tables -> Scheduler.withdraw(tables, assignment));
   }
 
   /** Records the result of a run, and returns false if it was recorded before. */

@@ -9,6 +9,7 @@ import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.FleetStatus;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.Version;
 import dev.redflag.runtime.site.SiteName;
@@ -100,6 +101,51 @@ abstract class StoreContract {
         proved,
         List.of(),
         proved ? Map.of("f1", "{}") : Map.of());
+  }
+
+  @Test
+  void aRunTestsSeveralVariablesAndTheUnlockedOnesFirst() throws Exception {
+    String locked = "shop.Desk.book(Desk.java:1)#write@1";
+    List<PairGroup> groups =
+        List.of(
+            new PairGroup(
+                "shop.Desk.booked",
+                List.of(new PairSite(SiteName.parse(locked), false, Set.of("shop.Desk.lock")))),
+            pairs(WRITE, READ).groups().get(0),
+            PairGroup.of("shop.Desk.taken", List.of(new PairSite(SiteName.parse(TAKE), false))));
+    try (Store store = open()) {
+      store.addStaticPairs(ONE, new Pairs("shop.Main", groups), Map.of(), 1);
+      for (int i = 0; i < Policy.FIRST_OBSERVATIONS; i++) {
+        store.report(saw(store.assign(ONE, 2).run(), ONE, locked, WRITE, READ, TAKE));
+      }
+      store.withdraw(store.assign(ONE, 3, 8));
+      assertThat(store.status().get(0).tried()).isZero();
+
+      Assignment.Chase chase = (Assignment.Chase) store.assign(ONE, 3, 8);
+      assertThat(chase.pairs())
+          .extracting(SitePairName::first)
+          .containsExactly(TAKE, WRITE, locked);
+      store.report(
+          new RunReport(
+              chase.run(),
+              ONE.program(),
+              ONE.digest(),
+              Kind.CHASE,
+              chase.first(),
+              chase.second(),
+              6_000,
+              0,
+              1_000,
+              20,
+              0,
+              2,
+              false,
+              List.of(),
+              Map.of(),
+              chase.others().subList(0, 1)));
+      assertThat(store.status().get(0).proved()).isEqualTo(1);
+      assertThat(store.status().get(0).tried()).isEqualTo(2);
+    }
   }
 
   @Test
