@@ -1,5 +1,6 @@
 package dev.redflag.benchmarks.drive;
 
+import dev.redflag.benchmarks.Size;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
