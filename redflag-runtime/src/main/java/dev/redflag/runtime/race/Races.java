@@ -8,14 +8,9 @@ import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
-import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteBindings;
-import dev.redflag.runtime.site.Sites;
-import dev.redflag.runtime.thread.Histories;
-import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.Attribution;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +24,7 @@ import jdk.internal.vm.annotation.DontInline;
  * first.
  */
 public final class Races {
-  private static final StackTraceElement[] NO_STACK = {};
+
   private static final Map<Key, Tally> TALLIES = new LinkedHashMap<>();
   private static volatile RaceSink sink;
   private static volatile String detector = "";
@@ -326,7 +321,8 @@ public final class Races {
         return;
       }
     }
-    AccessRecord earlier = earlier(prior, kind == LocationKind.OBJECT ? null : holder, index);
+    AccessRecord earlier =
+        AccessRecords.earlier(prior, kind == LocationKind.OBJECT ? null : holder, index);
     if (!earlier.wholeStack()) {
       Stacks.watch(priorSite);
       if (isNew) {
@@ -356,13 +352,13 @@ public final class Races {
             prior.level,
             prior.accuracy,
             false,
-            current(t, site, write, seen),
+            AccessRecords.current(t, site, write, seen),
             prior.proved ? Values.agreed(earlier, seen, moment) : earlier,
             doubt,
             kind == LocationKind.ARRAY || kind == LocationKind.OBJECT
                 ? System.identityHashCode(holder)
                 : 0,
-            Attribution.of(t, earlierWork(prior)));
+            Attribution.of(t, AccessRecords.earlierWork(prior)));
     synchronized (TALLIES) {
       RaceRecord there = tally.record;
       boolean differsInDoubt = there != null && (doubt == null) != (there.doubt() == null);
@@ -410,7 +406,7 @@ public final class Races {
     }
     String type =
         kind == LocationKind.FIELD ? variable.substring(0, variable.lastIndexOf('.')) : variable;
-    return FinalFields.doubt(type, write.stack(), creation(t.history));
+    return FinalFields.doubt(type, write.stack(), AccessRecords.creation(t.history));
   }
 
   /**
@@ -436,97 +432,5 @@ public final class Races {
     return prior.level != there.level()
         ? prior.level < there.level()
         : wholeStack && !there.earlier().wholeStack();
-  }
-
-  private static AccessRecord current(ThreadState t, int site, boolean write, Values.Seen seen) {
-    StackTraceElement[] stack = Stacks.current();
-    boolean whole = true;
-    if (t.reportsLate) {
-      stack = Stacks.from(stack, Sites.site(site).frame());
-      whole = stack.length > 1;
-    } else {
-      stack = Sites.site(site).complete(stack);
-    }
-    return new AccessRecord(
-        write,
-        Sites.site(site),
-        t.name(),
-        creation(t.history),
-        stack,
-        whole,
-        Stacks.locks(t),
-        operation(site),
-        t.prior.proved ? t.history.lastSync.describeAcquire() : null,
-        seen.value(),
-        seen.replaced());
-  }
-
-  private static AccessRecord earlier(PriorAccess prior, Object holder, int index) {
-    int number = Epoch.site(prior.word);
-    Site site = Sites.site(number);
-    History history = Histories.find(prior.word);
-    History.Entry entry = history == null ? null : history.find(prior.word);
-    StackTraceElement[] stack = inTime(site, index, entry);
-    boolean whole = stack != null;
-    Values.Seen seen = whole ? Values.remembered(entry, holder, index) : Values.Seen.NOTHING;
-    if (!whole && history != null) {
-      stack = inTime(site, index, history.latestAt(number));
-    }
-    if (stack == null) {
-      stack = site == null ? NO_STACK : new StackTraceElement[] {site.frame()};
-    } else if (site != null) {
-      stack = site.complete(stack);
-    }
-    return new AccessRecord(
-        prior.write,
-        site,
-        history == null ? "unknown" : history.threadName,
-        creation(history),
-        stack,
-        whole,
-        whole ? entry.locks : null,
-        operation(number),
-        prior.proved && history != null ? history.lastSync.describeRelease(prior.word) : null,
-        seen.value(),
-        seen.replaced());
-  }
-
-  /**
-   * The call chain of an entry; null where there is none, or that of an element was taken after the
-   * access, when its method had ended.
-   */
-  private static StackTraceElement[] inTime(Site site, int index, History.Entry entry) {
-    StackTraceElement[] chain = entry == null ? null : entry.stack();
-    boolean late =
-        chain != null
-            && index >= 0
-            && site != null
-            && site.complete(chain) == chain
-            && Stacks.indexOf(chain, site.frame()) < 0;
-    return late ? null : chain;
-  }
-
-  /** The test that the thread of the earlier access worked for; null if that is not known. */
-  private static Work earlierWork(PriorAccess prior) {
-    History history = Histories.find(prior.word);
-    if (history == null) {
-      return null;
-    }
-    History.Entry entry = history.find(prior.word);
-    if (entry != null) {
-      return entry.work;
-    }
-    Work present = history.work; // a task or a test may have been another one at the access
-    return present == null || present.isCertain() ? null : present;
-  }
-
-  private static StackTraceElement[] creation(History history) {
-    StackTraceElement[] known = history == null ? null : history.creation();
-    return known == null ? NO_STACK : known;
-  }
-
-  private static String operation(int site) {
-    Site s = Sites.site(site);
-    return s == null ? null : s.operation();
   }
 }

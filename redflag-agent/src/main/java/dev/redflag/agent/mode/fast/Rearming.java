@@ -67,7 +67,6 @@ final class Rearming {
 
   private final Jvm jvm;
   private final double budget;
-  private final long initialThreads;
 
   private Phase phase = Phase.IDLE;
   private long phaseStart;
@@ -92,7 +91,6 @@ final class Rearming {
     phaseStart = now;
     lastTick = now;
     threads = jvm.threadsStarted();
-    initialThreads = threads;
     cycleAccount = budget > 0 ? ALLOWANCE : 0;
     testAccount = cycleAccount;
   }
@@ -117,7 +115,7 @@ final class Rearming {
   }
 
   private void open(long now) {
-    boolean due = now - phaseStart >= ROTATION_PAUSE && threads != initialThreads;
+    boolean due = now - phaseStart >= ROTATION_PAUSE;
     if (requested == 0 && due && cycleAccount >= ALLOWANCE / 2) {
       requested = takeInTurn(jvm.gatesInUse(), ALLOWANCE / 2);
     }

@@ -73,12 +73,6 @@ class RearmingTest {
   }
 
   @Test
-  void aProgramWithOneThreadIsLeftAlone() {
-    advance(60_000);
-    assertThat(jvm.renewed).isZero();
-  }
-
-  @Test
   void aNewThreadOpensAllGatesForOneWindow() {
     jvm.threads++;
     advance(20);
