@@ -55,6 +55,9 @@ class ArchitectureTest {
                 "dev.redflag.instrument.flow..",
                 "dev.redflag.instrument.optimize..",
                 "dev.redflag.instrument.weave..",
+                "dev.redflag.instrument.flow..",
+                "dev.redflag.instrument.optimize..",
+                "dev.redflag.instrument.classfile..",
                 "dev.redflag.instrument.config.."))
         .should()
         .dependOnClassesThat(resideInAnyPackage("dev.redflag..mode.."))

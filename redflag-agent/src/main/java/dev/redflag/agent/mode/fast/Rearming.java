@@ -120,7 +120,9 @@ final class Rearming {
       requested = takeInTurn(jvm.gatesInUse(), ALLOWANCE / 2);
     }
     if (testing && (requested & Gates.PROJECT) != 0) {
-      renewProjectCredit();
+      if (testAccount >= ALLOWANCE / 2) { // the rest is reserved for the starts of tests
+        renewProjectCredit();
+      }
       requested &= ~Gates.PROJECT;
       phaseStart = now;
     }
