@@ -1,0 +1,2 @@
+/** Epochs and vector clocks. */
+package dev.redflag.runtime.clock;

@@ -1,0 +1,2 @@
+/** The state, history and registry of threads. */
+package dev.redflag.runtime.thread;

@@ -1,0 +1,2 @@
+/** The classes that instrumented code calls. Every class loader can see this package. */
+package java.redflag;
