@@ -2,7 +2,7 @@ package programs;
 
 /** Two threads race in a loop that never returns. */
 public final class Endless {
-  private static int count;
+  static int count;
 
   private Endless() {}
 

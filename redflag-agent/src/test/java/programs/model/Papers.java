@@ -15,6 +15,8 @@ public class Papers {
     int y;
   }
 
+  static final Object ONE_LOCK = new Object();
+  static final Object OTHER_LOCK = new Object();
   static int n;
   static int ticketCount;
   static int once;
@@ -26,13 +28,13 @@ public class Papers {
     Account account = new Account();
     Scenario.Body first =
         () -> {
-          synchronized (Account.class) {
+          synchronized (ONE_LOCK) {
             account.a = 1;
           }
         };
     Scenario.Body second =
         () -> {
-          synchronized (Point.class) {
+          synchronized (OTHER_LOCK) {
             account.b = 1;
           }
         };

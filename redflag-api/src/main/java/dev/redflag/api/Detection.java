@@ -3,6 +3,7 @@ package dev.redflag.api;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Suspends or disables the detector {@code multirace} from within a program. The methods do nothing
@@ -11,6 +12,7 @@ import java.util.Objects;
  * <p>The narrowest setting applies: that of the object, else that of the thread, else the global
  * one. The methods use reflection, so keep them out of hot code.
  */
+@NullMarked
 public final class Detection {
   private static final String PACKAGE = "dev.redflag.detectors.multirace.";
 

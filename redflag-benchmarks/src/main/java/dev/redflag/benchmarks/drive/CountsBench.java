@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The counts of tables 1 and 2 of the FastTrack paper: each detector's warnings, the vector clocks
  * that it allocates, and its operations on whole clocks. Each program runs once on its quick input,
  * and no time is measured.
  */
+@NullMarked
 final class CountsBench {
   static final List<String> DETECTORS =
       List.of("eraser", "multirace", "goldilocks", "basicvc", "djit", "fasttrack");

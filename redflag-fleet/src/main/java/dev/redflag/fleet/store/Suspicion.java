@@ -64,6 +64,6 @@ final class Suspicion {
       level += TWO_WRITES;
     }
     int ordinal = weighed.merge(List.of(variable, level), 1, Integer::sum);
-    return level + Integer.numberOfLeadingZeros(ordinal);
+    return (long) level + Integer.numberOfLeadingZeros(ordinal);
   }
 }
