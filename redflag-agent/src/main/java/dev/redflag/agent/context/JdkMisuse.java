@@ -198,14 +198,17 @@ final class JdkMisuse {
         finding.count(),
         null,
         finding.caught(),
-        withoutValues(finding.current()),
-        withoutValues(finding.earlier()),
+        withoutInternals(finding.current()),
+        withoutInternals(finding.earlier()),
         new FindingContext(
             known.origin(), library, known.module(), known.tests(), object.name, known.doubt()));
   }
 
-  /** The values of an internal field say nothing about the object. */
-  private static FindingAccess withoutValues(FindingAccess a) {
+  /**
+   * The values of an internal field say nothing about the object, and no detector can test a pair
+   * of JDK sites.
+   */
+  private static FindingAccess withoutInternals(FindingAccess a) {
     return new FindingAccess(
         a.write(),
         a.thread(),
@@ -216,7 +219,7 @@ final class JdkMisuse {
         a.startedAt(),
         a.operation(),
         a.synchronization(),
-        a.site(),
+        null,
         null,
         null,
         a.context());
