@@ -96,20 +96,7 @@ public final class Collider extends SiteProbe {
   /** As above. */
   private long interrupted;
 
-  private long batches;
-  private long changes;
-
-  /** Classes that were not changed, since there are too many of one name. */
-  private long leftOut;
-
-  /** Time that changing classes took, in nanoseconds. */
-  private long reweaving;
-
-  /** Time that was lost after it, until their code was compiled again. */
-  private long recompiling;
-
-  /** Time that passing hooks took, about. */
-  private long hooks;
+  private ReweavingCosts costs = new ReweavingCosts();
 
   private long fired;
 
@@ -150,12 +137,7 @@ public final class Collider extends SiteProbe {
   /** Counters are of one sampling. */
   private void forget() {
     interrupted = 0;
-    batches = 0;
-    changes = 0;
-    leftOut = 0;
-    reweaving = 0;
-    recompiling = 0;
-    hooks = 0;
+    costs = new ReweavingCosts();
     fired = 0;
     repeated = 0;
     waits = 0;
@@ -269,40 +251,10 @@ public final class Collider extends SiteProbe {
     return sites[number].safe();
   }
 
-  /** Changing some classes took time: for the counters. */
-  public void changed(int classes, long nanos) {
+  /** Returns the agent's counters for the current run. */
+  public ReweavingCosts costs() {
     synchronized (lock) {
-      batches++;
-      changes += classes;
-      reweaving += nanos;
-    }
-  }
-
-  /** Threads that load classes took time to weave them, in nanoseconds: as above. */
-  public void wove(long nanos) {
-    synchronized (lock) {
-      reweaving += nanos;
-    }
-  }
-
-  /** Some classes were left as they are, since there are too many of their name: as above. */
-  public void leftOut(long classes) {
-    synchronized (lock) {
-      leftOut += classes;
-    }
-  }
-
-  /** Time was lost, in nanoseconds, until what a change threw away was compiled: as above. */
-  public void lost(long nanos) {
-    synchronized (lock) {
-      recompiling += nanos;
-    }
-  }
-
-  /** Passing hooks took time, in nanoseconds, about: as above. */
-  public void tookHooks(long nanos) {
-    synchronized (lock) {
-      hooks += nanos;
+      return costs;
     }
   }
 
@@ -552,6 +504,7 @@ public final class Collider extends SiteProbe {
   public String[] statistics() {
     synchronized (lock) {
       long now = clock.nanos();
+      ReweavingCosts spent = costs.copy();
       long waited = budget == null ? 0 : budget.waited(now);
       long lasted = budget == null ? 1 : Math.max(1, budget.lasted(now));
       return new String[] {
@@ -565,14 +518,17 @@ public final class Collider extends SiteProbe {
         "sites fired where a thread must not wait", Long.toString(dangerous),
         "milliseconds in which a thread waited", Long.toString(waited / NANOS_A_MILLI),
         "the same in thousandths of the run", Long.toString(waited * 1000 / lasted),
-        "batches of classes that were changed", Long.toString(batches),
-        "changes of a class", Long.toString(changes),
-        "classes left as they are, since there are too many of their name", Long.toString(leftOut),
-        "milliseconds spent on changing classes", Long.toString(reweaving / NANOS_A_MILLI),
+        "batches of classes that were changed", Long.toString(spent.batches),
+        "changes of a class", Long.toString(spent.changedClasses),
+        "classes left as they are, since there are too many of their name",
+            Long.toString(spent.skippedClasses),
+        "milliseconds spent on changing classes",
+            Long.toString(spent.instrumentation / NANOS_A_MILLI),
         "milliseconds until what they threw away was compiled",
-            Long.toString(recompiling / NANOS_A_MILLI),
-        "both in thousandths of the run", Long.toString((reweaving + recompiling) * 1000 / lasted),
-        "milliseconds that passing hooks took, about", Long.toString(hooks / NANOS_A_MILLI),
+            Long.toString(spent.recompilation / NANOS_A_MILLI),
+        "both in thousandths of the run",
+            Long.toString((spent.instrumentation + spent.recompilation) * 1000 / lasted),
+        "milliseconds that passing hooks took, about", Long.toString(spent.hooks / NANOS_A_MILLI),
         "threads caught", Long.toString(caught),
         "values changed by nobody that was seen", Long.toString(changed)
       };

@@ -1,2 +1,5 @@
-/** Instrumentation for the production detectors. */
+/**
+ * Instrumentation for single modes: {@code sampling} serves DataCollider and RaceChaser, and {@code
+ * escape} serves Caper.
+ */
 package dev.redflag.instrument.mode;

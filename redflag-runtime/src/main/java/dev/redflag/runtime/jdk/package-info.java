@@ -1,5 +1,5 @@
 /**
- * The model of the JDK, whose own code is not checked: what its methods synchronize, read and
- * write.
+ * The model of the JDK classes whose own code is not checked: what their methods synchronize, read
+ * and write.
  */
 package dev.redflag.runtime.jdk;

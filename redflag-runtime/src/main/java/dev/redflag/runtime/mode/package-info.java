@@ -1,2 +1,5 @@
-/** Support for the production detectors, which do not see all events. */
+/**
+ * Code that serves single modes: {@code sampling} serves DataCollider and RaceChaser, and {@code
+ * escape} serves Caper.
+ */
 package dev.redflag.runtime.mode;

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.datacollider;
 
-import dev.redflag.agent.lifecycle.JvmTime;
 import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
 import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.Reweaver;
@@ -63,10 +62,8 @@ public final class Collide implements SiteRun {
   private final Rate rate;
   private final Rotation rotation;
   private final Rotation suspected;
-  private final BatchSize batchSize;
-  private final Recovery recovery = new Recovery();
-  private final HookCost hooks = new HookCost();
-  private final JvmTime time = new JvmTime();
+  private final NamedSites named;
+  private final BatchBudget budget;
   private final long start = System.nanoTime();
 
   /** Classes whose hooks are not as they shall be. */
@@ -80,19 +77,6 @@ public final class Collide implements SiteRun {
   /** When something is done next. */
   private long next = start + PERIOD_MILLIS * NANOS_A_MILLI;
 
-  /** What batches cost so far, with what was lost after them. */
-  private long spent;
-
-  /** What was spent before the last batch was made up, and how many classes that changed. */
-  private long before;
-
-  private int changed;
-
-  private long compiled = time.compiling();
-
-  /** The share of its time in which the JVM compiled, in a period without a batch. */
-  private double usual;
-
   private long met;
   private long looked;
 
@@ -101,9 +85,6 @@ public final class Collide implements SiteRun {
 
   /** Until when they are not armed once more. */
   private long again;
-
-  /** Whether what the last batch costs is not known yet. */
-  private boolean batched;
 
   private Collide(
       CollideOptions options,
@@ -114,15 +95,17 @@ public final class Collide implements SiteRun {
       Instrumentation instrumentation,
       Consumer<String> says) {
     this.options = options;
-    this.batchSize =
-        new BatchSize((long) (options.maxShare() * BATCHES * PERIOD_MILLIS * NANOS_A_MILLI));
+    this.budget =
+        new BatchBudget(
+            collider, options.maxShare() * BATCHES, start, PERIOD_MILLIS * NANOS_A_MILLI);
+    this.named = new NamedSites(options.sites(), collider, says);
     this.says = says;
     this.collider = collider;
     this.instrumentation = instrumentation;
     this.rate = new Rate(options.rate());
     this.rotation = new Rotation(new Chance(options.seed(), 1));
     this.suspected = new Rotation(new Chance(options.seed(), 2));
-    this.sampling = new Sampling(collider, coverage, scope, refused, options.sites(), says);
+    this.sampling = new Sampling(collider, coverage, scope, refused, named);
     this.code = new LoadedCode(instrumentation, scope, suspects, refused);
     this.looked = start;
   }
@@ -215,7 +198,7 @@ public final class Collide implements SiteRun {
   private long pause() {
     long now = System.nanoTime();
     long pause =
-        recovery.isWatching() ? Recovery.SLICE_MILLIS : Math.min(AGAIN_MILLIS, millis(next - now));
+        budget.isRecovering() ? Recovery.SLICE_MILLIS : Math.min(AGAIN_MILLIS, millis(next - now));
     return options.forMillis() == 0
         ? pause
         : Math.min(pause, millis(start + options.forMillis() * NANOS_A_MILLI - now));
@@ -247,8 +230,8 @@ public final class Collide implements SiteRun {
 
   @Override
   public void complain() {
-    sampling.complain();
-    String missing = sampling.missing();
+    named.reportSafeSites();
+    String missing = named.describeMissing();
     if (missing != null) {
       says.accept(missing);
     }
@@ -280,11 +263,11 @@ public final class Collide implements SiteRun {
     } else if (options.rate() > 0) {
       sampling.armEndlessLoops((int) Math.ceil(options.rate() / 2));
       measure();
-      if (isAffordable()) {
-        learnBatch();
+      if (budget.affordsBatch()) {
+        budget.finishMeasuring();
         batch();
-      } else if (hooks.share() > options.maxShare() * BATCHES / 2) {
-        learnBatch();
+      } else if (budget.areHooksTooExpensive()) {
+        budget.finishMeasuring();
         unweave();
       } else {
         sampling.armAgain();
@@ -298,50 +281,15 @@ public final class Collide implements SiteRun {
     double seconds = (now - looked) / NANOS_A_SECOND;
     long metNow = collider.met();
     rate.learn(metNow - met, seconds);
-    long compiledNow = time.compiling();
-    if (!batched) {
-      if (changed > 0) {
-        batchSize.passed();
-      }
-      usual = (compiledNow - compiled) / (double) (now - looked);
-    } else if (!recovery.isWatching()) {
-      learnBatch();
-    }
-    hooks.learn(collider.passes(), collider.waitedNanos());
-    long taken = (long) (hooks.share() * (now - looked));
-    spent += taken;
-    collider.tookHooks(taken);
-    long loading = reweaver.takeLoading();
-    spent += loading;
-    collider.wove(loading);
+    budget.chargePeriod(now - looked, reweaver.takeLoading());
     looked = now;
     fired = collider.fired();
     met = metNow;
-    compiled = compiledNow;
-  }
-
-  private void learnBatch() {
-    if (batched) {
-      long cost = spent - before;
-      batchSize.learn(changed, cost);
-      batched = false;
-    }
   }
 
   /** Looks what the last batch costs the program still. */
   private synchronized void watch() {
-    long lost = recovery.look(System.nanoTime(), time.compiling());
-    if (lost > 0) {
-      spent += lost;
-      collider.lost(lost);
-    }
-  }
-
-  /** Whether another batch keeps within the budget. */
-  private boolean isAffordable() {
-    long lasted = Math.max(WaitBudget.LEAST_NANOS, System.nanoTime() - start);
-    long another = Math.max(batchSize.expected(), batched ? spent - before : 0);
-    return spent + another <= lasted * options.maxShare() * BATCHES;
+    budget.chargeRecovery();
   }
 
   /**
@@ -360,10 +308,10 @@ public final class Collide implements SiteRun {
   }
 
   private void batch() {
-    long begun = time.ofThisThread();
+    long begun = budget.threadTime();
     code.scan();
     code.count(rotation, suspected);
-    before = spent + time.ofThisThread() - begun; // reading new classes is not to be repeated
+    budget.startBatch(budget.threadTime() - begun); // reading new classes is not to be repeated
     stale.addAll(sampling.removeFired());
     Set<String> kept = busy.look(code::isKnown);
     if (sampling.size() >= Rate.MOST) {
@@ -377,8 +325,8 @@ public final class Collide implements SiteRun {
 
   /** Takes out the hooks that cost too much, with all others, until another batch fits in. */
   private void unweave() {
-    long begun = time.ofThisThread();
-    before = spent;
+    long begun = budget.threadTime();
+    budget.startBatch(0);
     stale.addAll(sampling.removeSome(sampling.size()));
     change(busy.look(code::isKnown), begun, true);
   }
@@ -395,24 +343,16 @@ public final class Collide implements SiteRun {
       reweaver.reweave(internal(now));
     } else if (!now.isEmpty()) {
       reweaver.reweaveSome(internal(now));
-      collider.leftOut(reweaver.takeLeftOut());
+      collider.costs().addSkipped(reweaver.takeLeftOut());
     }
     stale.removeAll(now);
-    batched = !now.isEmpty();
-    changed = now.size();
-    long taken = Math.max(time.ofThisThread() - begun, reweaver.takeChanging());
-    spent += taken;
-    if (batched) {
-      collider.changed(changed, taken);
-      int hot = (int) now.stream().filter(busy::wasSeen).count();
-      recovery.begin(hot, changed - hot, System.nanoTime(), time.compiling(), usual);
-      hooks.woven(collider.passes(), collider.waitedNanos());
-    }
+    long taken = Math.max(budget.threadTime() - begun, reweaver.takeChanging());
+    budget.chargeBatch(now.size(), (int) now.stream().filter(busy::wasSeen).count(), taken);
   }
 
   /** Chooses what is sampled besides: suspects have half of the room, as long as there are some. */
   private void choose(int wanted, Set<String> kept) {
-    int classes = Math.max(batchSize.classes(), stale.size() + 1);
+    int classes = Math.max(budget.maxClasses(), stale.size() + 1);
     long deadline = System.nanoTime() + CHOOSING_NANOS;
     int most = (sampling.size() + wanted + 1) / 2;
     choose(suspected, code::suspected, most, (stale.size() + classes + 1) / 2, kept, deadline);
@@ -462,10 +402,10 @@ public final class Collide implements SiteRun {
       return;
     }
     Set<String> classes = new TreeSet<>();
-    if (sampling.missing() != null) {
-      classes.addAll(sampling.namedClasses());
+    if (named.describeMissing() != null) {
+      classes.addAll(named.classes());
     }
-    Set<FieldName> fields = sampling.newNamedFields();
+    Set<FieldName> fields = named.takeNewFields();
     if (fields != null) {
       code.scan();
       for (FieldName field : fields) {

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.datacollider;
 
 import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
-import dev.redflag.agent.mode.reweave.NamedAccesses;
 import dev.redflag.agent.mode.reweave.SiteSelector;
 import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.instrument.config.Coverage;
@@ -9,10 +8,8 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.EndlessLoops;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
-import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -43,10 +39,8 @@ final class Sampling implements SiteSelector {
   private final Coverage coverage;
   private final Scope scope;
   private final Set<String> refused;
-  private final Consumer<String> says;
 
-  /** The named sites by their class; empty where sites are chosen by chance. */
-  private final Map<String, List<SiteName>> named = new HashMap<>();
+  private final NamedSites named;
 
   /** Numbers of all that ever had a hook. Guarded by this, as all below. */
   private final Map<AccessSite, Integer> numbers = new HashMap<>();
@@ -61,17 +55,6 @@ final class Sampling implements SiteSelector {
 
   /** How often that was replaced. */
   private volatile int version;
-
-  /** The fields of named sites, and their numbers. */
-  private final Set<FieldName> namedFields = new HashSet<>();
-
-  private final Map<Integer, SiteName> namedNumbers = new LinkedHashMap<>();
-  private final Set<SiteName> found = new HashSet<>();
-
-  /** Named sites of which was said why they are none. */
-  private final Set<SiteName> told = new HashSet<>();
-
-  private boolean namedFieldsGrew;
 
   /**
    * By class, the accesses in loops that may never end. They get their hooks when the class loads.
@@ -100,20 +83,12 @@ final class Sampling implements SiteSelector {
   }
 
   Sampling(
-      Collider collider,
-      Coverage coverage,
-      Scope scope,
-      Set<String> refused,
-      Collection<SiteName> sites,
-      Consumer<String> says) {
+      Collider collider, Coverage coverage, Scope scope, Set<String> refused, NamedSites named) {
     this.collider = collider;
     this.coverage = coverage;
     this.scope = scope;
     this.refused = refused;
-    this.says = says;
-    for (SiteName site : sites) {
-      named.computeIfAbsent(site.className(), name -> new ArrayList<>()).add(site);
-    }
+    this.named = named;
   }
 
   /** Sets where it is kept what classes are made of. */
@@ -207,7 +182,7 @@ final class Sampling implements SiteSelector {
         a.sites.forEach(collider::arm);
       }
     }
-    namedNumbers.keySet().forEach(collider::arm);
+    named.armAll();
   }
 
   /** From now on, loops that may never end get hooks when their class loads. */
@@ -238,43 +213,6 @@ final class Sampling implements SiteSelector {
     }
   }
 
-  /** The fields of named sites; null where they are the same as at the last call. */
-  synchronized Set<FieldName> newNamedFields() {
-    if (!namedFieldsGrew) {
-      return null;
-    }
-    namedFieldsGrew = false;
-    return new HashSet<>(namedFields);
-  }
-
-  /** Names of the classes with named sites. */
-  Set<String> namedClasses() {
-    return named.keySet();
-  }
-
-  /** Says of named sites that were met why they cannot race, where that is so. */
-  synchronized void complain() {
-    namedNumbers.forEach(
-        (number, site) -> {
-          String reason = collider.safe(number);
-          if (reason != null && told.add(site)) {
-            says.accept(site + " was not sampled because it cannot race: " + reason + ".");
-          }
-        });
-  }
-
-  /** What of the named sites was never met, as a sentence; null where all were. */
-  synchronized String missing() {
-    for (List<SiteName> sites : named.values()) {
-      for (SiteName site : sites) {
-        if (!found.contains(site) && !told.contains(site)) {
-          return site + " was not sampled: no class of that name with such an access was loaded.";
-        }
-      }
-    }
-    return null;
-  }
-
   // ---- asked by the JVM -------------------------------------------------------------------------
 
   @Override
@@ -289,7 +227,7 @@ final class Sampling implements SiteSelector {
 
   @Override
   public boolean concerns(String internalName) {
-    return named.isEmpty()
+    return named.classes().isEmpty()
         ? wanted.containsKey(internalName.replace('/', '.'))
             || endless.containsKey(internalName.replace('/', '.'))
         : scope.of(internalName.replace('/', '.')) == Scope.Verdict.WHOLE;
@@ -297,7 +235,7 @@ final class Sampling implements SiteSelector {
 
   @Override
   public int version() {
-    return named.isEmpty() && collider.isActive() ? version : UNKNOWN;
+    return named.classes().isEmpty() && collider.isActive() ? version : UNKNOWN;
   }
 
   @Override
@@ -306,7 +244,7 @@ final class Sampling implements SiteSelector {
     if (!collider.isActive()) {
       return hooks;
     }
-    if (named.isEmpty()) {
+    if (named.classes().isEmpty()) {
       chosen(className, accesses, hooks);
     } else {
       named(className, accesses, hooks);
@@ -374,31 +312,14 @@ final class Sampling implements SiteSelector {
 
   private void named(String className, List<AccessSite> accesses, Map<AccessSite, Integer> hooks) {
     List<AccessSite> elements = accesses.stream().filter(a -> FieldName.of(a) == null).toList();
-    for (SiteName site : named.getOrDefault(className, List.of())) {
-      NamedAccesses those = NamedAccesses.of(site, accesses);
-      for (AccessSite access : those.free()) {
-        if (hook(access, hooks) != 0) {
-          found.add(site);
-          if (namedNumbers.put(hooks.get(access), access.name()) == null) {
-            collider.arm(hooks.get(access));
-          }
-          if (FieldName.of(access) == null) {
-            watch(access, elements, hooks);
-          } else {
-            namedFieldsGrew |= namedFields.add(FieldName.of(access));
-          }
-        }
-      }
-      String reason = those.whyNone();
-      if (reason != null && told.add(site)) {
-        says.accept("a site was not sampled: " + reason + ".");
+    for (AccessSite access : named.armIn(className, accesses, a -> hook(a, hooks))) {
+      if (FieldName.of(access) == null) {
+        watch(access, elements, hooks);
       }
     }
     for (AccessSite access : accesses) {
       FieldName field = FieldName.of(access);
-      if (field != null
-          && isSampled(access)
-          && namedFields.stream().anyMatch(f -> f.resembles(field))) {
+      if (field != null && isSampled(access) && named.mayAccess(field)) {
         hook(access, hooks);
       }
     }
@@ -418,7 +339,7 @@ final class Sampling implements SiteSelector {
 
   @Override
   public void ofJdk(String className) {
-    if (named.containsKey(className)) {
+    if (named.classes().contains(className)) {
       refused(className, "it belongs to the JDK, whose accesses are not instrumented");
     }
   }
@@ -427,10 +348,7 @@ final class Sampling implements SiteSelector {
   public synchronized void refused(String className, String reason) {
     if (refused.add(className)) {
       coverage.untouched(className, reason);
-      if (named.containsKey(className)) {
-        told.addAll(named.get(className));
-        says.accept(className + " cannot be instrumented: " + reason + ".");
-      }
+      named.reportRefusal(className, reason);
     }
   }
 }

@@ -124,6 +124,7 @@ class RearmingTest {
 
   @Test
   void testsThatHaveSpentTheBudgetWaitForIt() {
+    jvm.inUse = PROJECT_GATE;
     jvm.checksPerRenewal = 11_000_000;
     rearming.testStarted();
     rearming.testStarted();
