@@ -34,8 +34,10 @@ class FastModeIT {
   }
 
   private static List<CorpusProgram> programs(Jdk jdk) {
+    List<String> uncompiled =
+        Corpus.newerPrograms().stream().map(CorpusProgram::mainClass).toList();
     return Corpus.programs().stream()
-        .filter(p -> p.runsOn(jdk) && !p.alone() && !Corpus.newerPrograms().contains(p))
+        .filter(p -> p.runsOn(jdk) && !p.alone() && !uncompiled.contains(p.mainClass()))
         .filter(p -> !Corpus.knownGaps().containsKey(p.toString()))
         .toList();
   }
