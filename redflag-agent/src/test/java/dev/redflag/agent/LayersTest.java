@@ -94,6 +94,8 @@ class LayersTest {
           .orShould()
           .haveSimpleName("FastHook")
           .orShould()
+          .haveSimpleName("ScheduleHook")
+          .orShould()
           .haveSimpleName("TestHook");
 
   @ArchTest

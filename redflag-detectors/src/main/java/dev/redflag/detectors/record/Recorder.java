@@ -69,6 +69,15 @@ public final class Recorder extends Detector {
     this.names = new RecordedNames(out);
   }
 
+  /**
+   * Declares that the trace has the calls that take locks. It must precede the first event.
+   *
+   * @param forPrediction whether it also has every access and all unobserved code
+   */
+  public void declareDetail(boolean forPrediction) {
+    out.begin(TraceFormat.DETAIL).number(forPrediction ? 1 : 0);
+  }
+
   /** The detector that is told of the events. */
   public Detector detector() {
     return detector;
@@ -461,7 +470,8 @@ public final class Recorder extends Detector {
     try {
       int thread = names.thread(by);
       int sync = names.sync(object);
-      out.begin(thread, operation).number(kind.ordinal()).number(sync).number(0);
+      int site = operation == TraceFormat.ACQUIRE ? names.site(siteOfHold(by, object)) : 0;
+      out.begin(thread, operation).number(kind.ordinal()).number(sync).number(site);
     } catch (Throwable error) {
       fail(error);
     } finally {
@@ -553,6 +563,59 @@ public final class Recorder extends Detector {
     try {
       int thread = names.thread(t);
       out.begin(thread, operation).number(0);
+    } catch (Throwable error) {
+      fail(error);
+    } finally {
+      recorded(t, before);
+    }
+  }
+
+  private static int siteOfHold(ThreadState t, SyncObject lock) {
+    for (int i = t.locks.size() - 1; i >= 0; i--) {
+      if (t.locks.lock(i) == lock) {
+        return t.locks.site(i);
+      }
+    }
+    return 0;
+  }
+
+  @Override
+  @ReservedStackAccess
+  public void lockCall(ThreadState t, int site, boolean tries) {
+    lock();
+    try {
+      if (!finished) {
+        detail(t, TraceFormat.LOCK_CALL, site, tries ? 1 : 0);
+        detector.lockCall(t, site, tries);
+      }
+    } finally {
+      unlock();
+    }
+  }
+
+  @Override
+  @ReservedStackAccess
+  public void unobserved(ThreadState t, int effect) {
+    lock();
+    try {
+      if (!finished) {
+        detail(t, TraceFormat.UNOBSERVED, 0, effect);
+        detector.unobserved(t, effect);
+      }
+    } finally {
+      unlock();
+    }
+  }
+
+  private void detail(ThreadState t, int operation, int site, int value) {
+    if (failure != null) {
+      return;
+    }
+    boolean before = recording(t);
+    try {
+      int place = names.site(site);
+      int thread = names.thread(t);
+      out.begin(thread, operation).number(place).number(value);
     } catch (Throwable error) {
       fail(error);
     } finally {

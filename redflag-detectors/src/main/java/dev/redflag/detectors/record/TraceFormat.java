@@ -51,6 +51,15 @@ public final class TraceFormat {
   /** Object, site. */
   public static final int FINALIZATION = 13;
 
+  /** Site, and 1 if the call can give up: a call that takes a lock. Site 0 ends it. */
+  public static final int LOCK_CALL = 14;
+
+  /** Site 0, and a constant of {@code Unobserved}: the thread enters or leaves unobserved code. */
+  public static final int UNOBSERVED = 15;
+
+  /** The first record of a trace with lock calls: 1 if it also has all that prediction needs. */
+  public static final int DETAIL = 38;
+
   /** Name. */
   public static final int DEFINE_THREAD = 32;
 

@@ -180,6 +180,22 @@ public abstract class Detector implements ThreadObserver {
    */
   public void finalization(ThreadState t, Object base, long slot, Object side) {}
 
+  /**
+   * A thread is about to call a method that takes a lock, or with site 0 has returned from it. Sent
+   * only for deadlock detection and prediction.
+   *
+   * @param tries whether the call gives up if the lock is taken
+   */
+  public void lockCall(ThreadState t, int site, boolean tries) {}
+
+  /**
+   * A thread enters or leaves code whose accesses are not reported. Sent only for prediction,
+   * except for the calls of loggers.
+   *
+   * @param effect a constant of {@link Unobserved}
+   */
+  public void unobserved(ThreadState t, int effect) {}
+
   /** Counters for {@code --stats}: pairs of name and value, in order. */
   public String[] statistics() {
     return new String[0];

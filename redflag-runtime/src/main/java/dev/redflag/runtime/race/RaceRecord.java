@@ -20,6 +20,7 @@ import dev.redflag.runtime.work.Attribution;
  *     that Redflag does not model exactly; null if there is no such cause
  * @param object identity hash of the array or JDK object; 0 if it is not known
  * @param attribution the tests that caused the race
+ * @param evidence what supports a prediction, deadlock or check-then-act; null for an observed race
  */
 public record RaceRecord(
     String detector,
@@ -34,7 +35,39 @@ public record RaceRecord(
     AccessRecord earlier,
     String doubt,
     int object,
-    Attribution attribution) {
+    Attribution attribution,
+    EvidenceRecord evidence) {
+  /** The record of an observed race. */
+  public RaceRecord(
+      String detector,
+      LocationKind kind,
+      String variable,
+      int index,
+      boolean proved,
+      int level,
+      String accuracy,
+      boolean caught,
+      AccessRecord current,
+      AccessRecord earlier,
+      String doubt,
+      int object,
+      Attribution attribution) {
+    this(
+        detector,
+        kind,
+        variable,
+        index,
+        proved,
+        level,
+        accuracy,
+        caught,
+        current,
+        earlier,
+        doubt,
+        object,
+        attribution,
+        null);
+  }
 
   /** A record without a doubt, an object or tests. */
   public RaceRecord(

@@ -95,6 +95,14 @@ public final class Races {
     sink = to;
   }
 
+  /** Hands a deadlock or check-then-act to the sink. The caller has turned the hooks off. */
+  public static void publish(RaceRecord record) {
+    RaceSink to = sink;
+    if (to != null && !Faults.isOrderLost()) {
+      to.race(record, false);
+    }
+  }
+
   /** Forgets the races so far: a new run begins in this JVM. */
   public static void forget() {
     synchronized (TALLIES) {
@@ -358,7 +366,8 @@ public final class Races {
             kind == LocationKind.ARRAY || kind == LocationKind.OBJECT
                 ? System.identityHashCode(holder)
                 : 0,
-            Attribution.of(t, AccessRecords.earlierWork(prior)));
+            Attribution.of(t, AccessRecords.earlierWork(prior)),
+            prior.witness == null ? null : EvidenceRecord.ofRace(prior.witness));
     synchronized (TALLIES) {
       RaceRecord there = tally.record;
       boolean differsInDoubt = there != null && (doubt == null) != (there.doubt() == null);

@@ -36,6 +36,11 @@ public final class SyncCache {
     return last.refersTo(of);
   }
 
+  /** Returns the sync object that was asked for last. Other threads may get an older one. */
+  public SyncObject last() {
+    return last;
+  }
+
   /** The sync object of an object, made now where it had none. */
   public SyncObject syncOf(Object of) {
     SyncObject l = last;

@@ -62,6 +62,9 @@ public final class SyncObject extends IdentityEntry {
   /** Where a detector keeps what it needs of this object; its own class. */
   public volatile Object detectorState;
 
+  /** What prediction and deadlock detection keep of this object. */
+  public volatile Object scheduleState;
+
   @SuppressWarnings("unused") // through LOCK
   private volatile int lock;
 
@@ -184,6 +187,7 @@ public final class SyncObject extends IdentityEntry {
     clock = null;
     sharedClock = null;
     detectorState = null;
+    scheduleState = null;
     owed = null;
   }
 }

@@ -23,11 +23,15 @@ public final class PriorAccess {
   /** Why the model that found this race is approximate here; null if it is exact. */
   public String doubt;
 
+  /** For a race that only locks ordered: its witness, empty if there is none. Otherwise null. */
+  public String[] witness;
+
   /** Notes the earlier access of a proved race; always true, for the caller's convenience. */
   public boolean set(long priorWord, boolean isWrite) {
     word = priorWord;
     write = isWrite;
     doubt = null;
+    witness = null;
     proved = true;
     level = 0;
     accuracy = null;
@@ -39,9 +43,17 @@ public final class PriorAccess {
     word = priorWord;
     write = isWrite;
     doubt = null;
+    witness = null;
     proved = false;
     level = atLevel;
     accuracy = inWords;
+    return true;
+  }
+
+  /** Notes the earlier access of a race that only locks ordered; always true. */
+  public boolean predict(long priorWord, boolean isWrite, String[] schedule) {
+    suspect(priorWord, isWrite, schedule.length > 0 ? 1 : 2, null);
+    witness = schedule;
     return true;
   }
 }

@@ -5,7 +5,9 @@ import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
@@ -147,6 +149,24 @@ public final class Threads {
       }
     }
     return null;
+  }
+
+  /** Returns the states of the living threads. */
+  public static List<ThreadState> all() {
+    ThreadState[] copy;
+    lock();
+    try {
+      copy = table.clone();
+    } finally {
+      unlock();
+    }
+    List<ThreadState> states = new ArrayList<>();
+    for (ThreadState s : copy) {
+      if (s != null && s != GONE) {
+        states.add(s);
+      }
+    }
+    return states;
   }
 
   private static ThreadState findLocked(Thread thread, long id) {

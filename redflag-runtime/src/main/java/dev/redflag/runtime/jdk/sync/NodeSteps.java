@@ -27,7 +27,9 @@ final class NodeSteps {
       CallFrame copier = t.calls.top();
       if (copier != null && copier.copying) {
         if (copier.kept != null) {
-          SyncTable.OBJECTS.get(n).clock = copier.kept.clock;
+          SyncObject copy = SyncTable.OBJECTS.get(n);
+          copy.clock = copier.kept.clock;
+          copy.scheduleState = copier.kept.scheduleState;
         }
       } else {
         DETECTOR.release(t, SyncTable.OBJECTS.get(n), EdgeKind.EDGE);

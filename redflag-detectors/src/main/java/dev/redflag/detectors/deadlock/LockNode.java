@@ -1,0 +1,30 @@
+package dev.redflag.detectors.deadlock;
+
+import dev.redflag.runtime.sync.SyncObject;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A lock in the lock-order graph. */
+@NullMarked
+public final class LockNode {
+  final SyncObject sync;
+  final int hash;
+
+  /**
+   * The requests that were made while this lock was held, by requested lock. Guarded by the graph's
+   * lock.
+   */
+  @Nullable Map<LockNode, List<Dependency>> requests;
+
+  public LockNode(SyncObject sync) {
+    this.sync = sync;
+    this.hash = System.identityHashCode(this);
+  }
+
+  /** Returns whether the lock was collected and leads nowhere, so that no cycle can contain it. */
+  boolean isDeadEnd() {
+    return requests == null && sync.refersTo(null);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.redflag.detectors.predict;
+
+import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.memory.Memory;
+import org.jspecify.annotations.NullMarked;
+
+/** The clock that the releases of one synchronization object have published. Thread-safe. */
+@NullMarked
+public final class Edge {
+  private static final long CLOCK = Memory.offset(Edge.class, "clock");
+
+  private volatile VectorClock clock = VectorClock.EMPTY;
+
+  VectorClock clock() {
+    return clock;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a join that adds nothing returns its receiver
+  void publish(VectorClock released) {
+    VectorClock before;
+    VectorClock after;
+    do {
+      before = clock;
+      after = before.join(released);
+    } while (after != before && !Memory.U.compareAndSetReference(this, CLOCK, before, after));
+  }
+}

@@ -1,0 +1,82 @@
+package dev.redflag.detectors.predict;
+
+import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.memory.Memory;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One thread's view of happens-before without the edges of locks: the order that no schedule can
+ * change. Owned by its thread.
+ *
+ * <p>A thread enters the clocks only when it takes a {@link #stamp}, and ticks only after it has
+ * taken one. Threads that take none merely pass clocks on, which usually costs one comparison.
+ */
+@NullMarked
+public final class HardOrder {
+  private final Ids ids;
+  private int id = -1;
+  private int time = 1;
+  private boolean stamped;
+  private VectorClock clock = VectorClock.EMPTY;
+
+  /** Hands out the thread ids of one run. */
+  public static final class Ids {
+    private static final long NEXT = Memory.offset(Ids.class, "next");
+
+    @SuppressWarnings("unused") // through NEXT
+    private volatile int next;
+
+    int take() {
+      return Memory.U.getAndAddInt(this, NEXT, 1);
+    }
+  }
+
+  public HardOrder(Ids ids) {
+    this.ids = ids;
+  }
+
+  /** Returns the thread's id in the clocks. */
+  public int id() {
+    if (id < 0) {
+      id = ids.take();
+    }
+    return id;
+  }
+
+  /** Returns the time of an event that the thread performs now. */
+  public int stamp() {
+    stamped = true;
+    return time;
+  }
+
+  /** Returns what the thread knows of the others. */
+  public VectorClock clock() {
+    return clock;
+  }
+
+  /** Returns false if a release would publish nothing. */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean hasNews() {
+    return stamped || clock != VectorClock.EMPTY;
+  }
+
+  /** Publishes the thread's past. */
+  public void release(Edge edge) {
+    if (stamped) {
+      clock = clock.with(id(), time);
+      time += time < Integer.MAX_VALUE ? 1 : 0;
+      stamped = false;
+    }
+    edge.publish(clock);
+  }
+
+  /** Publishes the thread's past, and what it does until its next release. */
+  public void releaseAhead(Edge edge) {
+    edge.publish(clock.with(id(), stamp()));
+  }
+
+  /** Learns what was published. */
+  public void acquire(Edge edge) {
+    clock = clock.join(edge.clock());
+  }
+}

@@ -1,0 +1,62 @@
+package dev.redflag.detectors.schedule;
+
+import dev.redflag.detectors.fasttrack.FastTrackDetector;
+import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.ThreadState;
+import org.jspecify.annotations.NullMarked;
+
+/** FastTrack, which also passes synchronization to the lock-order graph. Accesses cost no more. */
+@NullMarked
+public final class LockOrderDetector extends FastTrackDetector {
+  private final ScheduleTracker tracker;
+
+  public LockOrderDetector(ScheduleTracker tracker) {
+    this.tracker = tracker;
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return super.capabilities().withSignals(true);
+  }
+
+  @Override
+  public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {
+    super.acquire(t, object, kind);
+    tracker.acquire(t, object, kind);
+  }
+
+  @Override
+  public void release(ThreadState t, SyncObject object, EdgeKind kind) {
+    super.release(t, object, kind);
+    tracker.release(t, object, kind);
+  }
+
+  @Override
+  public void releaseHeld(ThreadState t, SyncObject lock) {
+    super.releaseHeld(t, lock);
+    tracker.release(t, lock, EdgeKind.EXCLUSIVE_LOCK); // harmless if release was called already
+  }
+
+  @Override
+  public void fork(ThreadState parent, ThreadState child) {
+    super.fork(parent, child);
+    tracker.fork(parent, child);
+  }
+
+  @Override
+  public void lockCall(ThreadState t, int site, boolean tries) {
+    tracker.lockCall(t, site, tries);
+  }
+
+  @Override
+  public void unobserved(ThreadState t, int effect) {
+    tracker.unobserved(t, effect);
+  }
+
+  @Override
+  public String[] statistics() {
+    return tracker.statistics(super.statistics());
+  }
+}

@@ -1,0 +1,47 @@
+package dev.redflag.detectors.schedule;
+
+import dev.redflag.detectors.deadlock.LockingThread;
+import dev.redflag.detectors.predict.HardOrder;
+import dev.redflag.detectors.predict.Timeline;
+import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.ThreadState;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What the schedule analyses keep of one thread. Owned by that thread. */
+@NullMarked
+public final class ScheduleThread {
+  final HardOrder hardOrder;
+  final LockingThread locks;
+
+  /** Null without prediction. */
+  final @Nullable Timeline timeline;
+
+  /** The site of the lock call that is under way, or 0. */
+  int lockSite;
+
+  /** Whether that call gives up if the lock is taken. */
+  boolean tries;
+
+  /** Whether the thread is inside a call of a logger. */
+  boolean logs;
+
+  /** Counts the thread's acquires. The deadlock watchdog reads it to see progress. */
+  int acquires;
+
+  ScheduleThread(HardOrder hardOrder, @Nullable Timeline timeline) {
+    this.hardOrder = hardOrder;
+    this.locks = new LockingThread(hardOrder);
+    this.timeline = timeline;
+  }
+
+  /** Returns a number that changes whenever a thread takes a lock. */
+  public static int progress(ThreadState t) {
+    return t.detectorState instanceof ScheduleThread thread ? thread.acquires : 0;
+  }
+
+  /** Returns where a blocked thread took a lock that it holds, or 0. */
+  public static int siteOf(ThreadState t, SyncObject lock) {
+    return t.detectorState instanceof ScheduleThread thread ? thread.locks.siteOf(lock) : 0;
+  }
+}

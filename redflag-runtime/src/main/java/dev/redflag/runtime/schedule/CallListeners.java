@@ -1,0 +1,20 @@
+package dev.redflag.runtime.schedule;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Holds the call listener of this JVM. */
+@NullMarked
+public final class CallListeners {
+  private static volatile CallListener installed = new CallListener() {};
+
+  private CallListeners() {}
+
+  /** Installs the listener. This must precede the initialization of {@link ScheduleHooks}. */
+  public static void install(CallListener listener) {
+    installed = listener;
+  }
+
+  static CallListener installed() {
+    return installed;
+  }
+}
