@@ -3,6 +3,7 @@ package dev.redflag.build;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
@@ -107,10 +108,10 @@ public final class BuildResult {
     if (verdict == Verdict.RACE) {
       Run failing =
           run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
-      int count = RaceGroup.of(failing.findings()).size();
+      List<Finding> leads = RaceGroup.of(failing.findings()).stream().map(RaceGroup::lead).toList();
       throw new BuildException(
           "Redflag found "
-              + Plural.of(count, "data race")
+              + ScheduleFindings.count(leads)
               + ":\n"
               + new RunText(failing, options.policy()).list().stripTrailing());
     }

@@ -74,8 +74,17 @@ public final class Advice {
   public static String of(Finding finding) {
     FindingContext context = finding.context();
     if (context.origin() == Origin.DEPENDENCY) {
+      if (!finding.kind().isRace()) {
+        return "the "
+            + finding.kind().noun()
+            + " is inside a dependency; upgrade it, report the problem to its authors, or suppress the finding";
+      }
       return "the race is inside a dependency; upgrade it, report the race to its authors, or"
           + " suppress the finding";
+    }
+    String fix = Evidence.of(finding).fix();
+    if (fix != null) {
+      return fix;
     }
     SharedObject object = context.object();
     if (object != null && !object.type().equals(finding.variable())) {

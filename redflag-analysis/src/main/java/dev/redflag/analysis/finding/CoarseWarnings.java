@@ -24,7 +24,7 @@ public final class CoarseWarnings {
     return switch (finding.kind()) {
       case FIELD -> "some field of the same object";
       case ARRAY -> "some element of the same " + finding.variable();
-      case STATIC, OBJECT -> null;
+      case STATIC, OBJECT, DEADLOCK, ATOMICITY -> null;
     };
   }
 }

@@ -12,6 +12,10 @@ public final class Explanation {
 
   /** One sentence or two, without a line break. */
   public static String of(Finding finding) {
+    String ofEvidence = ScheduleFindings.explain(finding);
+    if (ofEvidence != null) {
+      return ofEvidence;
+    }
     if (finding.unseen()) {
       return "The value changed while the thread waited before its access, so nothing orders the two"
           + " accesses; the code that wrote it is not instrumented"
@@ -38,11 +42,20 @@ public final class Explanation {
    * The same at length, a clause a line: what each thread held, and what would have ordered them.
    */
   public static List<String> details(Finding finding) {
+    if (!finding.kind().isRace()) {
+      return Evidence.of(finding).steps().stream()
+          .map(step -> Printable.of(step.heading() + " at " + step.place()))
+          .toList();
+    }
     List<String> lines = new ArrayList<>();
     FindingAccess current = finding.current();
     FindingAccess earlier = finding.earlier();
     lines.add(held(earlier));
     lines.add(held(current));
+    if (finding.context().evidence() != null && finding.confidence() != Confidence.PROVED) {
+      lines.add("in this run a lock ordered the two accesses, but they do not both hold it");
+      return lines;
+    }
     for (FindingAccess access : List.of(earlier, current)) {
       if (access.synchronization() != null) {
         lines.add("thread \"" + Printable.of(access.thread()) + "\" " + access.synchronization());

@@ -117,7 +117,26 @@ public record Finding(
     FIELD,
     STATIC,
     ARRAY,
-    OBJECT
+    OBJECT,
+    /** No variable, but the locks of a cycle. */
+    DEADLOCK,
+    /** A thread-safe container that is checked and then updated. */
+    ATOMICITY;
+
+    /** Returns whether findings of this kind are data races. */
+    public boolean isRace() {
+      return this != DEADLOCK && this != ATOMICITY;
+    }
+
+    /** Returns what a finding of this kind is called. */
+    public String noun() {
+      return isRace() ? "data race" : this == DEADLOCK ? "deadlock" : "atomicity violation";
+    }
+
+    /** Returns {@link #noun} for the start of a sentence. */
+    public String title() {
+      return Character.toUpperCase(noun().charAt(0)) + noun().substring(1);
+    }
   }
 
   /** How sure the detector is. */
@@ -125,7 +144,21 @@ public record Finding(
     /** Happens-before proves the race. */
     PROVED,
     /** The accesses share no lock, but may be ordered otherwise. */
-    SUSPECTED
+    SUSPECTED,
+    /** Another schedule of the observed run has the race. */
+    PREDICTED,
+    /** Nothing that was observed rules out the deadlock or the atomicity violation. */
+    POSSIBLE;
+
+    /** Returns the position in the order from the surest to the least sure. */
+    int rank() {
+      return switch (this) {
+        case PROVED -> 0;
+        case PREDICTED -> 1;
+        case POSSIBLE -> 2;
+        case SUSPECTED -> 3;
+      };
+    }
   }
 
   /** Whether a suppression or a baseline covers it: it fails no build. */
@@ -168,6 +201,27 @@ public record Finding(
 
   public Finding withClass(RaceClass newClass, String newReason) {
     return with(newClass, newReason, rank, count, suppression);
+  }
+
+  /** Returns this finding with another confidence, at the most accurate level. */
+  public Finding withConfidence(Confidence newConfidence) {
+    return new Finding(
+        id,
+        variable,
+        kind,
+        index,
+        newConfidence,
+        0,
+        null,
+        raceClass,
+        reason,
+        rank,
+        count,
+        suppression,
+        caught,
+        current,
+        earlier,
+        context);
   }
 
   public Finding withCount(long newCount) {

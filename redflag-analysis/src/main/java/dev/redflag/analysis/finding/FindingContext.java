@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param object the array or object that raced; null if the race is on a field of a class that was
  *     meant to be shared
  * @param doubt a sentence that says why the accesses may be ordered after all
+ * @param evidence what supports the finding, unless it is simply a race that was observed
  */
 @NullMarked
 public record FindingContext(
@@ -25,7 +26,18 @@ public record FindingContext(
     @Nullable String module,
     List<String> tests,
     @Nullable SharedObject object,
-    @Nullable String doubt) {
+    @Nullable String doubt,
+    @Nullable Evidence evidence) {
+  /** A context without evidence. */
+  public FindingContext(
+      Origin origin,
+      @Nullable String jar,
+      @Nullable String module,
+      List<String> tests,
+      @Nullable SharedObject object,
+      @Nullable String doubt) {
+    this(origin, jar, module, tests, object, doubt, null);
+  }
 
   /** The context of a finding about which nothing more is known. It counts as the project's. */
   public static final FindingContext UNKNOWN =
@@ -76,11 +88,16 @@ public record FindingContext(
     }
     TreeSet<String> all = new TreeSet<>(tests);
     all.addAll(more);
-    return new FindingContext(origin, jar, module, List.copyOf(all), object, doubt);
+    return new FindingContext(origin, jar, module, List.copyOf(all), object, doubt, evidence);
   }
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
-    return new FindingContext(origin, jar, module, tests, object, newDoubt);
+    return new FindingContext(origin, jar, module, tests, object, newDoubt, evidence);
+  }
+
+  /** Returns this context with other evidence. */
+  public FindingContext withEvidence(@Nullable Evidence newEvidence) {
+    return new FindingContext(origin, jar, module, tests, object, doubt, newEvidence);
   }
 }

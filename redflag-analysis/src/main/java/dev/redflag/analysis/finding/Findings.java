@@ -22,7 +22,7 @@ public final class Findings {
 
   /** The surest first, of several accuracies the best. */
   private static final Comparator<Finding> ACCURACY =
-      Comparator.comparing(Finding::confidence)
+      Comparator.comparing((Finding f) -> f.confidence().rank())
           .thenComparing(f -> f.context().doubt() != null)
           .thenComparing(Finding::level);
 
@@ -30,6 +30,11 @@ public final class Findings {
 
   /** The finding that a record is an instance of. */
   public static Finding of(RaceRecord record, long count) {
+    Finding race = ofRace(record, count);
+    return record.evidence() == null ? race : ScheduleFindings.of(race, record.evidence());
+  }
+
+  private static Finding ofRace(RaceRecord record, long count) {
     Classification classification = Classifier.classify(record);
     return new Finding(
         idOf(record),
@@ -156,6 +161,7 @@ public final class Findings {
     List<Finding> merged = new ArrayList<>(byId.values());
     merged.sort(
         Comparator.comparing(Finding::suppressed)
+            .thenComparing(f -> Evidence.of(f).harm() == null)
             .thenComparing(f -> f.context().origin())
             .thenComparing(f -> f.raceClass().benign())
             .thenComparing(ACCURACY)
@@ -172,7 +178,12 @@ public final class Findings {
 
   /** One finding of two of the same id. */
   public static Finding merge(Finding a, Finding b) {
-    int order = ACCURACY.thenComparing(f -> f.context().origin()).compare(a, b);
+    int order =
+        ACCURACY
+            .thenComparing(f -> Evidence.of(f).harm() == null)
+            .thenComparing(f -> !Evidence.of(f).occurred())
+            .thenComparing(f -> f.context().origin())
+            .compare(a, b);
     boolean second =
         order > 0 || order == 0 && !a.earlier().wholeStack() && b.earlier().wholeStack();
     Finding shown = second ? b : a;

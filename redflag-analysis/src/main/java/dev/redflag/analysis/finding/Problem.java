@@ -36,7 +36,7 @@ public final class Problem {
   private static String owner(Finding f) {
     return switch (f.kind()) {
       case FIELD, STATIC -> f.variable().substring(0, Math.max(0, f.variable().lastIndexOf('.')));
-      case ARRAY, OBJECT -> f.variable();
+      case ARRAY, OBJECT, DEADLOCK, ATOMICITY -> f.variable();
     };
   }
 

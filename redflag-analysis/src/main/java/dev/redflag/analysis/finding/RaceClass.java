@@ -99,7 +99,36 @@ public enum RaceClass {
       "special-variable",
       "any recent value is acceptable here, as for a cached time or a compiler-generated field",
       "make the field volatile if readers must see the latest value",
+      true),
+  /** Threads take the same locks in different orders. */
+  LOCK_ORDER(
+      "lock-order-inversion",
+      "each thread can end up waiting for a lock that another one holds",
+      "take the locks in one order everywhere, or release the first lock before calling code that takes the second",
+      false),
+  /** An update of a thread-safe container depends on an earlier check of it. */
+  CHECK_THEN_ACT(
+      "check-then-act",
+      "the result of the check may be out of date when the thread acts on it",
+      "use one atomic operation such as putIfAbsent, compute or compareAndSet, or hold one lock across both calls",
+      false),
+  /** A check-then-act that only stores a computed value. */
+  CACHE_FILL(
+      "idempotent-cache-fill",
+      "several threads may compute and store the value, which is harmless if any of the results will do",
+      "use computeIfAbsent if the value must be computed only once",
       true);
+
+  /** Returns what findings of this class are called. */
+  public String title() {
+    Finding.Kind kind =
+        switch (this) {
+          case LOCK_ORDER -> Finding.Kind.DEADLOCK;
+          case CHECK_THEN_ACT, CACHE_FILL -> Finding.Kind.ATOMICITY;
+          default -> Finding.Kind.FIELD;
+        };
+    return kind.title();
+  }
 
   private final String key;
   private final String sentence;

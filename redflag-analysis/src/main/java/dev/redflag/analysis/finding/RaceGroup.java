@@ -37,7 +37,7 @@ public record RaceGroup(List<Finding> findings) {
         + " "
         + finding.context().origin()
         + " "
-        + subject(finding);
+        + (finding.kind().isRace() ? subject(finding) : finding.id());
   }
 
   /** Returns the variable, the field that holds the object, or the object with its method. */
@@ -48,7 +48,7 @@ public record RaceGroup(List<Finding> findings) {
     }
     return switch (finding.kind()) {
       case FIELD, STATIC -> NormalizedNames.className(finding.variable());
-      case ARRAY, OBJECT -> finding.variable() + " in " + firstMethod(finding);
+      case ARRAY, OBJECT, DEADLOCK, ATOMICITY -> finding.variable() + " in " + firstMethod(finding);
     };
   }
 

@@ -11,7 +11,9 @@ import java.util.List;
  * @param parts what counts, the weightiest first
  */
 public record Score(List<Part> parts) {
+  private static final int HARMFUL = 200;
   private static final int PROVED = 100;
+  private static final int PREDICTED = 80;
   private static final int USER_CODE = 20;
   private static final int WHOLE_STACKS = 10;
   private static final int FAR_APART = 7;
@@ -54,6 +56,11 @@ public record Score(List<Part> parts) {
     List<Part> parts = new ArrayList<>();
     if (f.confidence() == Confidence.PROVED) {
       parts.add(new Part("proved", PROVED));
+    } else if (f.confidence() == Confidence.PREDICTED) {
+      parts.add(new Part("predicted", PREDICTED));
+    }
+    if (Evidence.of(f).harm() != null) {
+      parts.add(new Part("harmful", HARMFUL));
     }
     if (f.context().origin() == FindingContext.Origin.PROJECT
         && isOfUser(f.current())
@@ -66,7 +73,7 @@ public record Score(List<Part> parts) {
     if (isPublished(f.earlier())) {
       parts.add(new Part("far-apart", FAR_APART));
     }
-    if (f.current().write() && f.earlier().write()) {
+    if (f.kind().isRace() && f.current().write() && f.earlier().write()) {
       parts.add(new Part("both-write", BOTH_WRITE));
     }
     if (f.level() > 0) {

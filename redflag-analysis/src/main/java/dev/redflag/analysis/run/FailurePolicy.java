@@ -21,7 +21,10 @@ public record FailurePolicy(boolean dependencies, boolean doubtful) {
 
   /** Returns true if the finding fails a run. */
   public boolean fails(Finding finding) {
-    return shows(finding) && (doubtful || finding.context().doubt() == null);
+    boolean awaitsConfirmation =
+        finding.context().evidence() != null
+            && finding.confidence() == Finding.Confidence.SUSPECTED;
+    return shows(finding) && !awaitsConfirmation && (doubtful || finding.context().doubt() == null);
   }
 
   /** Returns true if the console shows the finding in full. */

@@ -1,5 +1,6 @@
 package dev.redflag.analysis.run;
 
+import dev.redflag.analysis.finding.Finding;
 import org.jspecify.annotations.NullMarked;
 
 /** The result of a run. Only {@link #CLEAN} passes. */
@@ -38,5 +39,19 @@ public enum Verdict {
   /** Returns the reason for this verdict, as a clause. */
   public String reason() {
     return reason;
+  }
+
+  /** Returns the reason for this verdict on a run, with the kind of the first failing finding. */
+  public String reason(Run run, FailurePolicy policy) {
+    return run.findings().stream()
+        .filter(policy::fails)
+        .findFirst()
+        .filter(f -> this == RACE)
+        .map(
+            f ->
+                (f.kind() == Finding.Kind.ATOMICITY ? "an " : "a ")
+                    + f.kind().noun()
+                    + " was found")
+        .orElse(reason);
   }
 }

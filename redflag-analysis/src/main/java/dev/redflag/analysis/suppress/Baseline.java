@@ -3,6 +3,7 @@ package dev.redflag.analysis.suppress;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.suppress.Suppression.Kind;
 import java.util.Collection;
 import java.util.Set;
@@ -40,6 +41,11 @@ public final class Baseline {
       String jar = f.context().jar();
       if (f.context().origin() == Origin.DEPENDENCY && jar != null) {
         lines.add(line(Kind.DEPENDENCY, jar));
+      } else if (!f.kind().isRace()) {
+        lines.add(
+            line(
+                f.kind() == Finding.Kind.DEADLOCK ? Kind.DEADLOCK : Kind.ATOMICITY,
+                ScheduleFindings.name(f)));
       } else if (ObjectNames.apply(f)) {
         ObjectNames.recorded(f).forEach(name -> lines.add(line(Kind.OBJECT, name)));
       } else {

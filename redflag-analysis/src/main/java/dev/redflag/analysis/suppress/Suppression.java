@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.text.Glob;
 import java.util.List;
 
@@ -35,7 +36,11 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     /** The races inside a dependency, by the file name of its jar. */
     DEPENDENCY("Dependency"),
     /** An annotation by its simple name, on a field, a method or a class. */
-    ANNOTATION("Annotation");
+    ANNOTATION("Annotation"),
+    /** A deadlock, by the methods that request its locks: {@code a.B.m+a.C.n}. */
+    DEADLOCK("Deadlock"),
+    /** A check-then-act, by the method that acts. */
+    ATOMICITY("Atomicity");
 
     private final String word;
 
@@ -61,6 +66,10 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
 
   /** Whether a finding is what this line is about. */
   public boolean covers(Finding finding) {
+    if (!finding.kind().isRace()
+        && (kind == Kind.FIELD || kind == Kind.CLASS || kind == Kind.OBJECT || kind == Kind.RACE)) {
+      return false; // accepting the races on a variable does not accept other problems
+    }
     return switch (kind) {
       case FIELD ->
           matches(finding.variable()) || matches(NormalizedNames.className(finding.variable()));
@@ -72,7 +81,14 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
               && finding.context().jar() != null
               && matches(finding.context().jar());
       case CLASS -> matches(declaringClass(finding));
-      case METHOD -> inMethod(finding.current()) || inMethod(finding.earlier());
+      case METHOD ->
+          inMethod(finding.current())
+              || inMethod(finding.earlier())
+              || ScheduleFindings.methods(finding).stream().anyMatch(this::matches);
+      case DEADLOCK ->
+          finding.kind() == Finding.Kind.DEADLOCK && matches(ScheduleFindings.name(finding));
+      case ATOMICITY ->
+          finding.kind() == Finding.Kind.ATOMICITY && matches(ScheduleFindings.name(finding));
       case FINDING -> name.equals(finding.id());
       case RACE -> name.equals(raceName(finding));
       case ANNOTATION -> stanza.id().equals(finding.suppression()); // seen where the code ran
@@ -84,7 +100,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     return switch (kind) {
       case FIELD -> matches(className + "." + field);
       case CLASS -> matches(className);
-      case METHOD, FINDING, RACE, OBJECT, DEPENDENCY, ANNOTATION -> false;
+      case METHOD, FINDING, RACE, OBJECT, DEPENDENCY, ANNOTATION, DEADLOCK, ATOMICITY -> false;
     };
   }
 
@@ -107,7 +123,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     String variable = finding.variable();
     return switch (finding.kind()) {
       case FIELD, STATIC -> variable.substring(0, Math.max(variable.lastIndexOf('.'), 0));
-      case ARRAY, OBJECT -> variable;
+      case ARRAY, OBJECT, DEADLOCK, ATOMICITY -> variable;
     };
   }
 

@@ -68,7 +68,7 @@ final class ContextRecords {
     numbers.forEach(out::number);
   }
 
-  private static void addAll(
+  static void addAll(
       List<Integer> numbers, List<String> texts, ToIntFunction<@Nullable String> text) {
     numbers.add(texts.size());
     texts.forEach(one -> numbers.add(text.applyAsInt(one)));
@@ -97,7 +97,7 @@ final class ContextRecords {
     return new AccessContext(projectFrame, test, list(in, texts), startedByTest);
   }
 
-  private static List<String> list(BlockReader in, Texts texts) throws ContainerException {
+  static List<String> list(BlockReader in, Texts texts) throws ContainerException {
     List<String> list = new ArrayList<>();
     for (int left = in.number(); left > 0; left--) {
       list.add(Objects.requireNonNullElse(texts.next(), ""));

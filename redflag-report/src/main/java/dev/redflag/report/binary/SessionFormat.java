@@ -42,6 +42,9 @@ final class SessionFormat {
   /** Retired sites, re-armings. It follows the coverage of a run in fast mode. */
   static final int FAST_MODE = 8;
 
+  /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
+  static final int EVIDENCE = 16;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

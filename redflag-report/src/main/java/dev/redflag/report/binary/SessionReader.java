@@ -1,5 +1,6 @@
 package dev.redflag.report.binary;
 
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
@@ -40,6 +41,9 @@ public final class SessionReader {
 
   /** The context of the next finding, or null. */
   private ContextRecords.Read context;
+
+  /** The evidence of the next finding, or null. */
+  private Evidence evidence;
 
   private final Runnable eachFinding;
 
@@ -106,7 +110,9 @@ public final class SessionReader {
         case SessionFormat.TEXT -> texts.add(in.text());
         case SessionFormat.FINDING -> {
           Finding f = context == null ? finding() : context.applyTo(finding());
+          f = f.withContext(f.context().withEvidence(evidence));
           context = null;
+          evidence = null;
           findings.merge(f.id(), f, Findings::merge);
           eachFinding.run();
         }
@@ -118,6 +124,7 @@ public final class SessionReader {
         case SessionFormat.COVERAGE -> coverage = coverage();
         case SessionFormat.FAST_MODE ->
             coverage = coverage.withFast(new FastCoverage(in.longNumber(), in.longNumber()));
+        case SessionFormat.EVIDENCE -> evidence = EvidenceRecords.read(in, this::text);
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));

@@ -60,6 +60,9 @@ public final class SessionWriter {
     Access current = new Access(f.current());
     Access earlier = new Access(f.earlier());
     ContextRecords.write(f, out, this::text);
+    if (f.context().evidence() != null) {
+      EvidenceRecords.write(f.context().evidence(), out, this::text);
+    }
     out.begin(SessionFormat.FINDING);
     out.number(id).number(variable).number(f.kind().ordinal()).number(f.index() + 1);
     out.number(f.confidence().ordinal()).number(f.level()).number(accuracy);

@@ -1,6 +1,7 @@
 package dev.redflag.report.html;
 
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
@@ -93,12 +94,34 @@ final class FindingSection {
       html.element("p", "Covered by the suppression " + f.suppression() + ".");
     }
     html.markup("<div class=\"pair\">\n");
-    access(f, f.current(), "");
-    access(f, f.earlier(), "Previous ");
+    Evidence evidence = Evidence.of(f);
+    if (f.kind().isRace()) {
+      access(f, f.current(), "");
+      access(f, f.earlier(), "Previous ");
+    }
+    for (Evidence.Step step : evidence.steps()) {
+      html.markup("<section>\n").element("h3", step.heading());
+      source(step.stack());
+      frames(step.stack());
+      html.markup("</section>\n");
+    }
     html.markup("</div>\n");
-    order(f, open);
+    witness(evidence.witness());
+    if (f.context().evidence() == null) {
+      order(f, open);
+    }
     html.markup("<p>Finding <a href=\"#").text(f.id()).markup("\"><code>");
     html.text(f.id()).markup("</code></a>.</p>\n</div>\n");
+  }
+
+  private void witness(List<String> witness) throws IOException {
+    if (!witness.isEmpty()) {
+      html.element("h3", "Witness").markup("<ol>\n");
+      for (String step : witness) {
+        html.element("li", step);
+      }
+      html.markup("</ol>\n");
+    }
   }
 
   private void others(List<Finding> others) throws IOException {

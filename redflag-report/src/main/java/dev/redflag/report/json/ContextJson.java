@@ -32,6 +32,9 @@ final class ContextJson {
       out.endObject();
     }
     optional(out, "doubt", context.doubt());
+    if (context.evidence() != null) {
+      EvidenceJson.write(out, context.evidence());
+    }
   }
 
   static FindingContext finding(JsonObject o) {
@@ -48,7 +51,8 @@ final class ContextJson {
         optional(o, "module"),
         JsonInput.strings(o, "tests"),
         shared,
-        optional(o, "doubt"));
+        optional(o, "doubt"),
+        EvidenceJson.read(o));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {
@@ -93,14 +97,13 @@ final class ContextJson {
     return notices;
   }
 
-  private static void optional(JsonWriter out, String name, @Nullable String value)
-      throws IOException {
+  static void optional(JsonWriter out, String name, @Nullable String value) throws IOException {
     if (value != null) {
       out.name(name).value(value);
     }
   }
 
-  private static @Nullable String optional(JsonObject o, String name) {
+  static @Nullable String optional(JsonObject o, String name) {
     return o.has(name) ? o.get(name).getAsString() : null;
   }
 }

@@ -51,8 +51,12 @@ public final class JsonInput {
     }
     JsonObject tool = root.getAsJsonObject("tool");
     List<Finding> findings = new ArrayList<>();
-    for (JsonElement e : root.getAsJsonArray("findings")) {
-      findings.add(finding(e.getAsJsonObject()));
+    for (String list : JsonReport.LISTS) {
+      if (root.has(list) || list.equals("findings")) {
+        for (JsonElement e : root.getAsJsonArray(list)) {
+          findings.add(finding(e.getAsJsonObject()));
+        }
+      }
     }
     return new Run(
         new Tool(text(tool, "version"), text(tool, "detector"), text(tool, "jdk")),

@@ -24,7 +24,16 @@ public final class JsonReport {
   /** The form of the file; a later one only adds to it. */
   public static final int SCHEMA = 1;
 
+  /** The keys of the arrays of findings. */
+  static final List<String> LISTS = List.of("findings", "deadlocks", "atomicity");
+
   private JsonReport() {}
+
+  private static String listOf(Finding finding) {
+    return finding.kind().isRace()
+        ? "findings"
+        : finding.kind() == Finding.Kind.DEADLOCK ? "deadlocks" : "atomicity";
+  }
 
   /** Writes a file, and its folder where that is missing: a reader finds it whole or not at all. */
   public static void write(Run run, Path file) throws IOException {
@@ -40,11 +49,15 @@ public final class JsonReport {
     out.beginObject();
     out.name("schema").value(SCHEMA);
     tool(out.name("tool"), run.tool());
-    out.name("findings").beginArray();
-    for (Finding finding : run.findings()) {
-      finding(out, finding);
+    for (String list : LISTS) {
+      out.name(list).beginArray();
+      for (Finding finding : run.findings()) {
+        if (listOf(finding).equals(list)) {
+          finding(out, finding);
+        }
+      }
+      out.endArray();
     }
-    out.endArray();
     coverage(out.name("coverage"), run.coverage());
     ContextJson.write(out, run.notices());
     out.endObject();

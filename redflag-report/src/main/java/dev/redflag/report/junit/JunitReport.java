@@ -79,7 +79,7 @@ public final class JunitReport {
     if (policy.fails(f)) {
       failures++;
       String message =
-          "Data race" + inTest + ", " + f.raceClass().key() + ": " + f.raceClass().sentence();
+          f.kind().title() + inTest + ", " + f.raceClass().key() + ": " + f.raceClass().sentence();
       body =
           "<failure type=\""
               + f.raceClass().key()
@@ -95,11 +95,15 @@ public final class JunitReport {
               + escaped(f.suppressed() ? "suppressed" : whyPassing(f, policy) + inTest)
               + "\"/>";
     }
-    add(f.variable(), "data race " + f.id(), body);
+    add(f.variable(), f.kind().noun() + " " + f.id(), body);
   }
 
   private static String whyPassing(Finding f, FailurePolicy policy) {
-    return policy.shows(f) ? "suspected race" : "race inside the dependency " + f.context().jar();
+    return policy.shows(f)
+        ? "suspected race"
+        : (f.kind().isRace() ? "race" : f.kind().noun())
+            + " inside the dependency "
+            + f.context().jar();
   }
 
   private void add(String className, String name, String body) {

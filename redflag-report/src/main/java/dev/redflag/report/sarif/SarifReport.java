@@ -133,8 +133,8 @@ public final class SarifReport {
     for (RaceClass pattern : RaceClass.values()) {
       out.beginObject();
       out.name("id").value(ruleId(pattern));
-      text(out, "shortDescription", "Data race: " + pattern.key().replace('-', ' '));
-      text(out, "fullDescription", "Data race: " + pattern.sentence() + ".");
+      text(out, "shortDescription", pattern.title() + ": " + pattern.key().replace('-', ' '));
+      text(out, "fullDescription", pattern.title() + ": " + pattern.sentence() + ".");
       text(out, "help", "Fix: " + pattern.repair() + ".");
       out.name("defaultConfiguration").beginObject();
       out.name("level").value(pattern.benign() ? "note" : "error").endObject();

@@ -3,6 +3,7 @@ package dev.redflag.report.sarif;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
@@ -16,8 +17,10 @@ import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.Repository;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.runtime.race.EvidenceRecord.Role;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +63,13 @@ final class SarifResult {
     fingerprints.addProperty("redflagRace/v1", Problem.fingerprint(finding));
     fingerprints.addProperty("redflagProblem/v1", Problem.of(finding));
     result.add("partialFingerprints", fingerprints);
-    result.add("locations", array(locationOf(finding.current())));
-    result.add("relatedLocations", array(locationOf(finding.earlier())));
+    List<FindingAccess> parts = parts();
+    result.add("locations", array(locationOf(parts.get(0))));
+    JsonArray related = new JsonArray();
+    parts.stream().skip(1).map(this::locationOf).distinct().forEach(related::add);
+    result.add("relatedLocations", related);
     JsonArray flows = new JsonArray();
-    finding.accesses().forEach(access -> flows.add(flowOf(access)));
+    parts.forEach(access -> flows.add(flowOf(access)));
     JsonObject codeFlow = new JsonObject();
     codeFlow.add("threadFlows", flows);
     result.add("codeFlows", array(codeFlow));
@@ -73,11 +79,44 @@ final class SarifResult {
     return result;
   }
 
+  /**
+   * Returns the accesses of a race, or the steps of another finding with the decisive one first.
+   */
+  private List<FindingAccess> parts() {
+    List<Evidence.Step> steps = Evidence.of(finding).steps();
+    if (steps.isEmpty()) {
+      return finding.accesses();
+    }
+    return steps.stream()
+        .sorted(Comparator.comparing(step -> step.role() != Role.WANTS && step.role() != Role.ACT))
+        .map(
+            step ->
+                new FindingAccess(
+                    true,
+                    step.thread(),
+                    List.of(),
+                    false,
+                    step.stack(),
+                    true,
+                    List.of(),
+                    step.heading()))
+        .toList();
+  }
+
+  private String label(FindingAccess access) {
+    return Evidence.of(finding).steps().isEmpty()
+        ? access.kind() + " by thread " + access.thread()
+        : access.operation();
+  }
+
   private String level() {
     if (finding.raceClass().benign() || isInDependency()) {
       return "note";
     }
-    return finding.confidence() == Confidence.PROVED ? "error" : "warning";
+    return (finding.confidence() == Confidence.PROVED
+            || finding.confidence() == Confidence.PREDICTED)
+        ? "error"
+        : "warning";
   }
 
   private boolean isInDependency() {
@@ -86,7 +125,8 @@ final class SarifResult {
 
   private String text() {
     FindingContext context = finding.context();
-    StringBuilder text = new StringBuilder("Data race on ").append(finding.variable());
+    StringBuilder text =
+        new StringBuilder(finding.kind().title() + " on ").append(finding.variable());
     if (context.holder() != null) {
       text.append(", held in ").append(context.holder());
     }
@@ -94,6 +134,7 @@ final class SarifResult {
       text.append(", inside the dependency ").append(context.jar());
     }
     text.append(". ").append(Explanation.of(finding));
+    Evidence.of(finding).witness().forEach(step -> text.append(' ').append(step));
     List<String> tests = context.tests();
     if (!tests.isEmpty()) {
       text.append(tests.size() == 1 ? " Test: " : " Tests: ");
@@ -165,7 +206,7 @@ final class SarifResult {
       steps.add(step(locationOf(access)));
     }
     JsonObject flow = new JsonObject();
-    flow.add("message", message(access.kind() + " by thread " + access.thread()));
+    flow.add("message", message(label(access)));
     flow.add("locations", steps);
     return flow;
   }
@@ -176,7 +217,7 @@ final class SarifResult {
     return step;
   }
 
-  private static JsonObject location(FindingAccess access, Frame frame, JsonObject physical) {
+  private JsonObject location(FindingAccess access, Frame frame, JsonObject physical) {
     JsonObject location = new JsonObject();
     location.add("physicalLocation", physical);
     if (frame.method() != null) {
@@ -185,8 +226,7 @@ final class SarifResult {
       logical.addProperty("kind", "function");
       location.add("logicalLocations", array(logical));
     }
-    location.add(
-        "message", message(access.kind() + " by thread " + access.thread() + ": " + frame.text()));
+    location.add("message", message(label(access) + ": " + frame.text()));
     return location;
   }
 

@@ -2,6 +2,7 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.CoarseWarnings;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
@@ -10,9 +11,12 @@ import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.runtime.race.EvidenceRecord.Role;
 import dev.redflag.text.Plural;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** One finding as text: what raced, where, why nothing ordered it, and how to fix it. */
@@ -69,11 +73,19 @@ public final class FindingText {
       case STATIC -> finding.variable() + " (static field)";
       case ARRAY -> finding.variable() + " (array, element " + finding.index() + ")";
       case OBJECT -> finding.variable() + " (state of the object)";
+      case DEADLOCK -> finding.variable() + " (deadlock)";
+      case ATOMICITY -> finding.variable() + " (check-then-act)";
     };
   }
 
   /** Returns both accesses of a finding in one clause. */
   public static String pair(Finding finding) {
+    if (!finding.kind().isRace()) {
+      return Evidence.of(finding).steps().stream()
+          .filter(step -> step.role() != Role.HOLDS)
+          .map(step -> step.key() + " at " + step.place())
+          .collect(Collectors.joining(" and "));
+    }
     return site(finding.current()) + " and " + site(finding.earlier());
   }
 
@@ -84,14 +96,12 @@ public final class FindingText {
   }
 
   private String body(List<Finding> others) {
-    line("WARNING: DATA RACE");
-    line("Variable: " + variable(finding));
-    context();
-    accesses();
-    cause(finding.current());
-    if (!finding.earlier().thread().equals(finding.current().thread())) {
-      cause(finding.earlier());
+    if (finding.kind().isRace()) {
+      race();
+    } else {
+      steps();
     }
+    witness();
     others(others);
     line("");
     line(Explanation.of(finding));
@@ -108,6 +118,55 @@ public final class FindingText {
       line("Pair: " + finding.pair());
     }
     return out.toString();
+  }
+
+  private void race() {
+    line("WARNING: DATA RACE");
+    line("Variable: " + variable(finding));
+    if (finding.context().evidence() != null) {
+      line("Confidence: " + confidence());
+    }
+    context();
+    accesses();
+    cause(finding.current());
+    if (!finding.earlier().thread().equals(finding.current().thread())) {
+      cause(finding.earlier());
+    }
+  }
+
+  private String confidence() {
+    return finding.confidence().name().toLowerCase(Locale.ROOT);
+  }
+
+  private void steps() {
+    boolean deadlock = finding.kind() == Finding.Kind.DEADLOCK;
+    boolean possible = deadlock && finding.confidence() != Finding.Confidence.PROVED;
+    line(
+        "WARNING: "
+            + (possible ? "POSSIBLE " : "")
+            + finding.kind().noun().toUpperCase(Locale.ROOT));
+    line((deadlock ? "Locks: " : "Container: ") + finding.variable());
+    line("Confidence: " + confidence());
+    context();
+    for (Evidence.Step step : Evidence.of(finding).steps()) {
+      line("");
+      line(step.heading() + ":");
+      stack(step.stack());
+      if (step.stack().isEmpty()) {
+        line("    (this stack trace was not recorded)");
+      }
+    }
+  }
+
+  private void witness() {
+    List<String> witness = Evidence.of(finding).witness();
+    if (!witness.isEmpty()) {
+      line("");
+      line("Witness:");
+      for (int i = 0; i < witness.size(); i++) {
+        line("    " + (i + 1) + ". " + witness.get(i));
+      }
+    }
   }
 
   private void context() {

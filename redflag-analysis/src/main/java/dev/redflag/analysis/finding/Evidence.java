@@ -1,0 +1,94 @@
+package dev.redflag.analysis.finding;
+
+import dev.redflag.runtime.race.EvidenceRecord;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What supports a finding that the observed schedule did not show as a data race.
+ *
+ * @param witness a schedule that leads to the problem, one sentence per step; may be empty
+ * @param steps for a deadlock, each thread's held and wanted lock; for a check-then-act, the check,
+ *     the action and the other thread's update; for a race, none
+ * @param fix the repair as a clause, if there is a specific one
+ * @param note a sentence about what was observed, such as the result of {@code redflag confirm}
+ * @param harm how the program's outcome changed when the finding was forced
+ */
+@NullMarked
+public record Evidence(
+    List<String> witness,
+    List<Step> steps,
+    @Nullable String fix,
+    @Nullable String note,
+    @Nullable String harm) {
+  /** Evidence without any content. */
+  public static final Evidence NONE = new Evidence(List.of(), List.of(), null, null, null);
+
+  /** The note of a deadlock that happened. */
+  public static final String OCCURRED =
+      "The deadlock occurred: these threads wait for each other and cannot continue.";
+
+  /**
+   * One operation of one thread.
+   *
+   * @param subject the name of the lock, or the method that was called
+   * @param stack the stack trace, innermost frame first
+   */
+  public record Step(EvidenceRecord.Role role, String thread, String subject, List<String> stack) {
+    public Step {
+      thread = Printable.wellFormed(thread);
+      stack = List.copyOf(stack);
+    }
+
+    /** Returns the name of the step's role in files. */
+    public String key() {
+      return role.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns what the thread does, as a sentence without a full stop. */
+    public String heading() {
+      String action =
+          switch (role) {
+            case HOLDS -> "holds ";
+            case WANTS -> "wants ";
+            case CHECK -> "checks with ";
+            case ACT -> "then acts with ";
+            case OTHER -> "makes an unordered update with ";
+          };
+      return "Thread \"" + thread + "\" " + action + subject;
+    }
+
+    /** Returns the innermost frame. */
+    public String place() {
+      return stack.isEmpty() ? "an unknown location" : stack.get(0);
+    }
+  }
+
+  public Evidence {
+    witness = witness.stream().map(Printable::wellFormed).toList();
+    steps = List.copyOf(steps);
+  }
+
+  /** Returns a finding's evidence, or {@link #NONE}. */
+  public static Evidence of(Finding finding) {
+    return Objects.requireNonNullElse(finding.context().evidence(), NONE);
+  }
+
+  /** Returns the steps that have a role. */
+  public List<Step> steps(EvidenceRecord.Role role) {
+    return steps.stream().filter(step -> step.role() == role).toList();
+  }
+
+  /** Returns whether the finding is a deadlock that happened. */
+  public boolean occurred() {
+    return OCCURRED.equals(note);
+  }
+
+  /** Returns this evidence with another note and harm. */
+  public Evidence withOutcome(String newNote, @Nullable String newHarm) {
+    return new Evidence(witness, steps, fix, newNote, newHarm);
+  }
+}

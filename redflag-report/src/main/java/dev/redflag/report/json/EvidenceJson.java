@@ -1,0 +1,91 @@
+package dev.redflag.report.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Evidence.Step;
+import dev.redflag.runtime.race.EvidenceRecord.Role;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the JSON keys of a finding's evidence. */
+@NullMarked
+final class EvidenceJson {
+  private static final List<Role> CALLS = List.of(Role.CHECK, Role.ACT, Role.OTHER);
+
+  private EvidenceJson() {}
+
+  static void write(JsonWriter out, Evidence evidence) throws IOException {
+    JsonReport.strings(out.name("witness"), evidence.witness());
+    ContextJson.optional(out, "fix", evidence.fix());
+    ContextJson.optional(out, "note", evidence.note());
+    ContextJson.optional(out, "harm", evidence.harm());
+    List<Step> holds = evidence.steps(Role.HOLDS);
+    if (!holds.isEmpty()) {
+      writeCycle(out, holds, evidence.steps(Role.WANTS));
+    }
+    for (Step step : evidence.steps()) {
+      if (CALLS.contains(step.role())) {
+        out.name(step.key()).beginObject();
+        out.name("thread").value(step.thread());
+        out.name("operation").value(step.subject());
+        JsonReport.strings(out.name("stack"), step.stack());
+        out.endObject();
+      }
+    }
+  }
+
+  private static void writeCycle(JsonWriter out, List<Step> holds, List<Step> wants)
+      throws IOException {
+    JsonReport.strings(out.name("locks"), holds.stream().map(Step::subject).toList());
+    out.name("threads").beginArray();
+    for (int i = 0; i < Math.min(holds.size(), wants.size()); i++) {
+      out.beginObject();
+      out.name("name").value(holds.get(i).thread());
+      out.name("holds").value(holds.get(i).subject());
+      out.name("wants").value(wants.get(i).subject());
+      JsonReport.strings(out.name("stack"), wants.get(i).stack());
+      JsonReport.strings(out.name("holdsStack"), holds.get(i).stack());
+      out.endObject();
+    }
+    out.endArray();
+  }
+
+  static @Nullable Evidence read(JsonObject finding) {
+    if (!finding.has("witness")) {
+      return null;
+    }
+    List<Step> steps = new ArrayList<>();
+    if (finding.has("threads")) {
+      for (JsonElement element : finding.getAsJsonArray("threads")) {
+        steps.add(step(Role.HOLDS, element.getAsJsonObject(), "name", "holds", "holdsStack"));
+        steps.add(step(Role.WANTS, element.getAsJsonObject(), "name", "wants", "stack"));
+      }
+    }
+    for (Role role : CALLS) {
+      JsonObject call = finding.getAsJsonObject(role.name().toLowerCase(Locale.ROOT));
+      if (call != null) {
+        steps.add(step(role, call, "thread", "operation", "stack"));
+      }
+    }
+    return new Evidence(
+        JsonInput.strings(finding, "witness"),
+        steps,
+        ContextJson.optional(finding, "fix"),
+        ContextJson.optional(finding, "note"),
+        ContextJson.optional(finding, "harm"));
+  }
+
+  private static Step step(Role role, JsonObject o, String thread, String subject, String stack) {
+    return new Step(
+        role,
+        o.get(thread).getAsString(),
+        o.get(subject).getAsString(),
+        JsonInput.strings(o, stack));
+  }
+}
