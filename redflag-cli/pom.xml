@@ -107,6 +107,7 @@
                   <includes>
                     <include>dev/redflag/instrument/config/Optimization.class</include>
                     <include>dev/redflag/instrument/config/Pruning.class</include>
+                    <include>dev/redflag/instrument/config/SteeringPoint*.class</include>
                     <include>dev/redflag/instrument/config/ObjectsCalls*.class</include>
                     <include>dev/redflag/instrument/config/StateMethods.class</include>
                     <include>dev/redflag/instrument/jdk/JdkStates*.class</include>

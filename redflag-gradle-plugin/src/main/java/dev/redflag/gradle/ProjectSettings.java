@@ -37,6 +37,9 @@ public record ProjectSettings(
     put(given, "skip", extension.getSkip());
     put(given, "mode", extension.getMode());
     put(given, "detector", extension.getDetector());
+    put(given, "predict", extension.getPredict());
+    put(given, "deadlocks", extension.getDeadlocks());
+    put(given, "atomicity", extension.getAtomicity());
     put(given, "failOn", extension.getFailOn());
     put(given, "failOnSuspected", extension.getFailOnSuspected());
     put(given, "failTests", extension.getFailTests());

@@ -20,6 +20,15 @@ public interface RedflagExtension {
   /** Returns {@code precise} (the default) or {@code fast}, which stops checking hot sites. */
   Property<String> getMode();
 
+  /** Returns whether races of other schedules are reported too. */
+  Property<Boolean> getPredict();
+
+  /** Returns whether lock-order inversions and deadlocks are reported too. */
+  Property<Boolean> getDeadlocks();
+
+  /** Returns whether check-then-act on thread-safe containers is reported too. */
+  Property<Boolean> getAtomicity();
+
   /** Returns which findings fail the build: {@code project} (the default) or {@code all}. */
   Property<String> getFailOn();
 

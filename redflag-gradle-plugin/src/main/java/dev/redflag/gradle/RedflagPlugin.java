@@ -37,6 +37,9 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getSkip().convention(parent.getSkip());
     child.getMode().convention(parent.getMode());
     child.getDetector().convention(parent.getDetector());
+    child.getPredict().convention(parent.getPredict());
+    child.getDeadlocks().convention(parent.getDeadlocks());
+    child.getAtomicity().convention(parent.getAtomicity());
     child.getFailOn().convention(parent.getFailOn());
     child.getFailOnSuspected().convention(parent.getFailOnSuspected());
     child.getFailTests().convention(parent.getFailTests());

@@ -38,6 +38,18 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.mode")
   @Nullable String mode;
 
+  /** Whether races of other schedules are reported too. */
+  @Parameter(property = "redflag.predict")
+  @Nullable String predict;
+
+  /** Whether lock-order inversions and deadlocks are reported too. */
+  @Parameter(property = "redflag.deadlocks")
+  @Nullable String deadlocks;
+
+  /** Whether check-then-act on thread-safe containers is reported too. */
+  @Parameter(property = "redflag.atomicity")
+  @Nullable String atomicity;
+
   /** Which findings fail the build: {@code project} (the default) or {@code all}. */
   @Parameter(property = "redflag.failOn")
   @Nullable String failOn;
@@ -110,6 +122,9 @@ public abstract class RedflagMojo extends AbstractMojo {
     }
     put(given, "detector", detector);
     put(given, "mode", mode);
+    put(given, "predict", predict);
+    put(given, "deadlocks", deadlocks);
+    put(given, "atomicity", atomicity);
     put(given, "failOn", failOn);
     put(given, "failOnSuspected", failOnSuspected);
     put(given, "failTests", failTests);

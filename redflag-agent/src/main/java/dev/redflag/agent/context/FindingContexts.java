@@ -58,7 +58,9 @@ public final class FindingContexts {
       AccessPath current = new AccessPath(classes, record, record.current());
       AccessPath earlier = new AccessPath(classes, record, record.earlier());
       return finding.withContext(
-          contextOf(finding, record, current, earlier).withTests(tests),
+          contextOf(finding, record, current, earlier)
+              .withTests(tests)
+              .withEvidence(finding.context().evidence()),
           contextOf(finding.current(), current, attribution.current(), attribution),
           contextOf(finding.earlier(), earlier, attribution.earlier(), attribution));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
@@ -92,7 +94,7 @@ public final class FindingContexts {
           objectOf(finding, record, current, earlier),
           doubt);
     }
-    if (misuse.explains(finding, current, earlier)) {
+    if (finding.kind().isRace() && misuse.explains(finding, current, earlier)) {
       return new FindingContext(
           Origin.PROJECT,
           jar,
@@ -126,7 +128,7 @@ public final class FindingContexts {
   /** Names a racing array or JDK object. One object keeps its name in all of its findings. */
   private @Nullable SharedObject objectOf(
       Finding finding, RaceRecord record, AccessPath current, AccessPath earlier) {
-    if (isField(finding)) {
+    if (isField(finding) || finding.kind() == Finding.Kind.DEADLOCK) {
       return null;
     }
     SharedObject named = objects.get(record.object());

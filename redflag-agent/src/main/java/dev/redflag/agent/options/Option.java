@@ -20,6 +20,24 @@ public enum Option {
       Place.BOTH,
       "1000",
       "In fast mode: how many executions of a site are checked per thread before the site retires."),
+  PREDICT(
+      "predict",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Also report the races that another schedule of this run would show (docs/schedules.md)."),
+  DEADLOCKS(
+      "deadlocks",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Also report lock-order inversions, and deadlocks when they happen."),
+  ATOMICITY(
+      "atomicity",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Also report check-then-act on thread-safe containers and atomic variables."),
   INCLUDES(
       "includes",
       Type.PATTERNS,

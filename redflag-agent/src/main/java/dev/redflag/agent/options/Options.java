@@ -50,6 +50,7 @@ import java.util.TreeMap;
  * @param collide how the detector datacollider samples; null for every other detector
  * @param caper the pairs file; null if none is given
  * @param fast the options of fast mode; null in precise mode
+ * @param schedule the analyses that look beyond the observed schedule
  * @param reporting which findings matter, and how they are reported
  * @param exitCode exit status of {@code redflag run} where a race was found
  */
@@ -79,6 +80,7 @@ public record Options(
     CollideOptions collide,
     CaperOptions caper,
     FastOptions fast,
+    ScheduleOptions schedule,
     ReportingOptions reporting,
     int exitCode) {
   /** Exit status where a race was found, unless the user wants another. */
@@ -98,6 +100,7 @@ public record Options(
   /** Checks texts and makes options of them. */
   public static Options of(Map<Option, String> texts) throws OptionException {
     refuseOneFile(texts);
+    ScheduleOptions schedule = ScheduleOptions.of(texts);
     return new Options(
         detector(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT)),
         patterns(Option.INCLUDES, texts.getOrDefault(Option.INCLUDES, "")),
@@ -112,7 +115,7 @@ public record Options(
             path(Option.BASELINE, texts.get(Option.BASELINE)),
             !flag(Option.NO_SHIPPED_SUPPRESSIONS, texts)),
         files(Option.RULES, "rule file", texts.get(Option.RULES)),
-        pruning(texts.getOrDefault(Option.PRUNE, "on")),
+        schedule.restrict(pruning(texts.getOrDefault(Option.PRUNE, "on"))),
         history(texts.get(Option.HISTORY)),
         files(Option.AIM, "session", texts.get(Option.AIM)),
         !flag(Option.NO_VALUES, texts),
@@ -127,6 +130,7 @@ public record Options(
         CollideOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CaperOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         FastOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
+        schedule,
         ReportingOptions.of(texts),
         exitCode(texts.get(Option.EXIT_CODE)));
   }

@@ -2,6 +2,7 @@ package dev.redflag.agent.output;
 
 import dev.redflag.agent.context.FindingContexts;
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -80,7 +81,7 @@ public final class EndReport implements Runnable {
   /** Writes what is known so far for {@code redflag run}, where this JVM is one of its. */
   public synchronized void writeSession(Finding latest) {
     int written = options.reporting().policy().fails(latest) ? eagerFailures++ : eagerWrites++;
-    if (session != null && !made && written < EAGER) {
+    if (session != null && !made && (written < EAGER || Evidence.of(latest).occurred())) {
       writeSession(run(false));
     }
   }

@@ -2,6 +2,7 @@ package dev.redflag.agent.output;
 
 import dev.redflag.agent.options.ReportingOptions;
 import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.report.text.Colors;
@@ -67,7 +68,8 @@ public final class FindingPrinter implements RaceSink {
     if (fails) {
       tests.add(record, finding);
     }
-    if (!options.quiet() && options.policy().shows(finding)) {
+    boolean hangs = Evidence.of(finding).occurred(); // no launcher or plugin will get to print it
+    if (hangs ? !finding.suppressed() : (!options.quiet() && options.policy().shows(finding))) {
       String text = textOf(finding, fails);
       if (!text.isEmpty()) {
         StandardError.write(Colors.forStandardError(text));
@@ -81,18 +83,30 @@ public final class FindingPrinter implements RaceSink {
   }
 
   private synchronized boolean isNew(Finding finding, boolean fails) {
-    return reported.add(finding.id() + fails);
+    return reported.add(
+        finding.id() + fails + finding.confidence() + Evidence.of(finding).occurred());
   }
 
   /** Returns what the console should show of a finding; often nothing. */
   private synchronized String textOf(Finding finding, boolean fails) {
     String group = options.everyFinding() ? finding.id() : RaceGroup.key(finding);
     Finding before = printed.get(group);
-    if (before == null || (fails && !options.policy().fails(before))) {
+    boolean nowProved =
+        before != null
+            && before.context().evidence() != null
+            && before.confidence() != Finding.Confidence.PROVED
+            && finding.confidence() == Finding.Confidence.PROVED;
+    if (before == null
+        || nowProved
+        || (Evidence.of(finding).occurred() && !Evidence.of(before).occurred())
+        || (fails && !options.policy().fails(before))) {
       printed.put(group, finding);
       return options.everyFinding() ? FindingText.unfolded(finding) : FindingText.of(finding);
     }
-    if (!hasBothStacks(before) && hasBothStacks(finding) && before.id().equals(finding.id())) {
+    if (finding.kind().isRace()
+        && !hasBothStacks(before)
+        && hasBothStacks(finding)
+        && before.id().equals(finding.id())) {
       printed.put(group, finding);
       return FindingText.completion(finding);
     }

@@ -31,6 +31,13 @@ public final class Recording {
     return new Recording(file, new Recorder(detector, file));
   }
 
+  /**
+   * Declares that the trace has the calls that take locks, and perhaps all that prediction needs.
+   */
+  public void declareDetail(boolean forPrediction) {
+    recorder.declareDetail(forPrediction);
+  }
+
   /** The detector to install. */
   public Detector detector() {
     return recorder;

@@ -76,8 +76,9 @@ public final class TestFailures {
   }
 
   private static String message(List<RaceGroup> groups) {
-    StringBuilder out = new StringBuilder("Data race on ");
+    StringBuilder out = new StringBuilder();
     Finding first = groups.get(0).lead();
+    out.append(first.kind().title()).append(" on ");
     SharedObject object = first.context().object();
     out.append(object == null ? first.variable() : object.type() + " in " + object.place());
     if (groups.size() > 1) {

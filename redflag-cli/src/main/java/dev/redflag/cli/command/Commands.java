@@ -32,6 +32,7 @@ public final class Commands {
     Map<String, Supplier<CommandLine>> all = new LinkedHashMap<>();
     all.put("run", RunCommand::commandLine);
     all.put("replay", () -> new CommandLine(new ReplayCommand()));
+    all.put("confirm", () -> new CommandLine(new ConfirmCommand()));
     all.put("report", () -> new CommandLine(new ReportCommand()));
     all.put("merge", () -> new CommandLine(new MergeCommand()));
     all.put("explain", () -> new CommandLine(new ExplainCommand()));

@@ -40,7 +40,10 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--detector",
       paramLabel = "NAME",
-      description = {"The algorithm that looks for races.", "Default: ${DEFAULT-VALUE}"},
+      description = {
+        "The algorithm that looks for races; shb and wcp exist only here.",
+        "Default: ${DEFAULT-VALUE}"
+      },
       defaultValue = DetectorCatalog.DEFAULT)
   private String detector;
 
@@ -51,6 +54,14 @@ final class ReplayCommand implements Callable<Integer> {
           "For the detectors litehb and fullhb: the two accesses to check, as in the Pair:"
               + " line of a finding.")
   private String pair;
+
+  @Option(
+      names = "--predict",
+      description = "Also report the races that another schedule of this run would show.")
+  private boolean predict;
+
+  @Option(names = "--deadlocks", description = "Also report lock-order inversions.")
+  private boolean deadlocks;
 
   @Option(
       names = "--json",
@@ -111,7 +122,9 @@ final class ReplayCommand implements Callable<Integer> {
                 json,
                 suppressions.sources(),
                 stats,
-                exitCode),
+                exitCode,
+                predict,
+                deadlocks),
             spec.commandLine().getErr())
         .run();
   }

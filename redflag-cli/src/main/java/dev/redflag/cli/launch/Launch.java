@@ -72,8 +72,7 @@ public final class Launch {
   }
 
   /** The folder that is shared with the JVMs, with the options in it. */
-  private static SessionFolder session(Map<Option, String> texts)
-      throws CommandException, IOException {
+  static SessionFolder session(Map<Option, String> texts) throws CommandException, IOException {
     SessionFolder made = null;
     try {
       made = SessionFolder.create();
@@ -132,7 +131,7 @@ public final class Launch {
     return status == 0 && !written ? ExitStatus.WRONG_USE : status;
   }
 
-  private static CommandException cannotRun(List<String> command) {
+  static CommandException cannotRun(List<String> command) {
     return new CommandException(
         ExitStatus.WRONG_USE, "cannot run '" + command.get(0) + "'; check its name and path");
   }

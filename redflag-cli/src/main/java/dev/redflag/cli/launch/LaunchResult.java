@@ -44,7 +44,10 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
     String reason =
         (programFailed() || status() == 0)
             ? ""
-            : "; exit status " + status() + " because " + verdict.reason();
+            : "; exit status "
+                + status()
+                + " because "
+                + verdict.reason(run, options.reporting().policy());
     return findings
         + suppressionUses
         + text.remarks()

@@ -1,13 +1,16 @@
 package dev.redflag.cli.replay;
 
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.detectors.DetectorCatalog;
@@ -20,7 +23,10 @@ import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.site.SiteNameException;
 import dev.redflag.runtime.site.SitePair;
+import dev.redflag.trace.binary.BinaryTraceReader;
 import dev.redflag.trace.event.Names;
+import dev.redflag.trace.predict.ClockAnalysis;
+import dev.redflag.trace.predict.SchedulePrediction;
 import dev.redflag.trace.replay.Replay;
 import dev.redflag.trace.replay.Warning;
 import java.io.IOException;
@@ -48,7 +54,13 @@ public final class TraceReplay {
   /** Of the pair that is checked alone; null where all accesses are. */
   private TracedRoles roles;
 
-  private long events;
+  private final ReplayAnalyses analyses;
+
+  /** Null unless races or deadlocks are predicted. */
+  private SchedulePrediction prediction;
+
+  /** The position of the last event that SHB found to race. */
+  private int lastSchedulable = -1;
 
   /**
    * How to replay.
@@ -59,6 +71,8 @@ public final class TraceReplay {
    * @param suppressions where the races that are known stand
    * @param stats whether the counters are printed
    * @param exitCode exit status where a race was found
+   * @param predict whether the races of other schedules are reported
+   * @param deadlocks whether lock-order cycles are reported
    */
   public record Settings(
       String detector,
@@ -66,7 +80,9 @@ public final class TraceReplay {
       Path json,
       Suppressions.Sources suppressions,
       boolean stats,
-      int exitCode) {}
+      int exitCode,
+      boolean predict,
+      boolean deadlocks) {}
 
   /**
    * @param file the trace
@@ -76,6 +92,7 @@ public final class TraceReplay {
     this.file = file;
     this.err = err;
     this.settings = settings;
+    this.analyses = new ReplayAnalyses(new Progress(err, System::nanoTime));
   }
 
   /** Replays the trace; returns the exit status. */
@@ -92,9 +109,12 @@ public final class TraceReplay {
     }
     Run run =
         new Run(
-            new Tool(Version.text(), detector.name(), System.getProperty("java.vm.version")),
+            new Tool(Version.text(), detectorName(), System.getProperty("java.vm.version")),
             Findings.merge(findings.values()),
             Coverage.NONE);
+    for (String sentence : prediction == null ? List.<String>of() : prediction.limitations()) {
+      run = run.withNotice(Notice.Kind.WARNING, sentence);
+    }
     err.print(UseReport.text(suppressions.uses(run.findings()), true));
     err.print(new RunText(run, FailurePolicy.ALL).ending(file.toString()));
     if (settings.stats()) {
@@ -105,12 +125,18 @@ public final class TraceReplay {
     if (damage != null) {
       throw damage;
     }
-    return run.open() > 0 ? settings.exitCode() : ExitStatus.FINE;
+    return run.findings().stream().anyMatch(FailurePolicy.ALL::fails)
+        ? settings.exitCode()
+        : ExitStatus.FINE;
   }
 
   private void prepare() throws CommandException {
     SitePair pair = pair();
-    String problem = pair != null ? null : DetectorCatalog.problem(settings.detector());
+    boolean ofClocks = ClockAnalysis.NAMES.contains(settings.detector());
+    String problem = pair != null || ofClocks ? null : DetectorCatalog.problem(settings.detector());
+    if (problem != null && problem.startsWith("must be one of")) {
+      problem += ", " + String.join(", ", ClockAnalysis.NAMES);
+    }
     if (problem != null) {
       throw wrongUse("option '--detector' is '" + settings.detector() + "', but " + problem);
     }
@@ -132,9 +158,11 @@ public final class TraceReplay {
       throw wrongUse("cannot read the trace '" + file + "' (" + e.getMessage() + ")");
     }
     detector =
-        roles == null
-            ? DetectorCatalog.create(settings.detector(), settings.stats())
-            : new LiteHbDetector(settings.detector(), roles);
+        ofClocks
+            ? null
+            : roles == null
+                ? DetectorCatalog.create(settings.detector(), settings.stats())
+                : new LiteHbDetector(settings.detector(), roles);
   }
 
   /** The pair that is checked alone; null where all accesses are. */
@@ -163,14 +191,24 @@ public final class TraceReplay {
   /** Replays what can be read; returns what is wrong with the rest, or null. */
   private CommandException read() throws CommandException {
     TraceInput input = new TraceInput(file);
-    Replay replay = new Replay(detector, names, this::found);
     try {
-      input.read(
-          names,
-          event -> {
-            replay.accept(event);
-            events++;
-          });
+      if (settings.predict()) {
+        analyses.add(ClockAnalysis.create("shb", names, race -> lastSchedulable = race.event()));
+      }
+      analyses.add(
+          detector == null
+              ? ClockAnalysis.create(settings.detector(), names, this::found)
+              : new Replay(detector, names, this::found));
+      if (settings.predict() || settings.deadlocks()) {
+        prediction =
+            new SchedulePrediction(
+                names,
+                !BinaryTraceReader.isBinary(file),
+                settings.predict() ? this::found : null,
+                settings.deadlocks() ? record -> add(Findings.of(record, 1)) : null);
+        analyses.add(prediction);
+      }
+      input.read(names, analyses);
       return null;
     } catch (CommandException e) {
       return e;
@@ -179,14 +217,33 @@ public final class TraceReplay {
     }
   }
 
+  private String detectorName() {
+    return detector == null ? settings.detector() : detector.name();
+  }
+
   private void found(Warning warning) {
-    Finding f = Findings.of(WarningRecord.of(warning, detector.name(), names), 1);
+    Finding f = Findings.of(WarningRecord.of(warning, detectorName(), names), 1);
+    if (settings.predict()
+        && f.confidence() == Finding.Confidence.PROVED
+        && warning.event() != lastSchedulable) {
+      String note =
+          "This race is a consequence of an earlier one: its two accesses are ordered by a read that itself races. Fix that race first.";
+      f = f.withContext(f.context().withEvidence(Evidence.NONE.withOutcome(note, null)));
+    }
+    add(f);
+  }
+
+  private void add(Finding f) {
     Finding before = findings.get(f.id());
-    if (before != null) {
+    boolean surer =
+        before != null
+            && before.context().evidence() != null
+            && Findings.merge(before, f).confidence() != before.confidence();
+    if (before != null && !surer) {
       findings.put(f.id(), before.withCount(before.count() + 1));
       return;
     }
-    Finding checked = suppressions.apply(f);
+    Finding checked = suppressions.apply(before == null ? f : f.withCount(before.count() + 1));
     findings.put(f.id(), checked);
     if (!checked.suppressed()) {
       err.print(FindingText.of(checked));
@@ -195,8 +252,9 @@ public final class TraceReplay {
 
   private String statistics() {
     StringBuilder out = new StringBuilder("Redflag statistics:\n");
-    List<String> pairs = new ArrayList<>(List.of(detector.statistics()));
-    pairs.addAll(List.of("events replayed", Long.toString(events)));
+    List<String> pairs =
+        new ArrayList<>(detector == null ? List.of() : List.of(detector.statistics()));
+    pairs.addAll(List.of("events replayed", Long.toString(analyses.events())));
     pairs.addAll(List.of("threads of the trace", Integer.toString(names.threads())));
     pairs.addAll(List.of("objects of the trace", Integer.toString(names.objects())));
     for (int i = 0; i + 1 < pairs.size(); i += 2) {

@@ -1,9 +1,11 @@
 package dev.redflag.cli.replay;
 
+import dev.redflag.runtime.race.EvidenceRecord;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.work.Attribution;
 import dev.redflag.trace.event.Names;
 import dev.redflag.trace.event.Names.SiteName;
 import dev.redflag.trace.event.Names.TracedObject;
@@ -30,7 +32,11 @@ final class WarningRecord {
         w.accuracy(),
         false,
         access(w.write(), names.site(w.site()), w.site(), names.thread(w.thread())),
-        access(w.earlierWrite(), names.site(w.earlierSite()), w.earlierSite(), earlier));
+        access(w.earlierWrite(), names.site(w.earlierSite()), w.earlierSite(), earlier),
+        null,
+        0,
+        Attribution.NONE,
+        w.witness() == null ? null : EvidenceRecord.ofRace(w.witness().toArray(new String[0])));
   }
 
   /** What a location is to the user: a list's elements are its state. */

@@ -27,6 +27,12 @@ public final class FindingExplanation {
 
   /** Explains the finding whose id begins so. */
   public static String of(Run run, String id) throws CommandException {
+    Finding f = find(run, id);
+    return FindingText.unfolded(f) + "\n" + text(f.raceClass(), f);
+  }
+
+  /** Returns the one finding whose id begins so. */
+  public static Finding find(Run run, String id) throws CommandException {
     List<Finding> found = new ArrayList<>();
     for (Finding f : run.findings()) {
       if (f.id().startsWith(id)) {
@@ -41,8 +47,7 @@ public final class FindingExplanation {
               + id
               + "'; redflag report lists them");
     }
-    Finding f = found.get(0);
-    return FindingText.unfolded(f) + "\n" + text(f.raceClass(), f);
+    return found.get(0);
   }
 
   private static String text(RaceClass c, Finding f) {

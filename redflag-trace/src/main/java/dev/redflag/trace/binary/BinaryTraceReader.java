@@ -1,6 +1,7 @@
 package dev.redflag.trace.binary;
 
 import dev.redflag.detectors.record.TraceFormat;
+import dev.redflag.runtime.detector.Unobserved;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;
 import dev.redflag.runtime.format.ContainerFormat;
@@ -96,6 +97,7 @@ public final class BinaryTraceReader {
       case TraceFormat.THREAD -> thread = in.numberBelow(names.threads(), "thread");
       case TraceFormat.DEFINE_THREAD -> names.addThread(in.text());
       case TraceFormat.DEFINE_SYNC -> names.addSync(in.text());
+      case TraceFormat.DETAIL -> sink.detail(in.number() != 0);
       case TraceFormat.DEFINE_SITE -> defineSite();
       case TraceFormat.DEFINE_CLASS -> {
         LocationKind kind =
@@ -115,7 +117,14 @@ public final class BinaryTraceReader {
         if (thread < 0) {
           throw in.wrong("an event has no thread");
         }
-        sink.accept(event(operation));
+        if (operation == TraceFormat.LOCK_CALL) {
+          sink.lockCall(thread, site(), in.number() != 0);
+        } else if (operation == TraceFormat.UNOBSERVED) {
+          site();
+          sink.unobserved(thread, in.numberBelow(Unobserved.LOGGING_ENDS + 1, "effect"));
+        } else {
+          sink.accept(event(operation));
+        }
       }
     }
   }

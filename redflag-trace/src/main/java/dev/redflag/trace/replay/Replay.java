@@ -196,7 +196,8 @@ public final class Replay implements EventSink {
         t.prior.proved,
         t.prior.level,
         t.prior.accuracy,
-        position);
+        position,
+        t.prior.witness == null ? null : List.of(t.prior.witness));
   }
 
   private void acquire(ThreadState t, Event.Acquire e) {
@@ -286,7 +287,9 @@ public final class Replay implements EventSink {
   /** The shadow of a sync object. */
   SyncObject sync(int number) {
     while (syncs.size() <= number) {
-      syncs.add(new SyncObject());
+      SyncObject sync = new SyncObject();
+      sync.label = syncs.size() < names.syncs() ? names.sync(syncs.size()) : null;
+      syncs.add(sync);
     }
     return syncs.get(number);
   }

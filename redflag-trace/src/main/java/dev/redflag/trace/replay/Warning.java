@@ -1,6 +1,7 @@
 package dev.redflag.trace.replay;
 
 import dev.redflag.trace.event.Location;
+import java.util.List;
 
 /**
  * What a detector reported in a replay: an access and the earlier one that it races with.
@@ -16,6 +17,7 @@ import dev.redflag.trace.event.Location;
  * @param level how far it falls behind the detector's most accurate reports, zero
  * @param accuracy that level in words; null where the detector has one level only
  * @param event position of the access in the trace
+ * @param witness for a race that only locks ordered, its witness, which may be empty; else null
  */
 public record Warning(
     Location location,
@@ -28,4 +30,33 @@ public record Warning(
     boolean proved,
     int level,
     String accuracy,
-    int event) {}
+    int event,
+    List<String> witness) {
+  /** A warning without a witness. */
+  public Warning(
+      Location location,
+      int thread,
+      boolean write,
+      int site,
+      int earlierThread,
+      boolean earlierWrite,
+      int earlierSite,
+      boolean proved,
+      int level,
+      String accuracy,
+      int event) {
+    this(
+        location,
+        thread,
+        write,
+        site,
+        earlierThread,
+        earlierWrite,
+        earlierSite,
+        proved,
+        level,
+        accuracy,
+        event,
+        null);
+  }
+}

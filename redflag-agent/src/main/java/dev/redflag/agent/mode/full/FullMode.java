@@ -11,6 +11,7 @@ import dev.redflag.agent.options.RuleFiles;
 import dev.redflag.agent.output.Recording;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.litehb.LiteHbDetector;
@@ -49,11 +50,18 @@ public record FullMode(Options options) implements AgentMode {
         options.pair() == null
             ? null
             : new PairSelection(options.pair(), options.detector(), RunNotices::nothingChecked);
+    ScheduleAnalyses analyses = options.schedule().any() ? ScheduleAnalyses.create(options) : null;
+    Detector forAnalyses = analyses == null ? null : analyses.detector();
     Detector chosen =
-        pair == null
-            ? DetectorCatalog.create(options.detector(), options.stats())
-            : new LiteHbDetector(options.detector(), pair.roles());
+        forAnalyses != null
+            ? forAnalyses
+            : pair == null
+                ? DetectorCatalog.create(options.detector(), options.stats())
+                : new LiteHbDetector(options.detector(), pair.roles());
     Recording recording = startRecording(chosen);
+    if (recording != null && forAnalyses != null) {
+      recording.declareDetail(options.schedule().predict());
+    }
     Detector detector = recording == null ? chosen : recording.detector();
     HiddenState hidden = HiddenState.ofTools();
     RuntimeConfig.install(
@@ -75,6 +83,9 @@ public record FullMode(Options options) implements AgentMode {
     if (options.fast() != null) {
       packages.add(RuntimeClasses.FAST);
     }
+    if (analyses != null) {
+      packages.addAll(ScheduleAnalyses.runtimePackages());
+    }
     RuntimeClasses.initialize(packages.toArray(new String[0]));
 
     Weaving weaving =
@@ -86,7 +97,8 @@ public record FullMode(Options options) implements AgentMode {
             customRules,
             detector.layout(),
             pair,
-            candidates);
+            candidates,
+            analyses);
     return new Installed(
         suppressions, recording, context -> start(weaving, recording, context, instrumentation));
   }

@@ -7,6 +7,7 @@ import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.tests.TestFrameworks;
 import dev.redflag.agent.transform.HookTransformer;
 import dev.redflag.agent.transform.JdkLibraries;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules the JDK's rules and the custom rules
  * @param pair the only pair of sites to check, if there is one
  * @param candidates the only lines to check, if a pairs file is given
+ * @param analyses the analyses that look beyond the observed schedule, if any is selected
  */
 @NullMarked
 record Weaving(
@@ -48,7 +50,8 @@ record Weaving(
     RuleSet customRules,
     ShadowLayout layout,
     @Nullable PairSelection pair,
-    @Nullable CandidateLines candidates) {
+    @Nullable CandidateLines candidates,
+    @Nullable ScheduleAnalyses analyses) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(RunContext context, Instrumentation instrumentation) {
@@ -88,6 +91,9 @@ record Weaving(
             options.classDump());
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);
+    if (analyses != null) {
+      analyses.start(scope, suppressions::watches, context.coverage(), instrumentation);
+    }
     Runnable atTestStart =
         options.fast() == null
             ? () -> {}

@@ -1,0 +1,188 @@
+package dev.redflag.agent.schedule;
+
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.lifecycle.OwnThread;
+import dev.redflag.agent.lifecycle.RuntimeClasses;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.options.ScheduleOptions;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.detectors.deadlock.LockGraph;
+import dev.redflag.detectors.fasttrack.FastTrackDetector;
+import dev.redflag.detectors.predict.Predictor;
+import dev.redflag.detectors.predict.SiteTable;
+import dev.redflag.detectors.schedule.LockOrderDetector;
+import dev.redflag.detectors.schedule.PredictingDetector;
+import dev.redflag.detectors.schedule.ScheduleTracker;
+import dev.redflag.detectors.state.AccessHistory;
+import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.config.SteeringPoint;
+import dev.redflag.instrument.schedule.ContainerCalls;
+import dev.redflag.instrument.schedule.ScheduleWeaver;
+import dev.redflag.instrument.schedule.UnobservedCode;
+import dev.redflag.runtime.config.FieldFilter;
+import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.Unobserved;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.schedule.CallListener;
+import dev.redflag.runtime.schedule.CallListeners;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.text.Plural;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Assembles the analyses that look beyond the observed schedule, and dispatches their hooks. */
+@NullMarked
+public final class ScheduleAnalyses implements CallListener {
+  private static final int ACCESSES_PER_VARIABLE = 12;
+  private static final int MAX_SECTIONS = 1 << 18;
+  private static final int HEAP_BYTES_PER_SECTION = 8_192;
+
+  private final ScheduleOptions options;
+  private final @Nullable ScheduleTracker tracker;
+  private final ContainerCalls calls = new ContainerCalls();
+  private final @Nullable CheckThenActs atomicity;
+  private final @Nullable Rendezvous rendezvous;
+  private final List<SteeringPoint> steering;
+  private volatile @Nullable UnobservedCode unobserved;
+
+  private final ClassValue<Integer> visibilities =
+      new ClassValue<>() {
+        @Override
+        protected Integer computeValue(Class<?> type) {
+          UnobservedCode code = unobserved;
+          return code == null ? Unobserved.COMMUNICATES : code.visibility(type);
+        }
+      };
+
+  private ScheduleAnalyses(Options all) throws IOException {
+    options = all.schedule();
+    long sections =
+        Math.min(MAX_SECTIONS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_SECTION);
+    Predictor predictor =
+        options.predict()
+            ? new Predictor((int) sections, ACCESSES_PER_VARIABLE, SiteTable.LIVE)
+            : null;
+    LockGraph graph = options.deadlocks() ? new LockGraph(SiteTable.LIVE, predictor, false) : null;
+    tracker =
+        (predictor == null && graph == null)
+            ? null
+            : new ScheduleTracker(
+                SiteTable.LIVE, predictor, graph, true, (record, repeat) -> Races.publish(record));
+    atomicity = options.atomicity() ? new CheckThenActs(calls) : null;
+    SteeringPlan plan = all.launch() == null ? null : SteeringPlan.read(all.launch());
+    rendezvous = (plan == null || all.launch() == null) ? null : new Rendezvous(plan, all.launch());
+    steering = plan == null ? List.of() : plan.points();
+  }
+
+  /** Creates the analyses that the options select, and installs them as the call listener. */
+  public static ScheduleAnalyses create(Options options) throws IOException {
+    ScheduleAnalyses analyses = new ScheduleAnalyses(options);
+    CallListeners.install(analyses);
+    return analyses;
+  }
+
+  /** Returns the detector that the analyses need, or null if FastTrack will do. */
+  public @Nullable Detector detector() {
+    if (tracker == null) {
+      return null;
+    }
+    return options.predict()
+        ? new PredictingDetector(tracker, true)
+        : new LockOrderDetector(tracker);
+  }
+
+  /** Returns the packages whose classes must be initialized before the first hook runs. */
+  public static List<String> runtimePackages() {
+    return Stream.of(
+            Predictor.class,
+            LockGraph.class,
+            ScheduleTracker.class,
+            FastTrackDetector.class,
+            AccessHistory.class)
+        .map(RuntimeClasses::packageOf)
+        .toList();
+  }
+
+  /**
+   * Starts the analyses. The main transformer must be registered already.
+   *
+   * @param fields selects the fields that are checked
+   */
+  public void start(
+      Scope scope, FieldFilter fields, Coverage coverage, Instrumentation instrumentation) {
+    unobserved = options.predict() ? new UnobservedCode(scope, fields) : null;
+    Predictor predictor = tracker == null ? null : tracker.predictor();
+    ScheduleWeaver weaver =
+        new ScheduleWeaver(
+            scope,
+            coverage,
+            tracker != null,
+            unobserved,
+            atomicity == null ? null : calls,
+            steering);
+    ScheduleTransformer.register(
+        instrumentation, weaver, predictor == null ? () -> {} : predictor::distrust);
+    if (options.deadlocks()) {
+      DeadlockWatchdog watchdog = new DeadlockWatchdog();
+      OwnThread.start("Redflag deadlock watchdog", watchdog);
+      JvmEnd.beforeReport(watchdog::checkAtExit);
+    }
+    JvmEnd.beforeReport(this::reportLosses);
+  }
+
+  private void reportLosses() {
+    if (tracker != null) {
+      tracker.losses().forEach(sentence -> RunNotices.add(Notice.Kind.WARNING, sentence));
+      Predictor predictor = tracker.predictor();
+      if (predictor != null && !predictor.isComplete()) {
+        RunNotices.add(
+            Notice.Kind.INCOMPLETE,
+            "prediction lost events because memory or stack ran out, or a class could not be instrumented. Later races were only suspected.");
+      }
+    }
+    if (atomicity != null && atomicity.droppedKeys() > 0) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "the atomicity check dropped the history of "
+              + Plural.of(atomicity.droppedKeys(), "older key")
+              + " to bound its memory. Findings on them may be missing.");
+    }
+  }
+
+  @Override
+  public int visibility(Class<?> receiver) {
+    return visibilities.get(receiver);
+  }
+
+  @Override
+  public boolean isContainer(Object receiver) {
+    return ThreadSafeContainers.contains(receiver);
+  }
+
+  @Override
+  public void containerCall(ThreadState t, Object container, @Nullable Object key, int call) {
+    if (atomicity != null) {
+      atomicity.record(t, container, key, call);
+    }
+  }
+
+  @Override
+  public void arrive(ThreadState t, @Nullable Object target, @Nullable Object key, int parties) {
+    if (rendezvous != null) {
+      rendezvous.arrive(target, key, parties);
+    }
+  }
+
+  @Override
+  public void pass(ThreadState t) {
+    if (rendezvous != null) {
+      rendezvous.pass();
+    }
+  }
+}

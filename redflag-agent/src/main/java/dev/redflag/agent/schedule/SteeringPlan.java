@@ -1,0 +1,80 @@
+package dev.redflag.agent.schedule;
+
+import dev.redflag.instrument.config.SteeringPoint;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code redflag confirm} asks the JVMs of one run to force. It is a file in the directory
+ * that the launcher shares with them.
+ *
+ * @param points one point per party: the two sides of a race or check-then-act, or the places where
+ *     the threads of a cycle take their first locks
+ * @param first the party that goes first when two have met
+ * @param comparesKeys whether two calls meet only if their first arguments are equal
+ * @param waitMillis how long a thread waits for the others
+ */
+@NullMarked
+public record SteeringPlan(
+    List<SteeringPoint> points, int first, boolean comparesKeys, int waitMillis) {
+  private static final String PLAN = "steering.plan";
+  private static final String MET = "steering.met";
+
+  /** Writes the plan for the JVMs that share a directory. */
+  public void write(Path directory) throws IOException {
+    try (DataOutputStream out =
+        new DataOutputStream(Files.newOutputStream(directory.resolve(PLAN)))) {
+      out.writeInt(points.size());
+      for (SteeringPoint point : points) {
+        out.writeUTF(point.className());
+        out.writeUTF(point.method());
+        out.writeInt(point.line());
+        out.writeUTF(point.action().name());
+        out.writeUTF(point.member());
+      }
+      out.writeInt(first);
+      out.writeBoolean(comparesKeys);
+      out.writeInt(waitMillis);
+    }
+  }
+
+  static @Nullable SteeringPlan read(Path directory) throws IOException {
+    if (!Files.exists(directory.resolve(PLAN))) {
+      return null;
+    }
+    try (DataInputStream in = new DataInputStream(Files.newInputStream(directory.resolve(PLAN)))) {
+      List<SteeringPoint> points = new ArrayList<>();
+      for (int left = in.readInt(); left > 0; left--) {
+        points.add(
+            new SteeringPoint(
+                in.readUTF(),
+                in.readUTF(),
+                in.readInt(),
+                SteeringPoint.Action.valueOf(in.readUTF()),
+                in.readUTF()));
+      }
+      return new SteeringPlan(points, in.readInt(), in.readBoolean(), in.readInt());
+    }
+  }
+
+  /** Records that the parties have met. It uses a stream that an interrupt does not close. */
+  static void recordMeeting(Path directory) throws IOException {
+    new java.io.FileOutputStream(directory.resolve(MET).toFile()).close();
+  }
+
+  /** Returns whether the parties have met in any JVM that shares a directory. */
+  public static boolean hasMet(Path directory) {
+    return Files.exists(directory.resolve(MET));
+  }
+
+  boolean forcesDeadlock() {
+    return points.get(0).action() == SteeringPoint.Action.LOCK;
+  }
+}

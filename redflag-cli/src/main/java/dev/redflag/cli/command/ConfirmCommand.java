@@ -1,0 +1,173 @@
+package dev.redflag.cli.command;
+
+import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.cli.confirm.Confirmation;
+import dev.redflag.cli.session.FindingExplanation;
+import dev.redflag.cli.session.SessionInput;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.report.binary.SessionReader;
+import dev.redflag.report.binary.SessionWriter;
+import dev.redflag.report.json.JsonReport;
+import dev.redflag.text.Plural;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code redflag confirm}: reruns a command and tries to force its findings. */
+@Command(
+    name = "confirm",
+    header = "Reruns a command and steers its threads to force findings.",
+    description = {
+      "The command runs once as it is, and then once per finding and order. A finding that is forced becomes proved. Without ids, all open findings that are not proved yet are tried.",
+      ""
+    },
+    customSynopsis = "redflag confirm [OPTIONS] FINDINGS [ID...] -- COMMAND [ARG...]",
+    sortOptions = false,
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      " 0:no finding was confirmed",
+      "66:a finding was confirmed",
+      "64:usage error",
+      "65:the file of findings is damaged",
+      "69:the command, or a finding, could not be tried"
+    })
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
+@NullMarked
+final class ConfirmCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the updated findings to this file as JSON, instead of back to FINDINGS.")
+  private @Nullable Path json;
+
+  @Option(
+      names = "--delay",
+      paramLabel = "N",
+      defaultValue = "2000",
+      description = {
+        "How long a thread waits for the others, in milliseconds.",
+        "Default: ${DEFAULT-VALUE}"
+      })
+  private int delay;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "N",
+      defaultValue = "600",
+      description = {"After how many seconds a run is killed.", "Default: ${DEFAULT-VALUE}"})
+  private int timeout;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
+  @SuppressWarnings("UnusedVariable")
+  private boolean help;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FINDINGS",
+      hideParamSyntax = true,
+      description =
+          "A JSON report or session file, followed by ids or their prefixes, --, and the command.")
+  private List<String> words;
+
+  @Override
+  public Integer call() throws CommandException, IOException, InterruptedException {
+    List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+    int commandWords =
+        arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
+    if (commandWords == 0 || commandWords >= words.size()) {
+      throw new CommandException(
+          ExitStatus.WRONG_USE, "name a file of findings, then --, then the command to run");
+    }
+    if (delay < 1 || timeout < 1) {
+      throw new CommandException(
+          ExitStatus.WRONG_USE,
+          "option '" + (delay < 1 ? "--delay" : "--timeout") + "' must be at least 1");
+    }
+    int split = words.size() - commandWords;
+    Path file = Path.of(words.get(0));
+    SessionInput input = new SessionInput(spec.commandLine().getErr());
+    Run run = input.read(List.of(file));
+    input.failIfDamaged();
+    PrintWriter out = spec.commandLine().getOut();
+    Confirmation confirmation =
+        new Confirmation(
+            words.subList(split, words.size()), delay, Duration.ofSeconds(timeout), out);
+    List<Finding> findings = new ArrayList<>(run.findings());
+    List<Confirmation.Result> results = new ArrayList<>();
+    for (Finding finding : select(run, words.subList(1, split))) {
+      Confirmation.Result result = confirmation.confirm(finding);
+      results.add(result);
+      findings.set(findings.indexOf(finding), result.finding());
+      if (result.confirmed()) {
+        write(run.withFindings(findings), file); // at once, because the next runs may take long
+      }
+    }
+    if (json != null) {
+      write(run.withFindings(findings), file);
+    }
+    long confirmed = results.stream().filter(Confirmation.Result::confirmed).count();
+    out.println(
+        "Redflag: "
+            + confirmed
+            + " of "
+            + Plural.of(results.size(), "finding")
+            + " confirmed"
+            + (confirmed == 0 ? "" : "; updated " + Objects.requireNonNullElse(json, file)));
+    out.flush();
+    if (confirmed > 0) {
+      return Options.RACE_FOUND;
+    }
+    return results.stream().allMatch(Confirmation.Result::checked)
+        ? ExitStatus.FINE
+        : ExitStatus.NOT_ATTACHED;
+  }
+
+  private static List<Finding> select(Run run, List<String> ids) throws CommandException {
+    if (ids.isEmpty()) {
+      return run.findings().stream()
+          .filter(f -> !f.suppressed() && f.confidence() != Finding.Confidence.PROVED)
+          .toList();
+    }
+    Set<Finding> selected = new LinkedHashSet<>();
+    for (String id : ids) {
+      selected.add(FindingExplanation.find(run, id));
+    }
+    return List.copyOf(selected);
+  }
+
+  private void write(Run run, Path file) throws CommandException {
+    Path target = Objects.requireNonNullElse(json, file);
+    try {
+      if (json == null && SessionReader.isSession(file)) {
+        SessionWriter.write(run, file);
+      } else {
+        JsonReport.write(run, target);
+      }
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitStatus.WRONG_USE, "cannot write the findings to '" + target + "'");
+    }
+  }
+}

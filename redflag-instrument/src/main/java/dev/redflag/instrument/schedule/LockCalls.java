@@ -1,0 +1,47 @@
+package dev.redflag.instrument.schedule;
+
+import dev.redflag.runtime.site.Sites;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * Announces the calls that take a {@code java.util.concurrent} lock, which have no site otherwise.
+ */
+@NullMarked
+final class LockCalls {
+  private static final Set<String> BLOCKING =
+      Set.of(
+          "lock()V",
+          "lockInterruptibly()V",
+          "readLock()J",
+          "writeLock()J",
+          "readLockInterruptibly()J",
+          "writeLockInterruptibly()J");
+  private static final Set<String> TRYING = Set.of("tryLock", "tryReadLock", "tryWriteLock");
+
+  private LockCalls() {}
+
+  /** Returns whether a call may take a lock, or take it again after waiting on a condition. */
+  static boolean takesLock(MethodInsnNode call) {
+    return call.getOpcode() != Opcodes.INVOKESTATIC
+        && (BLOCKING.contains(call.name + call.desc)
+            || TRYING.contains(call.name)
+            || (call.owner.equals("java/util/concurrent/locks/Condition")
+                && call.name.startsWith("await")));
+  }
+
+  static void weave(MethodCode code) {
+    for (int i = 0; i < code.original.length; i++) {
+      if (code.original[i] instanceof MethodInsnNode call && takesLock(call)) {
+        code.before(
+            call,
+            MethodCode.push(Sites.register(code.site(i, null))),
+            MethodCode.push(TRYING.contains(call.name) ? 1 : 0),
+            MethodCode.hook("lockCall", "(IZ)V"));
+        code.after(call, MethodCode.hook("lockReturned", "()V"));
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.redflag.instrument.schedule;
+
+import dev.redflag.runtime.detector.Loggers;
+import dev.redflag.runtime.detector.Unobserved;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * Marks the calls of loggers. A logger's atomic variables, such as a cached timestamp, order the
+ * threads that log, but no program relies on that order.
+ */
+@NullMarked
+final class LoggingCalls {
+  private static final Set<String> LOGGERS =
+      Set.of(
+          "org/slf4j/Logger",
+          "org/slf4j/spi/LoggingEventBuilder",
+          "ch/qos/logback/classic/Logger",
+          "org/apache/logging/log4j/Logger",
+          "org/apache/log4j/Logger",
+          "org/apache/commons/logging/Log",
+          "org/jboss/logging/Logger",
+          "java/util/logging/Logger",
+          "java/lang/System$Logger");
+
+  private LoggingCalls() {}
+
+  /** Returns whether the text of a class file names a logger. */
+  static boolean mayOccurIn(String classFile) {
+    return classFile.contains("Log") && LOGGERS.stream().anyMatch(classFile::contains);
+  }
+
+  static void weave(MethodCode code) {
+    if (Loggers.contains(code.className())) {
+      return;
+    }
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof MethodInsnNode call
+          && LOGGERS.contains(call.owner)
+          && !call.name.startsWith("is")) {
+        code.before(
+            call,
+            MethodCode.push(Unobserved.LOGGING_STARTS),
+            MethodCode.hook("unobserved", "(I)V"));
+        code.after(
+            call, MethodCode.push(Unobserved.LOGGING_ENDS), MethodCode.hook("unobserved", "(I)V"));
+      }
+    }
+  }
+}

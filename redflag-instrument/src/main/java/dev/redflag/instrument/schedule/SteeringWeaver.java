@@ -1,0 +1,116 @@
+package dev.redflag.instrument.schedule;
+
+import dev.redflag.instrument.config.SteeringPoint;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** Inserts the hooks at steering points. */
+@NullMarked
+final class SteeringWeaver {
+  private static final Type OBJECT = Type.getType(Object.class);
+
+  /** The values of the array store instructions, in the order of their opcodes. */
+  private static final Type[] STORED = {
+    Type.INT_TYPE,
+    Type.LONG_TYPE,
+    Type.FLOAT_TYPE,
+    Type.DOUBLE_TYPE,
+    OBJECT,
+    Type.INT_TYPE,
+    Type.INT_TYPE,
+    Type.INT_TYPE
+  };
+
+  private SteeringWeaver() {}
+
+  /** Weaves a method. Each point is one party, and has the bit of its position in the list. */
+  static void weave(MethodCode code, List<SteeringPoint> points) {
+    boolean initialized = !code.method.name.equals("<init>");
+    int pendingObjects = 0;
+    for (int i = 0; i < code.original.length; i++) {
+      AbstractInsnNode insn = code.original[i];
+      int parties = 0;
+      for (int party = 0; party < points.size(); party++) {
+        parties |= matches(points.get(party), code, i) ? 1 << party : 0;
+      }
+      if (parties != 0 && points.get(0).action() == SteeringPoint.Action.LOCK) {
+        code.after(insn, arrive(new InsnNode(Opcodes.ACONST_NULL), parties));
+      } else if (parties != 0 && (initialized || insn.getOpcode() != Opcodes.PUTFIELD)) {
+        weaveAccess(code, insn, parties);
+        code.after(insn, MethodCode.hook("pass", "()V"));
+      }
+      if (insn.getOpcode() == Opcodes.NEW) {
+        pendingObjects++;
+      } else if (insn instanceof MethodInsnNode call && call.name.equals("<init>")) {
+        initialized |= pendingObjects == 0; // before this call, "this" cannot be passed to a hook
+        pendingObjects = Math.max(0, pendingObjects - 1);
+      }
+    }
+  }
+
+  private static void weaveAccess(MethodCode code, AbstractInsnNode insn, int parties) {
+    int opcode = insn.getOpcode();
+    if (insn instanceof MethodInsnNode call) {
+      code.passReceiver(call, ContainerMethods.isKeyed(call), "arrive", parties);
+    } else if (insn instanceof FieldInsnNode field) {
+      boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+      Type[] value =
+          opcode == Opcodes.PUTFIELD ? new Type[] {Type.getType(field.desc)} : new Type[0];
+      code.below(
+          insn, value, arrive(new InsnNode(isStatic ? Opcodes.ACONST_NULL : Opcodes.DUP), parties));
+    } else {
+      Type[] value =
+          opcode >= Opcodes.IASTORE ? new Type[] {STORED[opcode - Opcodes.IASTORE]} : new Type[0];
+      code.below(
+          insn,
+          value,
+          new InsnNode(Opcodes.DUP2),
+          MethodCode.push(parties),
+          MethodCode.hook("arriveAtElement", "(Ljava/lang/Object;II)V"));
+    }
+  }
+
+  private static AbstractInsnNode[] arrive(AbstractInsnNode target, int parties) {
+    return new AbstractInsnNode[] {
+      target,
+      new InsnNode(Opcodes.ACONST_NULL),
+      MethodCode.push(parties),
+      MethodCode.hook("arrive", MethodCode.TWO_OBJECTS_AND_INT)
+    };
+  }
+
+  private static boolean matches(SteeringPoint point, MethodCode code, int index) {
+    if (point.line() != code.line(index)
+        || !point.method().equals(code.method.name)
+        || !point.className().equals(code.className())) {
+      return false;
+    }
+    String member = point.member();
+    AbstractInsnNode insn = code.original[index];
+    int opcode = insn.getOpcode();
+    boolean named = insn instanceof FieldInsnNode field && field.name.equals(member);
+    return switch (point.action()) {
+      case READ ->
+          member.isEmpty()
+              ? (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD)
+              : (named && (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC));
+      case WRITE ->
+          member.isEmpty()
+              ? (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)
+              : (named && (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC));
+      case CALL ->
+          insn instanceof MethodInsnNode call
+              && MethodCode.isVirtual(call)
+              && call.name.equals(member);
+      case LOCK ->
+          MethodCode.isMonitorEntry(insn)
+              || (insn instanceof MethodInsnNode call && LockCalls.takesLock(call));
+    };
+  }
+}

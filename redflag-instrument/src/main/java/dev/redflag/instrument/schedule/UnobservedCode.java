@@ -1,0 +1,203 @@
+package dev.redflag.instrument.schedule;
+
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.runtime.config.FieldFilter;
+import dev.redflag.runtime.detector.Unobserved;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Marks where a thread passes between code whose accesses are reported and code whose accesses are
+ * not. Safe for use by several threads.
+ */
+@NullMarked
+public final class UnobservedCode {
+  private final Scope scope;
+  private final FieldFilter fields;
+
+  /** The classes whose objects run only observed code, apart from what they inherit. */
+  private final Set<String> observed = ConcurrentHashMap.newKeySet();
+
+  /** The classes that contain a method reference to unobserved code. */
+  private final Set<String> referring = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Creates the weaver.
+   *
+   * @param fields selects the fields whose accesses are reported
+   */
+  public UnobservedCode(Scope scope, FieldFilter fields) {
+    this.scope = scope;
+    this.fields = fields;
+  }
+
+  /** Returns the {@code Unobserved} constant for calls on objects of a class. */
+  public int visibility(Class<?> type) {
+    String name = type.getName();
+    int lambda = name.indexOf("$$Lambda");
+    if (lambda > 0) {
+      String host = name.substring(0, lambda);
+      return (observed.contains(host) && !referring.contains(host))
+          ? Unobserved.NOTHING
+          : Unobserved.COMMUNICATES;
+    }
+    for (Class<?> c = type; c != null && !c.isArray(); c = c.getSuperclass()) {
+      if (JdkVisibility.isObserved(c.getName())
+          && !(c == Object.class && type.getClassLoader() == null && c != type)) {
+        return Unobserved.NOTHING;
+      }
+      if (!observed.contains(c.getName()) && !(c == Thread.class && c != type)) {
+        return Unobserved.COMMUNICATES;
+      }
+    }
+    return Unobserved.NOTHING;
+  }
+
+  void setObserved(ClassNode owner, boolean isObserved) {
+    String name = owner.name.replace('/', '.');
+    if (isObserved && !hasNativeMethod(owner)) {
+      observed.add(name);
+    } else {
+      observed.remove(name);
+    }
+  }
+
+  private static boolean hasNativeMethod(ClassNode owner) {
+    return owner.methods.stream().anyMatch(method -> (method.access & Opcodes.ACC_NATIVE) != 0);
+  }
+
+  /**
+   * Weaves a method whose accesses are not reported: its critical sections cannot be reordered.
+   *
+   * @param callersTrustIt whether its callers take it for observed code
+   */
+  void weaveUnobserved(MethodCode code, boolean callersTrustIt) {
+    for (AbstractInsnNode insn : code.original) {
+      if (MethodCode.isMonitorEntry(insn)
+          || (insn instanceof MethodInsnNode call
+              && (LockCalls.takesLock(call)
+                  || call.name.equals("wait")
+                  || call.name.equals("waited")))) {
+        code.after(insn, mark(Unobserved.COMMUNICATES));
+      } else if (callersTrustIt
+          && insn.getOpcode() >= Opcodes.IRETURN
+          && insn.getOpcode() <= Opcodes.RETURN) {
+        code.before(insn, mark(Unobserved.COMMUNICATES));
+      }
+    }
+    if (callersTrustIt) {
+      code.before(code.method.instructions.getFirst(), mark(Unobserved.COMMUNICATES));
+    }
+  }
+
+  /** Weaves a method whose accesses are reported: its ways into other code are marked. */
+  void weaveObserved(MethodCode code) {
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof MethodInsnNode call && !MethodCode.isHook(call)) {
+        weaveCall(code, call);
+      } else if (insn instanceof FieldInsnNode field && isUnreported(field)) {
+        surround(code, field, Unobserved.COMMUNICATES);
+      } else if (insn instanceof InvokeDynamicInsnNode dynamic) {
+        weaveDynamic(code, dynamic);
+      }
+    }
+  }
+
+  private boolean isUnreported(FieldInsnNode field) {
+    String owner = field.owner.replace('/', '.');
+    return !JdkVisibility.isJdk(field.owner)
+        && (scope.of(owner) == Scope.Verdict.SYNC_ONLY || !fields.watches(owner, field.name));
+  }
+
+  private void weaveCall(MethodCode code, MethodInsnNode call) {
+    if (call.name.equals("tryLock") && call.desc.endsWith(")Z")) {
+      code.after(
+          call,
+          new InsnNode(Opcodes.DUP),
+          MethodCode.push(Unobserved.INSPECTS_THREADS),
+          MethodCode.hook("triedLock", "(ZI)V"));
+    }
+    int effect = effectOf(code.owner, call.owner, call.name, call.desc, MethodCode.isVirtual(call));
+    if (effect == JdkVisibility.BY_RECEIVER) {
+      code.below(
+          call,
+          Type.getArgumentTypes(call.desc),
+          new InsnNode(Opcodes.DUP),
+          MethodCode.hook("calling", "(Ljava/lang/Object;)I"),
+          new VarInsnNode(Opcodes.ISTORE, code.scratch));
+      code.after(
+          call,
+          new VarInsnNode(Opcodes.ILOAD, code.scratch),
+          MethodCode.hook("unobserved", "(I)V"));
+    } else if (effect != Unobserved.NOTHING) {
+      surround(code, call, effect);
+    }
+  }
+
+  private int effectOf(
+      ClassNode caller, String owner, String name, String descriptor, boolean virtual) {
+    if (owner.startsWith("[")) {
+      return Unobserved.NOTHING;
+    }
+    if (JdkVisibility.isJdk(owner)) {
+      return JdkVisibility.of(owner, name, descriptor, virtual);
+    }
+    if (JdkVisibility.mayInspect(name, descriptor)) {
+      return Unobserved.INSPECTS_THREADS;
+    }
+    return switch (scope.of(owner.replace('/', '.'))) {
+      case UNTOUCHED -> Unobserved.NOTHING; // Redflag's own code
+      case SYNC_ONLY -> Unobserved.COMMUNICATES;
+      case WHOLE ->
+          virtual
+              ? JdkVisibility.BY_RECEIVER
+              : (owner.equals(caller.name) && hasNativeMethod(caller))
+                  ? Unobserved.COMMUNICATES
+                  : Unobserved.NOTHING;
+    };
+  }
+
+  private void weaveDynamic(MethodCode code, InvokeDynamicInsnNode dynamic) {
+    String factory = dynamic.bsm.getOwner();
+    if (factory.equals("java/lang/invoke/LambdaMetafactory")) {
+      if (dynamic.bsmArgs[1] instanceof Handle target && !isObservedTarget(code.owner, target)) {
+        referring.add(code.className());
+      }
+    } else if (!factory.startsWith("java/redflag/")
+        && !(factory.equals("java/lang/invoke/StringConcatFactory")
+            && JdkVisibility.hasPlainArguments(dynamic.desc))) {
+      surround(code, dynamic, Unobserved.COMMUNICATES);
+    }
+  }
+
+  private boolean isObservedTarget(ClassNode host, Handle target) {
+    boolean declaredHere =
+        target.getOwner().equals(host.name)
+            && host.methods.stream().anyMatch(m -> m.name.equals(target.getName()));
+    boolean virtual =
+        target.getTag() == Opcodes.H_INVOKEVIRTUAL || target.getTag() == Opcodes.H_INVOKEINTERFACE;
+    return effectOf(
+            host, target.getOwner(), target.getName(), target.getDesc(), virtual && !declaredHere)
+        == Unobserved.NOTHING;
+  }
+
+  private static void surround(MethodCode code, AbstractInsnNode insn, int effect) {
+    code.before(insn, mark(effect));
+    code.after(insn, mark(effect));
+  }
+
+  private static AbstractInsnNode[] mark(int effect) {
+    return new AbstractInsnNode[] {MethodCode.push(effect), MethodCode.hook("unobserved", "(I)V")};
+  }
+}

@@ -1,0 +1,34 @@
+package dev.redflag.trace.predict;
+
+import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.trace.event.Event;
+import dev.redflag.trace.event.Location;
+import dev.redflag.trace.event.Names;
+import dev.redflag.trace.replay.Warning;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * SHB (Mathur, Kini and Viswanathan, OOPSLA 2018): happens-before with an edge from each write to
+ * its readers. It leaves out the races that are only consequences of earlier ones.
+ */
+@NullMarked
+final class SchedulableHappensBefore extends ClockAnalysis {
+  private final Map<Location, VectorClock> lastWrites = new HashMap<>();
+
+  SchedulableHappensBefore(Names names, Consumer<Warning> warnings) {
+    super(names, warnings);
+  }
+
+  @Override
+  void access(Event.Access access) {
+    check(access, clock(access.thread()), true);
+    if (access.write()) {
+      lastWrites.put(access.location(), tick(access.thread()));
+    } else {
+      join(access.thread(), lastWrites.getOrDefault(access.location(), VectorClock.EMPTY));
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package dev.redflag.trace.predict;
+
+import dev.redflag.detectors.deadlock.LockGraph;
+import dev.redflag.detectors.predict.Predictor;
+import dev.redflag.detectors.predict.SiteTable;
+import dev.redflag.detectors.schedule.PredictingDetector;
+import dev.redflag.detectors.schedule.ScheduleTracker;
+import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.site.Site;
+import dev.redflag.trace.event.Event;
+import dev.redflag.trace.event.EventSink;
+import dev.redflag.trace.event.Names;
+import dev.redflag.trace.replay.Replay;
+import dev.redflag.trace.replay.Warning;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Predicts the races and deadlocks of a trace, with the same code as a live run. */
+@NullMarked
+public final class SchedulePrediction implements EventSink {
+  private static final int SECTIONS = 1 << 20;
+  private static final int ACCESSES_PER_VARIABLE = 32;
+
+  private final Predictor predictor;
+  private final ScheduleTracker tracker;
+  private final PredictingDetector detector;
+  private final Replay replay;
+  private boolean complete;
+  private boolean hasLockCalls;
+  private boolean started;
+
+  /**
+   * Prepares the analyses.
+   *
+   * @param complete whether the trace has every communication even if it does not say so, as one in
+   *     STD format is taken to
+   * @param races receives the predicted and suspected races; null if they are not wanted
+   * @param deadlocks receives the lock-order cycles; null if they are not wanted
+   */
+  public SchedulePrediction(
+      Names names,
+      boolean complete,
+      @Nullable Consumer<Warning> races,
+      @Nullable Consumer<RaceRecord> deadlocks) {
+    SiteTable sites = sitesOf(names);
+    this.complete = complete;
+    this.hasLockCalls = complete;
+    predictor = new Predictor(SECTIONS, ACCESSES_PER_VARIABLE, sites);
+    LockGraph graph = deadlocks == null ? null : new LockGraph(sites, predictor, false);
+    tracker =
+        new ScheduleTracker(
+            sites,
+            predictor,
+            graph,
+            false,
+            (record, repeat) -> Objects.requireNonNull(deadlocks).accept(record));
+    detector = new PredictingDetector(tracker, races != null);
+    replay =
+        new Replay(
+            detector,
+            names,
+            warning -> {
+              if (races != null && warning.witness() != null) {
+                races.accept(warning);
+              }
+            });
+  }
+
+  /**
+   * Returns the sites of a trace. A place that has only a number appears as a file of that name.
+   */
+  public static SiteTable sitesOf(Names names) {
+    Map<Integer, Site> sites = new HashMap<>();
+    return number ->
+        number == 0
+            ? null
+            : sites.computeIfAbsent(
+                number,
+                absent -> {
+                  Names.SiteName name = names.site(number);
+                  return name.isNumbered()
+                      ? new Site(
+                          "trace",
+                          "location",
+                          Integer.toString(name.line()),
+                          -1,
+                          -1,
+                          null,
+                          null,
+                          null,
+                          null,
+                          false)
+                      : name.site();
+                });
+  }
+
+  @Override
+  public void detail(boolean forPrediction) {
+    hasLockCalls = true;
+    complete = forPrediction;
+  }
+
+  @Override
+  public void accept(Event event) {
+    if (!started && !complete) {
+      predictor.distrust();
+    }
+    started = true;
+    replay.accept(event);
+  }
+
+  @Override
+  public void lockCall(int thread, int site, boolean tries) {
+    detector.lockCall(replay.thread(thread), site, tries);
+  }
+
+  @Override
+  public void unobserved(int thread, int effect) {
+    detector.unobserved(replay.thread(thread), effect);
+  }
+
+  /** Returns sentences about what the trace lacks, and about history that was dropped. */
+  public List<String> limitations() {
+    List<String> sentences = new ArrayList<>(complete ? tracker.losses() : List.of());
+    if (!complete) {
+      sentences.add(
+          "the trace lacks pruned accesses and unobserved code, so no race is predicted and no deadlock is proved. Record it with --predict.");
+      tracker.losses().stream().filter(loss -> loss.startsWith("deadlock")).forEach(sentences::add);
+    }
+    if (!hasLockCalls && tracker.graph() != null) {
+      sentences.add(
+          "the trace does not distinguish tryLock from lock, so a cycle may be harmless. Record it with --deadlocks.");
+    }
+    return sentences;
+  }
+}
