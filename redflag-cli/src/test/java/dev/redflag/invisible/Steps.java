@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Orders the threads of a test program. The agent neither instruments nor sees this package. */
+@SuppressWarnings("ThreadPriorityCheck") // a spin loop yields, because there may be just one core
 public final class Steps {
   private static volatile int reached;
 

@@ -30,6 +30,8 @@ class SchedulesCorpusIT {
   @ParameterizedTest
   @MethodSource("jdks")
   void noRaceFreeProgramGetsAPredictionOrAProvedDeadlock(Jdk jdk) throws IOException {
+    List<String> uncompiled =
+        Corpus.newerPrograms().stream().map(CorpusProgram::mainClass).toList();
     List<CorpusProgram> programs =
         Corpus.programs().stream()
             .filter(
@@ -37,7 +39,7 @@ class SchedulesCorpusIT {
                     !p.races()
                         && p.runsOn(jdk)
                         && !p.alone()
-                        && !Corpus.newerPrograms().contains(p))
+                        && !uncompiled.contains(p.mainClass()))
             .filter(p -> !Corpus.knownGaps().containsKey(p.toString()))
             .toList();
     Path json = directory.resolve("findings.json");

@@ -53,7 +53,7 @@ final class DeadlockWatchdog implements Runnable {
       try {
         poll();
       } catch (OutOfMemoryError e) {
-        continue; // the program's problem, which may pass
+        // This is the program's problem, and it may pass.
       } catch (RuntimeException | LinkageError e) {
         Faults.caught("the deadlock watchdog", e);
       }
