@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -85,6 +86,7 @@ class AgentIT {
 
   /** A thread that is stopped or interrupted within a hook leaves the runtime as it should be. */
   @Test
+  @Tag("full")
   void goesOnWhereThreadsAreStopped() throws IOException {
     assumeThat(jdk.feature()).as("Thread.stop works").isLessThan(20);
     Path json = folder.resolve("stopped.json");
@@ -110,6 +112,7 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(
       strings = {"-XX:-TieredCompilation", "-XX:CompileCommand=quiet", "-Djava.io.tmpdir=absent"})
+  @Tag("full")
   void theCompilersMayGoWithoutDirectives(String flag) {
     Outcome outcome = watched("verbose").option(flag).run("programs.Directives");
     assertThat(outcome.stdout()).contains("Directive").doesNotContain("redflag");
@@ -127,6 +130,7 @@ class AgentIT {
   }
 
   @Test
+  @Tag("full")
   void goesOnWhereMemoryIsOut() throws IOException {
     Path json = folder.resolve("corners.json");
     Outcome plain = small(plain()).run("programs.Corners", "memory");
@@ -140,6 +144,7 @@ class AgentIT {
   }
 
   @Test
+  @Tag("full")
   void noRaceIsReportedOnceAnOrderIsLost() {
     Outcome outcome =
         watched().option("-XX:+UseG1GC").option("-Xmx32m").run("programs.DiesOfMemory");
@@ -186,6 +191,7 @@ class AgentIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"return", "exit", "exitInThread", "throw"})
+  @Tag("full")
   void theFileIsWholeHoweverTheProgramEnds(String end) throws IOException {
     Path json = folder.resolve("new/%p.json");
     Outcome outcome = watched("json=" + json).run("programs.Racy", end);
@@ -307,6 +313,7 @@ class AgentIT {
    * the race. After a race without its earlier stack, all sites of the variable keep theirs.
    */
   @Test
+  @Tag("full")
   void earlierStacksAreKeptWhereTheyAreAskedFor() {
     Path json = folder.resolve("passes.json");
     assertThat(earlierFrames("json=" + json))
@@ -417,6 +424,7 @@ class AgentIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("full")
   void worksBesideAnAgentThatAddsMembers(boolean first) {
     String other = "-javaagent:" + System.getProperty("jacoco") + "=output=none";
     ForkedJvm both =
@@ -429,6 +437,7 @@ class AgentIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"Serial", "Parallel", "G1", "Z", "Shenandoah"})
+  @Tag("full")
   void everyCollectorLeavesTheVerdictsAsTheyAre(String name) {
     String collector = "-XX:+Use" + name + "GC";
     assumeThat(plain().option(collector).run("programs.Quiet").status())
@@ -465,6 +474,7 @@ class AgentIT {
   }
 
   @Test
+  @Tag("full")
   void theFlightRecorderHasAnEventAFinding() throws IOException {
     Path recording = folder.resolve("run.jfr");
     Path loaded = folder.resolve("loaded.txt");
@@ -487,6 +497,7 @@ class AgentIT {
   }
 
   @Test
+  @Tag("full")
   void findingsAreToldOverJmxWhereThatIsAskedFor() throws IOException {
     assertThat(watched("mbean").run("programs.Managed").stdout())
         .isEqualTo(
@@ -507,6 +518,7 @@ class AgentIT {
   }
 
   @Test
+  @Tag("full")
   void anOsgiBundleSeesTheHooks() {
     Outcome outcome =
         plain()

@@ -85,6 +85,8 @@ class LayersTest {
       classes()
           .that()
           .resideInAPackage("java.redflag..")
+          .and()
+          .doNotHaveSimpleName("package-info")
           .should()
           .haveSimpleName("Hook")
           .orShould()

@@ -26,6 +26,7 @@ import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -35,6 +36,7 @@ import org.springframework.boot.loader.launch.JarLauncher;
 /** Programs in the forms in which they are shipped, and classes that go again. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class PackagingIT {
   private static final String CLASS = "programs/Packed.class";
 

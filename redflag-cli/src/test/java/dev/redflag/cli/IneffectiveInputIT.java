@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.tree.ClassNode;
 
 /** Options and rules that have no effect are reported, and a run that checked nothing fails. */
+@Tag("full")
 class IneffectiveInputIT {
   private static final String JAVA = Jdk.running().java().toString();
   private static final Path PROGRAMS = Path.of("target/test-classes").toAbsolutePath();

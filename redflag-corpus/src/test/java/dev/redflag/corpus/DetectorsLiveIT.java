@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What sets the detectors apart, in live runs of {@code programs.Compared}. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class DetectorsLiveIT {
   private static final Path PROGRAMS = Path.of("target/test-classes");
 

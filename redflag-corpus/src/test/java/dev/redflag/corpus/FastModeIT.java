@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fast mode finds the corpus's races, and reports nothing that is not a race when sites retire. */
+@Tag("full")
 class FastModeIT {
   private static final int RANDOM_PROGRAMS = Integer.getInteger("redflag.programs", 40);
 
@@ -71,14 +72,12 @@ class FastModeIT {
 
   @ParameterizedTest
   @MethodSource("jdks")
-  @Tag("full")
   void raceFreeProgramsStaySilentWhileSitesRetireAndAreRearmed(Jdk jdk) {
     List<CorpusProgram> raceFree = programs(jdk).stream().filter(p -> !p.races()).toList();
     assertThat(complaints(jdk, raceFree, "retireAfter=2,budget=100%")).isEmpty();
   }
 
   @Test
-  @Tag("full")
   void onRandomProgramsTheOracleAllowsEveryFinding() throws IOException {
     Path classes = RandomProgram.compile(directory, 0, RANDOM_PROGRAMS);
     Path recording = directory.resolve("trace");

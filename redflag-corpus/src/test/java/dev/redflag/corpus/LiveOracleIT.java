@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lines races, and of each location that races a pair was reported. A replay of the recording has
  * the same findings.
  */
+@Tag("full")
 class LiveOracleIT {
   /** In a trace an object is another one when its finalizer runs: it was dead in between. */
   private static final String FINALIZER = ".finalize(";

@@ -47,6 +47,7 @@ class MavenPluginIT {
   }
 
   @Test
+  @Tag("full")
   void aTaskOnASharedPoolBelongsToItsTestAlsoInParallel() throws Exception {
     Sample sample = Maven.withPlugin("parallel");
     Maven.run(sample, "test").failed();
@@ -57,6 +58,7 @@ class MavenPluginIT {
   }
 
   @Test
+  @Tag("full")
   void sharedObjectsAreTheProjectsAndAreNamedByTheirFields() throws Exception {
     Sample sample = Maven.withPlugin("objects");
     String log = Maven.run(sample, "verify", "-Dredflag.failTests=false").failed();

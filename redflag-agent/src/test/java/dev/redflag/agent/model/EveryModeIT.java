@@ -14,11 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs behave as they do without the agent, whichever detector runs. */
+@Tag("full")
 class EveryModeIT {
   private static final List<String> PROGRAMS =
       List.of("programs.Traces", "programs.Hidden", "programs.model.Proxies", "programs.Behaviour");

@@ -89,7 +89,7 @@ public final class ScheduleHooks {
     if (t.inRuntime) {
       return;
     }
-    t.inRuntime = true;
+    boolean outer = t.enterRuntime();
     try {
       if (parties == 0) {
         LISTENER.pass(t);
@@ -99,7 +99,7 @@ public final class ScheduleHooks {
     } catch (Throwable error) {
       Faults.caught("a steering point", error);
     } finally {
-      t.inRuntime = false;
+      t.inRuntime = outer;
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.redflag.testkit.jvm.Waiting;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The detector racechaser in JVMs of its own. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class ChaseIT {
   private static final String WRITE = "programs.Chased.write(Chased.java)@1";
   private static final String READ = "programs.Chased.read(Chased.java)@0";
