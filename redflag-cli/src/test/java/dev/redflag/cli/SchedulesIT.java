@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
+import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.ForkedJvm;
@@ -219,7 +220,8 @@ class SchedulesIT {
             "exit status 1 instead of 0, uncaught java.lang.IllegalStateException",
             "the threads hang",
             "2 of 3 findings confirmed");
-    assertThat(grades(findings("found.json")))
+    // JSON lists races and deadlocks separately, so they are ranked together again.
+    assertThat(grades(Findings.merge(findings("found.json"))))
         .containsExactlyInAnyOrder("limit PROVED", "nest PROVED", "handedOver SUSPECTED")
         .endsWith("handedOver SUSPECTED");
   }
