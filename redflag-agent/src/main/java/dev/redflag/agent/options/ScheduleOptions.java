@@ -23,6 +23,8 @@ public record ScheduleOptions(boolean predict, boolean deadlocks, boolean atomic
       Set.of(
           Optimization.LOCAL_OBJECTS,
           Optimization.LOCAL_ITERATORS,
+          Optimization.ARRAY_FIELDS,
+          Optimization.CALLS_IN_PLACE,
           Optimization.COMPILER_DIRECTIVES);
 
   static ScheduleOptions of(Map<Option, String> texts) throws OptionException {

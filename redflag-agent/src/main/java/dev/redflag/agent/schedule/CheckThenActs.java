@@ -23,12 +23,10 @@ import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.Attribution;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +49,10 @@ final class CheckThenActs {
   private final ContainerCalls calls;
   private final ContainerHistory.Table histories = new ContainerHistory.Table();
   private final Set<List<Object>> reported = ConcurrentHashMap.newKeySet();
-  private final Map<Integer, CallState> states = new ConcurrentHashMap<>();
+
+  /** By the number of the call. Replaced when it grows. */
+  private volatile @Nullable CallState[] states = new CallState[0];
+
   private final LongAdder droppedKeys = new LongAdder();
 
   /** A thread's latest checks, indexed by the low bits of their numbers. */
@@ -81,7 +82,7 @@ final class CheckThenActs {
   /** Records a call that the current thread is about to make. */
   void record(ThreadState t, Object container, @Nullable Object key, int number) {
     ContainerCall call = calls.get(number);
-    CallState state = states.computeIfAbsent(number, absent -> new CallState());
+    CallState state = stateOf(number);
     ContainerHistory history = histories.find(container);
     if (!call.isCheck() && (history == null || !history.checked)) {
       if (state.early >= EARLY_UPDATES) {
@@ -103,6 +104,21 @@ final class CheckThenActs {
     }
   }
 
+  private CallState stateOf(int number) {
+    @Nullable CallState[] known = states;
+    CallState state = number < known.length ? known[number] : null;
+    return state != null ? state : createState(number);
+  }
+
+  private synchronized CallState createState(int number) {
+    if (number >= states.length) {
+      states = Arrays.copyOf(states, 2 * (number + 1));
+    }
+    CallState state = Objects.requireNonNullElseGet(states[number], CallState::new);
+    states[number] = state;
+    return state;
+  }
+
   private static CallChain stackOf(ThreadState t, CallState state) {
     TestCase test = t.history.work == null ? null : t.history.work.test();
     CallChain stack = state.stack;
@@ -120,12 +136,17 @@ final class CheckThenActs {
   }
 
   private static SyncObject[] exclusiveLocks(ThreadState t) {
-    return t.locks.size() == 0
-        ? NO_LOCKS
-        : IntStream.range(0, t.locks.size())
-            .filter(i -> !t.locks.isShared(i))
-            .mapToObj(t.locks::lock)
-            .toArray(SyncObject[]::new);
+    if (t.locks.size() == 0) {
+      return NO_LOCKS;
+    }
+    SyncObject[] locks = new SyncObject[t.locks.size()];
+    int count = 0;
+    for (int i = 0; i < locks.length; i++) {
+      if (!t.locks.isShared(i)) {
+        locks[count++] = t.locks.lock(i);
+      }
+    }
+    return count == locks.length ? locks : Arrays.copyOf(locks, count);
   }
 
   private void execute(

@@ -14,7 +14,6 @@ import dev.redflag.detectors.predict.SiteTable;
 import dev.redflag.detectors.schedule.LockOrderDetector;
 import dev.redflag.detectors.schedule.PredictingDetector;
 import dev.redflag.detectors.schedule.ScheduleTracker;
-import dev.redflag.detectors.state.AccessHistory;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.config.SteeringPoint;
@@ -51,14 +50,12 @@ public final class ScheduleAnalyses implements CallListener {
   private final List<SteeringPoint> steering;
   private volatile @Nullable UnobservedCode unobserved;
 
-  private final ClassValue<Integer> visibilities =
-      new ClassValue<>() {
-        @Override
-        protected Integer computeValue(Class<?> type) {
-          UnobservedCode code = unobserved;
-          return code == null ? Unobserved.COMMUNICATES : code.visibility(type);
-        }
-      };
+  private final Visibilities visibilities =
+      new Visibilities(
+          type -> {
+            UnobservedCode code = unobserved;
+            return code == null ? Unobserved.COMMUNICATES : code.visibility(type);
+          });
 
   private ScheduleAnalyses(Options all) throws IOException {
     options = all.schedule();
@@ -66,7 +63,7 @@ public final class ScheduleAnalyses implements CallListener {
         Math.min(MAX_SECTIONS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_SECTION);
     Predictor predictor =
         options.predict()
-            ? new Predictor((int) sections, ACCESSES_PER_VARIABLE, SiteTable.LIVE)
+            ? new Predictor((int) sections, ACCESSES_PER_VARIABLE, false, SiteTable.LIVE)
             : null;
     LockGraph graph = options.deadlocks() ? new LockGraph(SiteTable.LIVE, predictor, false) : null;
     tracker =
@@ -93,18 +90,14 @@ public final class ScheduleAnalyses implements CallListener {
       return null;
     }
     return options.predict()
-        ? new PredictingDetector(tracker, true)
+        ? new PredictingDetector(tracker, true, false)
         : new LockOrderDetector(tracker);
   }
 
   /** Returns the packages whose classes must be initialized before the first hook runs. */
   public static List<String> runtimePackages() {
     return Stream.of(
-            Predictor.class,
-            LockGraph.class,
-            ScheduleTracker.class,
-            FastTrackDetector.class,
-            AccessHistory.class)
+            Predictor.class, LockGraph.class, ScheduleTracker.class, FastTrackDetector.class)
         .map(RuntimeClasses::packageOf)
         .toList();
   }
@@ -117,6 +110,7 @@ public final class ScheduleAnalyses implements CallListener {
   public void start(
       Scope scope, FieldFilter fields, Coverage coverage, Instrumentation instrumentation) {
     unobserved = options.predict() ? new UnobservedCode(scope, fields) : null;
+    visibilities.get(Object.class); // loads the classes that a hook needs
     Predictor predictor = tracker == null ? null : tracker.predictor();
     ScheduleWeaver weaver =
         new ScheduleWeaver(
@@ -153,6 +147,11 @@ public final class ScheduleAnalyses implements CallListener {
               + Plural.of(atomicity.droppedKeys(), "older key")
               + " to bound its memory. Findings on them may be missing.");
     }
+  }
+
+  @Override
+  public int cachedVisibility(Class<?> receiver) {
+    return visibilities.find(receiver);
   }
 
   @Override

@@ -1,67 +1,117 @@
 package dev.redflag.detectors.predict;
 
-import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.thread.ThreadState;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An access that a later one may race with. It also stands for the earlier accesses at its site
- * that depend on the same events. Guarded by the lock of its variable.
+ * An access that a later one may race with, and the head of a variable's history: a list that runs
+ * from the newest access to the oldest.
+ *
+ * <p>A list is immutable and does not name its variable. Variables that were accessed alike, such
+ * as the elements of an array, therefore share one list.
  */
 @NullMarked
 public final class PastAccess {
-  final Timeline thread;
-  final boolean write;
-  final VectorClock others;
-  int index;
-  int hardTime;
-  long word;
-  Section[] held;
+  final Span span;
 
-  /** The threads with small ids, and the latest other one, that can never race with this access. */
-  private long excluded;
+  /** The epoch and site. */
+  public final long word;
+
+  public final boolean write;
+
+  /** At most the position of the access in its thread. */
+  final int index;
+
+  final @Nullable PastAccess older;
+
+  /** The newest write in {@link #older}. */
+  final @Nullable PastAccess olderWrite;
+
+  /** How many more accesses can be added before the list is shortened. */
+  final int room;
+
+  /**
+   * The threads with small ids, and the latest other one, that can never race with this access.
+   * Updated without a lock: a lost update costs one more search.
+   */
+  private int excluded;
 
   private int lastExcluded = -1;
 
-  @Nullable PastAccess older;
-
-  PastAccess(Timeline thread, boolean write, long word) {
-    this.thread = thread;
+  PastAccess(Span span, long word, boolean write, int index, @Nullable PastAccess older, int room) {
+    this.span = span;
+    this.word = word;
     this.write = write;
-    this.others = thread.others;
-    this.held = thread.held;
-    moveToPresent(word);
+    this.index = index;
+    this.older = older;
+    this.olderWrite = lastWrite(older);
+    this.room = room;
   }
 
-  void moveToPresent(long newWord) {
-    index = thread.index;
-    hardTime = thread.hardOrder.stamp();
-    word = newWord;
-    held = thread.held;
-    excluded = 0;
-    lastExcluded = -1;
+  /** Returns this access in front of another list. */
+  PastAccess before(@Nullable PastAccess list, int newRoom) {
+    PastAccess copy = new PastAccess(span, word, write, index, list, newRoom);
+    copy.excluded = excluded;
+    copy.lastExcluded = lastExcluded;
+    return copy;
+  }
+
+  static @Nullable PastAccess lastWrite(@Nullable PastAccess history) {
+    return (history == null || history.write) ? history : history.olderWrite;
+  }
+
+  /** Returns whether a thread made this access in its current span and epoch. */
+  boolean isCurrent(Timeline thread, long epoch) {
+    return span == thread.span && Epoch.same(word, epoch);
+  }
+
+  /** Returns whether another access by a thread would add nothing to this history. */
+  public boolean covers(Timeline thread, long epoch, boolean writes) {
+    if (writes) {
+      return write && isCurrent(thread, epoch);
+    }
+    for (PastAccess access = this; access != null; access = access.older) {
+      if (access.isCurrent(thread, epoch)) {
+        return true;
+      }
+      if (access.write) {
+        break;
+      }
+    }
+    return false;
+  }
+
+  /** Returns an access of this history that races with a thread's in the observed schedule. */
+  public @Nullable PastAccess findUnordered(ThreadState t, boolean writes) {
+    for (PastAccess access = lastWrite(this); access != null; access = access.olderWrite) {
+      if (!t.knows(access.word)) {
+        return access;
+      }
+    }
+    for (PastAccess access = this; writes && access != null; access = access.older) {
+      if (!t.knows(access.word)) {
+        return access;
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether no schedule can move this access after a thread's latest event. */
+  boolean isHardBefore(Timeline thread) {
+    return span.thread == thread || span.hardTime <= thread.hardOrder.clock().get(span.thread.id);
   }
 
   void exclude(Timeline other) {
-    if (other.id < Long.SIZE) {
-      excluded |= 1L << other.id;
+    if (other.id < Integer.SIZE) {
+      excluded |= 1 << other.id;
     } else {
       lastExcluded = other.id;
     }
   }
 
   boolean excludes(Timeline other) {
-    return other.id < Long.SIZE ? ((excluded >>> other.id) & 1) != 0 : lastExcluded == other.id;
-  }
-
-  boolean sharesLockWith(Timeline other) {
-    for (Section mine : held) {
-      for (Section theirs : other.held) {
-        if (mine.lock == theirs.lock) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return other.id < Integer.SIZE ? ((excluded >>> other.id) & 1) != 0 : lastExcluded == other.id;
   }
 }

@@ -1,6 +1,5 @@
 package dev.redflag.detectors.predict;
 
-import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Unobserved;
 import dev.redflag.runtime.thread.ThreadState;
@@ -12,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  * Finds the races and deadlocks of schedules that leave critical sections out, but never swap two
  * of one lock, and in which every read sees the same write as in the observed run.
  *
- * <p>Each method is called by the thread whose timeline it is given. The caller locks the variable
- * of an access. The work per event is bounded by the sizes of the histories.
+ * <p>Each method is called by the thread whose timeline it is given. The work per event is bounded
+ * by the sizes of the histories.
  */
 @NullMarked
 public final class Predictor {
   private static final String[] NO_WITNESS = {};
 
   private final SectionWindow window;
-  private final int accessesPerVariable;
+  private final Histories histories;
   private final SiteTable sites;
 
   /** Stands for all memory that unobserved code may share. */
@@ -29,19 +28,23 @@ public final class Predictor {
   /** False once an event may have been lost. No witness is produced after that. */
   private volatile boolean complete = true;
 
-  /** Updated without a lock, so that it may be too low. */
-  private long droppedAccesses;
-
   /**
    * Creates a predictor.
    *
    * @param sections how many finished critical sections can be reordered
    * @param accessesPerVariable how many earlier accesses are kept per variable
+   * @param exact whether each access is recorded. Otherwise the accesses of a {@link Span} share
+   *     their records, which is much faster, still sound, and may miss a witness.
    */
-  public Predictor(int sections, int accessesPerVariable, SiteTable sites) {
+  public Predictor(int sections, int accessesPerVariable, boolean exact, SiteTable sites) {
     this.window = new SectionWindow(sections);
-    this.accessesPerVariable = accessesPerVariable;
+    this.histories = new Histories(accessesPerVariable, exact);
     this.sites = sites;
+  }
+
+  /** Lets the accesses of a span share their records from now on. For single-threaded callers. */
+  public void stopBeingExact() {
+    histories.exact = false;
   }
 
   /** Declares that events are missing, so that no further witness can be trusted. */
@@ -62,8 +65,19 @@ public final class Predictor {
     }
   }
 
+  private void closeSpan(Timeline thread) {
+    thread.dependOn(thread.racingWrites.clock());
+    Span span = thread.span;
+    if (span != null) {
+      tick(thread); // whoever knows this index then knows all that the span depends on
+      span.close();
+      thread.span = null;
+    }
+  }
+
   /** Records the sending end of a hard edge. */
   public void send(Timeline thread, Edge edge) {
+    closeSpan(thread);
     tick(thread);
     edge.publish(thread.past());
   }
@@ -81,12 +95,14 @@ public final class Predictor {
 
   /** Records a lock request, and returns its event. */
   public Point request(Timeline thread) {
+    closeSpan(thread);
     tick(thread);
     return new Point(thread.id, thread.index, thread.others);
   }
 
   /** Records an acquire. A shared section keeps its place among the others of its lock. */
   public void acquire(Timeline thread, LockHistory lock, boolean shared, int site) {
+    closeSpan(thread);
     receive(thread, shared ? lock.releases : lock.fixedReleases);
     Section section = new Section(thread, lock, shared, site, thread.index);
     section.opaque = shared;
@@ -104,6 +120,7 @@ public final class Predictor {
 
   /** Records a release. If the thread does not hold the lock, the release is a hard edge. */
   public void release(Timeline thread, LockHistory lock, boolean shared) {
+    closeSpan(thread);
     tick(thread);
     VectorClock past = thread.past();
     lock.releases.publish(past);
@@ -158,62 +175,36 @@ public final class Predictor {
       }
     }
     if (hasNews) {
-      send(thread, unobserved);
+      tick(thread);
+      unobserved.publish(thread.past());
       thread.lastUnobserved = thread.index;
     }
   }
 
   /**
-   * Records an access, and returns the best earlier access that it may race with.
+   * Starts an access, and returns the best earlier access that it may race with. The caller must
+   * then {@link #record} it.
    *
-   * @param reads whether the access depends on the last write; a write can do so too
-   * @param word the epoch and site of the access
    * @param observed if not null, only accesses that happened before this thread's present count
    */
-  public @Nullable Prediction access(
+  public @Nullable Prediction findRace(
       Timeline thread,
-      VariableHistory variable,
-      boolean reads,
-      boolean write,
-      long word,
-      @Nullable ThreadState observed) {
-    tick(thread);
-    Prediction found = findRace(thread, variable, write, Epoch.site(word), observed);
-    if (reads && write) {
-      variable.readLastWrite(thread);
-    }
-    // A read is recorded without its own dependency: it need not see that write in order to race.
-    if (variable.add(thread, write, word, accessesPerVariable)) {
-      droppedAccesses++;
-    }
-    if (!write) {
-      variable.readLastWrite(thread);
-    }
-    return found;
-  }
-
-  /** Records a read that only makes the thread depend on the last write. */
-  public void validatedRead(Timeline thread, VariableHistory variable) {
-    tick(thread);
-    variable.readLastWrite(thread);
-  }
-
-  private @Nullable Prediction findRace(
-      Timeline thread,
-      VariableHistory variable,
+      @Nullable PastAccess history,
       boolean write,
       int site,
       @Nullable ThreadState observed) {
+    tick(thread);
+    thread.dependOn(thread.racingWrites.clock());
     Prediction suspected = null;
-    for (PastAccess earlier = variable.newest; earlier != null; earlier = earlier.older) {
-      if (earlier.thread == thread
-          || !(write || earlier.write)
-          || earlier.excludes(thread)
+    for (PastAccess earlier = write ? history : PastAccess.lastWrite(history);
+        earlier != null;
+        earlier = write ? earlier.older : earlier.olderWrite) {
+      if (earlier.excludes(thread)
+          || earlier.isHardBefore(thread)
           || (observed != null && !observed.knows(earlier.word))) {
         continue;
       }
-      if (earlier.hardTime > thread.hardOrder.clock().get(earlier.thread.id)
-          && !earlier.sharesLockWith(thread)) {
+      if (!earlier.span.sharesLockWith(thread)) {
         String[] witness = witness(earlier, thread, write, site);
         if (witness.length > 0) {
           return new Prediction(earlier.word, earlier.write, witness);
@@ -227,12 +218,68 @@ public final class Predictor {
     return suspected;
   }
 
+  /**
+   * Records the access that {@link #findRace} has started, and returns the variable's new history.
+   *
+   * @param reads whether the access depends on the last write; a write can do so too
+   * @param word the epoch and site of the access
+   * @param observed if not null, the history keeps what this thread is not ordered after
+   */
+  public PastAccess record(
+      Timeline thread,
+      @Nullable PastAccess history,
+      boolean reads,
+      boolean write,
+      long word,
+      @Nullable ThreadState observed) {
+    if (reads && write) {
+      readFrom(thread, history);
+    }
+    // A read is recorded without its own dependency: it need not see that write in order to race.
+    PastAccess added = histories.add(history, thread, write, word, observed);
+    if (histories.exact) {
+      closeSpan(thread);
+    }
+    if (!write) {
+      readFrom(thread, history);
+    }
+    return added;
+  }
+
+  /**
+   * Declares that the write that {@link #findRace} has started races with accesses of a history.
+   * Their hooks may have run in another order than the accesses. So a racing read may have seen
+   * this write, and a later read may see a racing write instead of this one.
+   */
+  public void blurOrder(Timeline thread, PastAccess history, ThreadState observed) {
+    readFrom(thread, history);
+    for (PastAccess access = history; access != null; access = access.older) {
+      if (!access.write && !observed.knows(access.word)) {
+        access.span.thread.racingWrites.publish(thread.past());
+      }
+    }
+  }
+
+  /** Makes a thread depend on the last write of a history. */
+  @SuppressWarnings("ReferenceEquality") // a clock is replaced only when it grows
+  public void readFrom(Timeline thread, @Nullable PastAccess history) {
+    PastAccess write = PastAccess.lastWrite(history);
+    if (write != null && write.span.thread != thread) {
+      VectorClock extended = write.span.addTo(thread.others);
+      if (extended != thread.others) {
+        closeSpan(thread);
+        thread.others = extended;
+        tick(thread);
+      }
+    }
+  }
+
   private String[] witness(PastAccess earlier, Timeline thread, boolean write, int site) {
-    if (!complete || earlier.index <= thread.others.get(earlier.thread.id)) {
+    if (!complete || earlier.index <= thread.others.get(earlier.span.thread.id)) {
       return NO_WITNESS;
     }
     Point[] accesses = {
-      new Point(earlier.thread.id, earlier.index, earlier.others),
+      new Point(earlier.span.thread.id, earlier.index, earlier.span.dependencies()),
       new Point(thread.id, thread.index, thread.others)
     };
     window.lock();
@@ -261,7 +308,7 @@ public final class Predictor {
 
   /** Returns how many accesses left the history of their variable. */
   public long droppedAccesses() {
-    return droppedAccesses;
+    return histories.dropped;
   }
 
   /** Returns how many critical sections became too old to be reordered. */

@@ -24,7 +24,7 @@ final class RaceWitness {
       SiteTable sites) {
     String first =
         "Thread \""
-            + earlier.thread.name
+            + earlier.span.thread.name
             + "\" runs and pauses before its "
             + kind(earlier.write)
             + sites.at(Epoch.site(earlier.word))
@@ -36,8 +36,8 @@ final class RaceWitness {
             + kind(write)
             + sites.at(site)
             + ". Both accesses are now ready to run.";
-    List<Section> sections = earlier.thread.sections;
-    int from = Math.max(0, earlier.thread.lastSectionAt(earlier.index));
+    List<Section> sections = earlier.span.thread.sections;
+    int from = Math.max(0, earlier.span.thread.lastSectionAt(earlier.index));
     for (int i = from; i < Math.min(sections.size(), from + SEARCHED); i++) {
       Section skipped = sections.get(i);
       Section taken =
@@ -50,7 +50,7 @@ final class RaceWitness {
                 + skipped.lock.sync.name()
                 + sites.at(taken.site)
                 + ". In the observed run, \""
-                + earlier.thread.name
+                + earlier.span.thread.name
                 + "\" took it first"
                 + sites.at(skipped.site)
                 + ", but nothing depends on that.";

@@ -27,6 +27,12 @@ public final class Timeline {
   /** The open sections. The array is replaced, never changed. */
   Section[] held = Section.NONE;
 
+  /** The open span; null if the thread has made no access since the last one ended. */
+  @Nullable Span span;
+
+  /** The writes that raced with the thread's reads, which may have seen them. Thread-safe. */
+  final Edge racingWrites = new Edge();
+
   /** The index of the latest acquire. */
   int lastAcquire;
 
@@ -50,8 +56,20 @@ public final class Timeline {
     return others.with(id, index);
   }
 
+  Span openSpan() {
+    Span open = span;
+    if (open == null) {
+      open = new Span(this);
+      span = open;
+    }
+    return open;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // only saves a call
   void dependOn(VectorClock events) {
-    others = others.join(events);
+    if (events != VectorClock.EMPTY && events != others) {
+      others = others.join(events);
+    }
   }
 
   /** Returns the position in {@link #sections} of the last one acquired up to an index, or -1. */

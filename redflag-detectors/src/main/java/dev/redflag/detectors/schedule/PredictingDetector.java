@@ -1,49 +1,50 @@
 package dev.redflag.detectors.schedule;
 
+import dev.redflag.detectors.predict.PastAccess;
 import dev.redflag.detectors.predict.Prediction;
 import dev.redflag.detectors.predict.Predictor;
 import dev.redflag.detectors.predict.Timeline;
-import dev.redflag.detectors.predict.VariableHistory;
-import dev.redflag.detectors.state.AccessHistory;
-import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.detector.Loggers;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
+import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the happens-before races of a run as DJIT+ does, and also the accesses that only locks
- * ordered. It needs every access, and must be notified of all unobserved code.
+ * Reports the happens-before races of a run, and also the accesses that only locks ordered. It
+ * needs every access, and must be notified of all unobserved code.
+ *
+ * <p>The shadow of a variable is its immutable history, which an access replaces by
+ * compare-and-set.
  */
 @NullMarked
 public final class PredictingDetector extends HappensBeforeDetector {
   private final ScheduleTracker tracker;
   private final Predictor predictor;
   private final boolean reportsPredictions;
-
-  private static final class Variable extends AccessHistory {
-    final VariableHistory history = new VariableHistory();
-
-    static Variable of(Object base, long slot) {
-      VarState known = find(base, slot);
-      return (Variable) (known != null ? known : install(base, slot, new Variable()));
-    }
-  }
+  private final boolean exactOrder;
 
   /**
    * Creates the detector.
    *
    * @param tracker must have a predictor
    * @param reportsPredictions false if the predictor is only needed to prove deadlocks
+   * @param exactOrder whether racing accesses arrive in the order in which they took effect, which
+   *     the hooks of a JVM cannot promise
    */
-  public PredictingDetector(ScheduleTracker tracker, boolean reportsPredictions) {
+  public PredictingDetector(
+      ScheduleTracker tracker, boolean reportsPredictions, boolean exactOrder) {
     Predictor ofTracker = tracker.predictor();
     if (ofTracker == null) {
       throw new IllegalArgumentException("the tracker has no predictor");
@@ -51,6 +52,7 @@ public final class PredictingDetector extends HappensBeforeDetector {
     this.tracker = tracker;
     this.predictor = ofTracker;
     this.reportsPredictions = reportsPredictions;
+    this.exactOrder = exactOrder;
   }
 
   @Override
@@ -68,61 +70,97 @@ public final class PredictingDetector extends HappensBeforeDetector {
     return super.capabilities().withSignals(true);
   }
 
+  private static @Nullable PastAccess historyAt(Object base, long slot) {
+    return (PastAccess) Memory.U.getReferenceAcquire(base, Slot.writeOffset(slot));
+  }
+
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    if (t.holdsBack(base, slot, side, site)) {
-      return false;
-    }
-    Variable x = Variable.of(base, slot);
-    return predict(t, x, false, site, !x.reads.has(t) && x.read(t, site));
+    return !t.holdsBack(base, slot, side, site) && access(t, base, slot, false, site);
   }
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    Variable x = Variable.of(base, slot);
-    Timeline timeline = tracker.thread(t).timeline;
-    if (timeline != null) {
-      x.lock();
-      try {
-        predictor.validatedRead(timeline, x.history);
-      } finally {
-        x.unlock();
-      }
-    }
-    return x.checkRead(t);
+    PastAccess history = historyAt(base, slot);
+    predictor.readFrom(tracker.thread(t).timeline(), history);
+    PastAccess unordered = history == null ? null : history.findUnordered(t, false);
+    return unordered != null && t.prior.set(unordered.word, true);
   }
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    Variable x = Variable.of(base, slot);
-    return predict(t, x, true, site, !x.writes.has(t) && x.write(t, site));
+    return access(t, base, slot, true, site);
   }
 
   /** Returns whether the access races in this schedule or may race in another. */
-  private boolean predict(ThreadState t, Variable x, boolean write, int site, boolean races) {
-    Timeline timeline = tracker.thread(t).timeline;
-    if (timeline == null) {
-      return races;
-    }
-    if (ShadowRoom.isNoted()) {
-      predictor.distrust(); // some accesses had no shadow
-    }
-    Site place = write ? tracker.sites().site(site) : null;
-    boolean reads = place == null || ScheduleTracker.isCall(place); // a JDK method may do both
-    Prediction found;
-    x.lock();
+  private boolean access(ThreadState t, Object base, long slot, boolean write, int site) {
+    ScheduleThread thread = tracker.thread(t);
+    PastAccess history = historyAt(base, slot);
+    return (history == null || !history.covers(thread.timeline(), t.epoch, write))
+        && record(t, thread, base, slot, write, site);
+  }
+
+  @DontInline
+  private boolean record(
+      ThreadState t, ScheduleThread thread, Object base, long slot, boolean write, int site) {
+    long word = Epoch.at(t.epoch, site);
+    boolean races = false;
     try {
-      found = predictor.access(timeline, x.history, reads, write, Epoch.at(t.epoch, site), t);
+      PastAccess before;
+      PastAccess after;
+      do {
+        before = historyAt(base, slot);
+        after = thread.transitions().find(thread.timeline(), before, write, word);
+        if (after == null) {
+          races |= check(t, thread.timeline(), before, write, site);
+          after = extend(t, thread, before, write, word, !races);
+        }
+      } while (!Memory.U.compareAndSetReference(base, Slot.writeOffset(slot), before, after));
     } catch (RuntimeException | Error e) {
       predictor.distrust();
       throw e;
-    } finally {
-      x.unlock();
     }
-    if (races || found == null || !reportsPredictions || isNoise(found)) {
-      return races;
+    Stacks.remember(t, site);
+    return races;
+  }
+
+  /** Returns whether an access races with a history, and describes the race in {@code t.prior}. */
+  @DontInline
+  private boolean check(
+      ThreadState t, Timeline timeline, @Nullable PastAccess history, boolean write, int site) {
+    if (ShadowRoom.isNoted()) {
+      predictor.distrust(); // some accesses had no shadow
     }
-    return t.prior.predict(found.word(), found.write(), found.witness());
+    Prediction found = predictor.findRace(timeline, history, write, site, t);
+    PastAccess unordered = history == null ? null : history.findUnordered(t, write);
+    if (history != null && unordered != null) {
+      if (write && !exactOrder) {
+        predictor.blurOrder(timeline, history, t);
+      }
+      return t.prior.set(unordered.word, unordered.write);
+    }
+    return found != null
+        && reportsPredictions
+        && !isNoise(found)
+        && t.prior.predict(found.word(), found.write(), found.witness());
+  }
+
+  @DontInline
+  private PastAccess extend(
+      ThreadState t,
+      ScheduleThread thread,
+      @Nullable PastAccess history,
+      boolean write,
+      long word,
+      boolean raceFree) {
+    Site place = write ? tracker.sites().site(Epoch.site(word)) : null;
+    boolean reads = place == null || ScheduleTracker.isCall(place); // a JDK method may do both
+    t.epochUsed = true;
+    PastAccess extended = predictor.record(thread.timeline(), history, reads, write, word, t);
+    if (raceFree) {
+      thread.transitions().put(history, extended);
+    }
+    return extended;
   }
 
   /**

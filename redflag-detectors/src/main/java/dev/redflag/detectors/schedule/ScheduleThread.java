@@ -3,8 +3,10 @@ package dev.redflag.detectors.schedule;
 import dev.redflag.detectors.deadlock.LockingThread;
 import dev.redflag.detectors.predict.HardOrder;
 import dev.redflag.detectors.predict.Timeline;
+import dev.redflag.detectors.predict.TransitionCache;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,8 @@ public final class ScheduleThread {
 
   /** Null without prediction. */
   final @Nullable Timeline timeline;
+
+  private final @Nullable TransitionCache transitions;
 
   /** The site of the lock call that is under way, or 0. */
   int lockSite;
@@ -33,6 +37,17 @@ public final class ScheduleThread {
     this.hardOrder = hardOrder;
     this.locks = new LockingThread(hardOrder);
     this.timeline = timeline;
+    this.transitions = timeline == null ? null : new TransitionCache();
+  }
+
+  /** Returns the timeline of a thread in a run with prediction. */
+  Timeline timeline() {
+    return Objects.requireNonNull(timeline);
+  }
+
+  /** Returns the cache of a thread in a run with prediction. */
+  TransitionCache transitions() {
+    return Objects.requireNonNull(transitions);
   }
 
   /** Returns a number that changes whenever a thread takes a lock. */

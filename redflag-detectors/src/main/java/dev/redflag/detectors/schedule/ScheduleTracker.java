@@ -70,9 +70,10 @@ public final class ScheduleTracker {
   }
 
   ScheduleThread thread(ThreadState t) {
-    if (t.detectorState instanceof ScheduleThread known) {
-      return known;
-    }
+    return t.detectorState instanceof ScheduleThread known ? known : createThread(t);
+  }
+
+  private ScheduleThread createThread(ThreadState t) {
     HardOrder order = new HardOrder(ids);
     ScheduleThread created =
         new ScheduleThread(

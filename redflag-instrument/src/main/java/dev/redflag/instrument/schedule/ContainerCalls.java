@@ -3,6 +3,7 @@ package dev.redflag.instrument.schedule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ public final class ContainerCalls {
   }
 
   /** Weaves a method. This must precede all other changes of this pass. */
-  void weave(MethodCode code) throws AnalyzerException {
+  void weave(MethodCode code) {
     Map<Integer, MethodInsnNode> found = new LinkedHashMap<>();
     for (int i = 0; i < code.original.length; i++) {
       if (code.original[i] instanceof MethodInsnNode call
@@ -49,16 +50,18 @@ public final class ContainerCalls {
         found.put(i, call);
       }
     }
-    Set<AbstractInsnNode> checks =
-        found.values().stream()
-            .filter(
-                check ->
-                    found.values().stream()
-                        .anyMatch(act -> ContainerMethods.ruleOf(check, act) != null))
-            .collect(Collectors.toSet());
+    if (found.isEmpty()) {
+      return;
+    }
+    Set<AbstractInsnNode> checks = new HashSet<>();
+    for (MethodInsnNode check : found.values()) {
+      if (ContainerMethods.mayGuardAny(check, found.values())) {
+        checks.add(check);
+      }
+    }
     List<Integer> positions = List.copyOf(found.keySet());
     int first = reserve(positions.size());
-    CallDependence dependence = checks.isEmpty() ? null : new CallDependence(code, checks);
+    CallDependence dependence = checks.isEmpty() ? null : analyze(code, checks);
     List<List<ContainerCall.Guard>> guards =
         positions.stream()
             .map(
@@ -87,6 +90,14 @@ public final class ContainerCalls {
         set(first + k, call);
         code.passReceiver(insn, call.keyed(), "containerCall", first + k);
       }
+    }
+  }
+
+  private static CallDependence analyze(MethodCode code, Set<AbstractInsnNode> checks) {
+    try {
+      return new CallDependence(code, checks);
+    } catch (AnalyzerException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 

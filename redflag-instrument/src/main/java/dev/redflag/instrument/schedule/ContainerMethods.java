@@ -1,6 +1,9 @@
 package dev.redflag.instrument.schedule;
 
+import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -9,22 +12,45 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /** What the methods of thread-safe containers do, and which pairs of them form a check-then-act. */
 @NullMarked
 public final class ContainerMethods {
-  private static final Pattern OWNERS =
-      Pattern.compile(
+  private static final Names OWNERS =
+      new Names(
           "java/util/(Map|SortedMap|NavigableMap|Hashtable|Dictionary|Properties|Collection|Set|SortedSet|NavigableSet|List|Vector|Stack|Queue|Deque)"
               + "|java/util/concurrent/(Concurrent.*|CopyOnWrite.*|\\w*(Queue|Deque)|atomic/Atomic(Boolean|Integer|Long|Reference))");
 
-  private static final Pattern REMOVING =
-      Pattern.compile("remove.*|poll.*|take.*|pop|clear|drainTo|retainAll");
-  private static final Pattern STORING =
-      Pattern.compile("put|putIfAbsent|compute.*|merge|replace|add|addIfAbsent");
-  private static final Pattern ATOMIC_UPDATE =
-      Pattern.compile("set|lazySet|compareAnd.*|weakCompareAnd.*|getAnd.*|.*AndGet");
-  private static final Pattern TAKING =
-      Pattern.compile(
+  private static final Names REMOVING =
+      new Names("remove.*|poll.*|take.*|pop|clear|drainTo|retainAll");
+  private static final Names STORING =
+      new Names("put|putIfAbsent|compute.*|merge|replace|add|addIfAbsent");
+  private static final Names ATOMIC_UPDATE =
+      new Names("set|lazySet|compareAnd.*|weakCompareAnd.*|getAnd.*|.*AndGet");
+  private static final Names TAKING =
+      new Names(
           "remove|get|element|elementAt|(first|last)Element|(remove|get|poll)(First|Last)|poll|pop|take");
 
+  private static final Set<String> ATOMIC_READS = Set.of("get", "intValue", "longValue");
+  private static final Set<String> ATOMIC_WRITES = Set.of("set", "lazySet");
+  private static final Set<String> SIZE_CHECKS = Set.of("isEmpty", "empty", "size", "peek");
+
   private ContainerMethods() {}
+
+  /** The names that match a pattern. Each name is matched once. */
+  private static final class Names {
+    private final Pattern pattern;
+    private final Map<String, Boolean> known = new ConcurrentHashMap<>();
+
+    Names(String regex) {
+      pattern = Pattern.compile(regex);
+    }
+
+    boolean contains(String name) {
+      Boolean matches = known.get(name);
+      if (matches == null) {
+        matches = pattern.matcher(name).matches();
+        known.put(name, matches);
+      }
+      return matches;
+    }
+  }
 
   /** How a call changes its container. */
   public enum Effect {
@@ -63,7 +89,7 @@ public final class ContainerMethods {
   static boolean isContainerCall(MethodInsnNode call) {
     return MethodCode.isVirtual(call)
         && call.owner.startsWith("java/util/")
-        && OWNERS.matcher(call.owner).matches();
+        && OWNERS.contains(call.owner);
   }
 
   private static boolean isAtomic(MethodInsnNode call) {
@@ -77,20 +103,30 @@ public final class ContainerMethods {
 
   static Effect effectOf(MethodInsnNode call) {
     if (isAtomic(call)) {
-      return ATOMIC_UPDATE.matcher(call.name).matches() ? Effect.STORES : Effect.NONE;
+      return ATOMIC_UPDATE.contains(call.name) ? Effect.STORES : Effect.NONE;
     }
-    if (REMOVING.matcher(call.name).matches()) {
+    if (REMOVING.contains(call.name)) {
       return Effect.REMOVES;
     }
-    return (isKeyed(call) && STORING.matcher(call.name).matches()) ? Effect.STORES : Effect.NONE;
+    return (isKeyed(call) && STORING.contains(call.name)) ? Effect.STORES : Effect.NONE;
+  }
+
+  /** Returns whether a call forms a rule's pair with one of the given acts. */
+  static boolean mayGuardAny(MethodInsnNode check, Collection<MethodInsnNode> acts) {
+    for (MethodInsnNode act : acts) {
+      if (ruleOf(check, act) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the rule that two calls fall under, or null. */
   static @Nullable Rule ruleOf(MethodInsnNode check, MethodInsnNode act) {
     if (isAtomic(check) || isAtomic(act)) {
       return (check.owner.equals(act.owner)
-              && Set.of("get", "intValue", "longValue").contains(check.name)
-              && Set.of("set", "lazySet").contains(act.name))
+              && ATOMIC_READS.contains(check.name)
+              && ATOMIC_WRITES.contains(act.name))
           ? SET
           : null;
     }
@@ -98,15 +134,13 @@ public final class ContainerMethods {
       return null;
     }
     if (!isKeyed(check)) {
-      boolean applies =
-          Set.of("isEmpty", "empty", "size", "peek").contains(check.name)
-              && TAKING.matcher(act.name).matches();
+      boolean applies = SIZE_CHECKS.contains(check.name) && TAKING.contains(act.name);
       return !applies ? null : act.desc.startsWith("(I)") ? INDEX : TAKE;
     }
-    return switch (check.name + " " + act.name) {
-      case "containsKey put", "get put", "getOrDefault put" -> PUT;
-      case "containsKey get" -> GET;
-      case "contains add" -> ADD;
+    return switch (check.name) {
+      case "containsKey" -> act.name.equals("put") ? PUT : act.name.equals("get") ? GET : null;
+      case "get", "getOrDefault" -> act.name.equals("put") ? PUT : null;
+      case "contains" -> act.name.equals("add") ? ADD : null;
       default -> null;
     };
   }

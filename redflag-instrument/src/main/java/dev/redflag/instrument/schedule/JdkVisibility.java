@@ -1,6 +1,7 @@
 package dev.redflag.instrument.schedule;
 
 import dev.redflag.runtime.detector.Unobserved;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -16,8 +17,8 @@ public final class JdkVisibility {
   /** The result for a call whose visibility depends on the class of its receiver. */
   static final int BY_RECEIVER = -1;
 
-  private static final Pattern JDK =
-      Pattern.compile("(java|javax|jdk|sun|com/sun|org/w3c|org/xml|org/ietf)/.*");
+  private static final List<String> JDK =
+      List.of("java/", "javax/", "jdk/", "sun/", "com/sun/", "org/w3c/", "org/xml/", "org/ietf/");
 
   private static final String VALUES =
       "String|Boolean|Byte|Character|Short|Integer|Long|Float|Double|StringBuilder";
@@ -100,7 +101,12 @@ public final class JdkVisibility {
   }
 
   static boolean isJdk(String internalName) {
-    return JDK.matcher(internalName).matches();
+    for (String prefix : JDK) {
+      if (internalName.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.schedule;
 
 import dev.redflag.runtime.site.Sites;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
@@ -11,14 +12,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
  */
 @NullMarked
 final class LockCalls {
-  private static final Set<String> BLOCKING =
-      Set.of(
-          "lock()V",
-          "lockInterruptibly()V",
-          "readLock()J",
-          "writeLock()J",
-          "readLockInterruptibly()J",
-          "writeLockInterruptibly()J");
+  private static final Map<String, String> BLOCKING =
+      Map.of(
+          "lock", "()V",
+          "lockInterruptibly", "()V",
+          "readLock", "()J",
+          "writeLock", "()J",
+          "readLockInterruptibly", "()J",
+          "writeLockInterruptibly", "()J");
   private static final Set<String> TRYING = Set.of("tryLock", "tryReadLock", "tryWriteLock");
 
   private LockCalls() {}
@@ -26,7 +27,7 @@ final class LockCalls {
   /** Returns whether a call may take a lock, or take it again after waiting on a condition. */
   static boolean takesLock(MethodInsnNode call) {
     return call.getOpcode() != Opcodes.INVOKESTATIC
-        && (BLOCKING.contains(call.name + call.desc)
+        && (call.desc.equals(BLOCKING.get(call.name))
             || TRYING.contains(call.name)
             || (call.owner.equals("java/util/concurrent/locks/Condition")
                 && call.name.startsWith("await")));

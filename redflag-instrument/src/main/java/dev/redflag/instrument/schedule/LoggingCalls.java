@@ -27,9 +27,8 @@ final class LoggingCalls {
 
   private LoggingCalls() {}
 
-  /** Returns whether the text of a class file names a logger. */
-  static boolean mayOccurIn(String classFile) {
-    return classFile.contains("Log") && LOGGERS.stream().anyMatch(classFile::contains);
+  static boolean logs(MethodInsnNode call) {
+    return LOGGERS.contains(call.owner) && !call.name.startsWith("is");
   }
 
   static void weave(MethodCode code) {
@@ -37,9 +36,7 @@ final class LoggingCalls {
       return;
     }
     for (AbstractInsnNode insn : code.original) {
-      if (insn instanceof MethodInsnNode call
-          && LOGGERS.contains(call.owner)
-          && !call.name.startsWith("is")) {
+      if (insn instanceof MethodInsnNode call && logs(call)) {
         code.before(
             call,
             MethodCode.push(Unobserved.LOGGING_STARTS),

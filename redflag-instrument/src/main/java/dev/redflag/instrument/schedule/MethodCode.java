@@ -20,6 +20,10 @@ import org.objectweb.asm.tree.VarInsnNode;
 @NullMarked
 final class MethodCode {
   private static final String HOOK = "java/redflag/ScheduleHook";
+
+  /** The most operands that inserted code puts on top of those that the method has there. */
+  private static final int EXTRA_STACK = 4;
+
   static final String TWO_OBJECTS_AND_INT = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
 
   final ClassNode owner;
@@ -133,7 +137,13 @@ final class MethodCode {
       local += operand.getSize();
     }
     method.instructions.insertBefore(insn, around);
+    method.maxLocals = Math.max(method.maxLocals, local);
     changed = true;
+  }
+
+  /** Makes room on the operand stack for the inserted code. Call it once, after all changes. */
+  void reserveStack() {
+    method.maxStack += changed ? EXTRA_STACK : 0;
   }
 
   /** Calls a hook before a call, with its receiver, its first argument or null, and a number. */

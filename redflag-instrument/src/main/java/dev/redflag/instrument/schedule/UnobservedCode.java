@@ -3,6 +3,8 @@ package dev.redflag.instrument.schedule;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.config.FieldFilter;
 import dev.redflag.runtime.detector.Unobserved;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +17,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -31,6 +34,10 @@ public final class UnobservedCode {
 
   /** The classes that contain a method reference to unobserved code. */
   private final Set<String> referring = ConcurrentHashMap.newKeySet();
+
+  // Both are asked for at each call instruction, and matching their patterns is slow.
+  private final Map<String, Scope.Verdict> verdicts = new ConcurrentHashMap<>();
+  private final Map<List<Object>, Integer> jdkEffects = new ConcurrentHashMap<>();
 
   /**
    * Creates the weaver.
@@ -74,7 +81,12 @@ public final class UnobservedCode {
   }
 
   private static boolean hasNativeMethod(ClassNode owner) {
-    return owner.methods.stream().anyMatch(method -> (method.access & Opcodes.ACC_NATIVE) != 0);
+    for (MethodNode method : owner.methods) {
+      if ((method.access & Opcodes.ACC_NATIVE) != 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -84,11 +96,7 @@ public final class UnobservedCode {
    */
   void weaveUnobserved(MethodCode code, boolean callersTrustIt) {
     for (AbstractInsnNode insn : code.original) {
-      if (MethodCode.isMonitorEntry(insn)
-          || (insn instanceof MethodInsnNode call
-              && (LockCalls.takesLock(call)
-                  || call.name.equals("wait")
-                  || call.name.equals("waited")))) {
+      if (insn instanceof MethodInsnNode call && startsSection(call)) {
         code.after(insn, mark(Unobserved.COMMUNICATES));
       } else if (callersTrustIt
           && insn.getOpcode() >= Opcodes.IRETURN
@@ -99,6 +107,14 @@ public final class UnobservedCode {
     if (callersTrustIt) {
       code.before(code.method.instructions.getFirst(), mark(Unobserved.COMMUNICATES));
     }
+  }
+
+  /** Returns whether a thread may have entered a critical section when a call returns. */
+  static boolean startsSection(MethodInsnNode call) {
+    return MethodCode.isMonitorEntry(call)
+        || LockCalls.takesLock(call)
+        || call.name.equals("wait")
+        || call.name.equals("waited");
   }
 
   /** Weaves a method whose accesses are reported: its ways into other code are marked. */
@@ -115,9 +131,9 @@ public final class UnobservedCode {
   }
 
   private boolean isUnreported(FieldInsnNode field) {
-    String owner = field.owner.replace('/', '.');
     return !JdkVisibility.isJdk(field.owner)
-        && (scope.of(owner) == Scope.Verdict.SYNC_ONLY || !fields.watches(owner, field.name));
+        && (verdictOf(field.owner) == Scope.Verdict.SYNC_ONLY
+            || !fields.watches(field.owner.replace('/', '.'), field.name));
   }
 
   private void weaveCall(MethodCode code, MethodInsnNode call) {
@@ -128,7 +144,8 @@ public final class UnobservedCode {
           MethodCode.push(Unobserved.INSPECTS_THREADS),
           MethodCode.hook("triedLock", "(ZI)V"));
     }
-    int effect = effectOf(code.owner, call.owner, call.name, call.desc, MethodCode.isVirtual(call));
+    boolean virtual = MethodCode.isVirtual(call) && !isBoundInCaller(code.owner, call);
+    int effect = effectOf(code.owner, call.owner, call.name, call.desc, virtual);
     if (effect == JdkVisibility.BY_RECEIVER) {
       code.below(
           call,
@@ -145,18 +162,49 @@ public final class UnobservedCode {
     }
   }
 
+  /** Returns whether a call can only reach a method of the calling class. */
+  private static boolean isBoundInCaller(ClassNode caller, MethodInsnNode call) {
+    if (call.owner.equals(caller.name)) {
+      for (MethodNode method : caller.methods) {
+        if (method.name.equals(call.name) && method.desc.equals(call.desc)) {
+          return ((method.access | caller.access) & (Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL)) != 0;
+        }
+      }
+    }
+    return false;
+  }
+
+  private Scope.Verdict verdictOf(String internalName) {
+    Scope.Verdict verdict = verdicts.get(internalName);
+    if (verdict == null) {
+      verdict = scope.of(internalName.replace('/', '.'));
+      verdicts.put(internalName, verdict);
+    }
+    return verdict;
+  }
+
+  private int effectOfJdk(String owner, String name, String descriptor, boolean virtual) {
+    List<Object> call = List.of(owner, name, descriptor, virtual);
+    Integer effect = jdkEffects.get(call);
+    if (effect == null) {
+      effect = JdkVisibility.of(owner, name, descriptor, virtual);
+      jdkEffects.put(call, effect);
+    }
+    return effect;
+  }
+
   private int effectOf(
       ClassNode caller, String owner, String name, String descriptor, boolean virtual) {
     if (owner.startsWith("[")) {
       return Unobserved.NOTHING;
     }
     if (JdkVisibility.isJdk(owner)) {
-      return JdkVisibility.of(owner, name, descriptor, virtual);
+      return effectOfJdk(owner, name, descriptor, virtual);
     }
     if (JdkVisibility.mayInspect(name, descriptor)) {
       return Unobserved.INSPECTS_THREADS;
     }
-    return switch (scope.of(owner.replace('/', '.'))) {
+    return switch (verdictOf(owner)) {
       case UNTOUCHED -> Unobserved.NOTHING; // Redflag's own code
       case SYNC_ONLY -> Unobserved.COMMUNICATES;
       case WHOLE ->

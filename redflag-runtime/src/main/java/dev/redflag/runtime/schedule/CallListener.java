@@ -16,6 +16,13 @@ public interface CallListener {
     return Unobserved.NOTHING;
   }
 
+  /**
+   * Returns the result of {@link #visibility} if it is cached, or -1. It runs with the hooks on.
+   */
+  default int cachedVisibility(Class<?> receiver) {
+    return -1;
+  }
+
   /** Returns whether an object is a thread-safe container. It runs with the hooks on. */
   default boolean isContainer(Object receiver) {
     return false;

@@ -49,6 +49,12 @@ public final class ScheduleHooks {
     if (receiver == null) {
       return Unobserved.NOTHING;
     }
+    int cached = LISTENER.cachedVisibility(receiver.getClass());
+    return cached >= 0 ? cached : computeVisibility(receiver);
+  }
+
+  @DontInline
+  private static int computeVisibility(Object receiver) {
     ThreadState t = Threads.current();
     boolean outer = t.enterRuntime();
     try {
@@ -62,6 +68,7 @@ public final class ScheduleHooks {
   }
 
   /** Reports a call that may check or update a thread-safe container. */
+  @DontInline
   public static void containerCall(@Nullable Object receiver, @Nullable Object key, int call) {
     if (receiver != null && LISTENER.isContainer(receiver)) {
       reportContainerCall(receiver, key, call);

@@ -24,16 +24,21 @@ import org.jspecify.annotations.Nullable;
 /** Predicts the races and deadlocks of a trace, with the same code as a live run. */
 @NullMarked
 public final class SchedulePrediction implements EventSink {
-  private static final int SECTIONS = 1 << 20;
-  private static final int ACCESSES_PER_VARIABLE = 32;
+  private static final int MAX_SECTIONS = 1 << 18;
+  private static final int HEAP_BYTES_PER_SECTION = 2_048;
+  private static final int ACCESSES_PER_VARIABLE = 12;
+
+  /** For how many events of an STD trace each access is kept separately. */
+  private static final int EXACT_EVENTS = 1_000_000;
 
   private final Predictor predictor;
   private final ScheduleTracker tracker;
   private final PredictingDetector detector;
   private final Replay replay;
+  private final boolean exactAtFirst;
   private boolean complete;
   private boolean hasLockCalls;
-  private boolean started;
+  private long events;
 
   /**
    * Prepares the analyses.
@@ -51,7 +56,10 @@ public final class SchedulePrediction implements EventSink {
     SiteTable sites = sitesOf(names);
     this.complete = complete;
     this.hasLockCalls = complete;
-    predictor = new Predictor(SECTIONS, ACCESSES_PER_VARIABLE, sites);
+    exactAtFirst = complete;
+    long sections =
+        Math.min(MAX_SECTIONS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_SECTION);
+    predictor = new Predictor((int) sections, ACCESSES_PER_VARIABLE, complete, sites);
     LockGraph graph = deadlocks == null ? null : new LockGraph(sites, predictor, false);
     tracker =
         new ScheduleTracker(
@@ -60,7 +68,7 @@ public final class SchedulePrediction implements EventSink {
             graph,
             false,
             (record, repeat) -> Objects.requireNonNull(deadlocks).accept(record));
-    detector = new PredictingDetector(tracker, races != null);
+    detector = new PredictingDetector(tracker, races != null, complete);
     replay =
         new Replay(
             detector,
@@ -108,10 +116,12 @@ public final class SchedulePrediction implements EventSink {
 
   @Override
   public void accept(Event event) {
-    if (!started && !complete) {
+    if (events == 0 && !complete) {
       predictor.distrust();
     }
-    started = true;
+    if (events++ == EXACT_EVENTS) {
+      predictor.stopBeingExact();
+    }
     replay.accept(event);
   }
 
@@ -132,6 +142,10 @@ public final class SchedulePrediction implements EventSink {
       sentences.add(
           "the trace lacks pruned accesses and unobserved code, so no race is predicted and no deadlock is proved. Record it with --predict.");
       tracker.losses().stream().filter(loss -> loss.startsWith("deadlock")).forEach(sentences::add);
+    }
+    if (exactAtFirst && events > EXACT_EVENTS) {
+      sentences.add(
+          "after the first million events, prediction dropped history to fit: it merged the accesses that a thread repeated between two lock operations.");
     }
     if (!hasLockCalls && tracker.graph() != null) {
       sentences.add(

@@ -6,11 +6,11 @@ import dev.redflag.detectors.deadlock.LockGraph;
 import dev.redflag.detectors.predict.Edge;
 import dev.redflag.detectors.predict.HardOrder;
 import dev.redflag.detectors.predict.LockHistory;
+import dev.redflag.detectors.predict.PastAccess;
 import dev.redflag.detectors.predict.Prediction;
 import dev.redflag.detectors.predict.Predictor;
 import dev.redflag.detectors.predict.SiteTable;
 import dev.redflag.detectors.predict.Timeline;
-import dev.redflag.detectors.predict.VariableHistory;
 import dev.redflag.detectors.schedule.PredictingDetector;
 import dev.redflag.detectors.schedule.ScheduleTracker;
 import dev.redflag.runtime.clock.Epoch;
@@ -48,6 +48,8 @@ class PredictionTest {
   void predictionsEqualAnExhaustiveSearch() throws IOException {
     int hiddenRaces = 0;
     int deadlocks = 0;
+    int racyTraces = 0;
+    int racyInSpans = 0;
     for (int seed = 0; seed < TRACES; seed++) {
       String text = randomTrace(new Random(seed));
       Trace trace = StdReader.read(text);
@@ -55,6 +57,10 @@ class PredictionTest {
       assertThat(syncPreserving(trace, UNBOUNDED)).as(text).isEqualTo(search.racyEvents);
       assertThat(search.racyEvents).as(text).containsAll(syncPreserving(trace, 1 + (seed % 3)));
       assertThat(search.racyEvents).as(text).containsAll(clocks("shb", trace));
+      Set<Integer> inSpans = syncPreserving(trace, 12, false);
+      assertThat(search.racyEvents).as(text).containsAll(inSpans);
+      racyTraces += search.racyEvents.isEmpty() ? 0 : 1;
+      racyInSpans += inSpans.isEmpty() ? 0 : 1;
 
       List<Warning> races = new ArrayList<>();
       List<RaceRecord> cycles = new ArrayList<>();
@@ -71,6 +77,7 @@ class PredictionTest {
     }
     assertThat(hiddenRaces).isGreaterThan(500);
     assertThat(deadlocks).isGreaterThan(200);
+    assertThat(racyInSpans).isGreaterThan(racyTraces * 99 / 100);
   }
 
   @ParameterizedTest
@@ -135,7 +142,7 @@ class PredictionTest {
   void deadlocksOfRecordedTraces(String name, int possible, int proved, int provedByLines) {
     Trace trace = RecordedTraces.trace(name);
     SiteTable sites = SchedulePrediction.sitesOf(trace.names());
-    Predictor predictor = new Predictor(UNBOUNDED, UNBOUNDED, sites);
+    Predictor predictor = new Predictor(UNBOUNDED, UNBOUNDED, true, sites);
     List<RaceRecord> cycles = new ArrayList<>();
     ScheduleTracker tracker =
         new ScheduleTracker(
@@ -144,7 +151,7 @@ class PredictionTest {
             new LockGraph(sites, predictor, true),
             false,
             (cycle, repeat) -> cycles.add(cycle));
-    Replay.run(new PredictingDetector(tracker, false), trace);
+    Replay.run(new PredictingDetector(tracker, false, true), trace);
 
     assertThat(cycles.stream().map(PredictionTest::pattern).distinct()).hasSize(possible);
     assertThat(
@@ -202,28 +209,32 @@ class PredictionTest {
 
   /** Returns the accesses for which the predictor has a witness, with histories of a given size. */
   private static Set<Integer> syncPreserving(Trace trace, int history) {
-    Predictor predictor = new Predictor(history, history + 1, number -> null);
+    return syncPreserving(trace, history, true);
+  }
+
+  private static Set<Integer> syncPreserving(Trace trace, int history, boolean exact) {
+    Predictor predictor = new Predictor(history, history + 1, exact, number -> null);
     HardOrder.Ids ids = new HardOrder.Ids();
     List<Timeline> threads =
         IntStream.range(0, trace.names().threads())
             .mapToObj(i -> new Timeline(new HardOrder(ids), "T" + i))
             .toList();
     Map<Integer, LockHistory> locks = new HashMap<>();
-    Map<Integer, VariableHistory> variables = new HashMap<>();
+    Map<Integer, PastAccess> variables = new HashMap<>();
     Set<Integer> racy = new TreeSet<>();
     for (int i = 0; i < trace.events().size(); i++) {
       Event event = trace.events().get(i);
       Timeline thread = threads.get(event.thread());
       Edge edge = new Edge();
       if (event instanceof Event.Access access) {
-        Prediction found =
-            predictor.access(
-                thread,
-                variables.computeIfAbsent(access.object(), absent -> new VariableHistory()),
-                !access.write(),
-                access.write(),
-                Epoch.at(1, access.site()),
-                null);
+        PastAccess before = variables.get(access.object());
+        boolean write = access.write();
+        if (before != null && before.covers(thread, 1, write)) {
+          continue;
+        }
+        Prediction found = predictor.findRace(thread, before, write, access.site(), null);
+        long word = Epoch.at(1, access.site());
+        variables.put(access.object(), predictor.record(thread, before, !write, write, word, null));
         if (found != null && found.witness().length > 0) {
           racy.add(i);
         }
