@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.report.binary.SessionReader;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
@@ -224,5 +225,25 @@ class SchedulesIT {
     assertThat(grades(Findings.merge(findings("found.json"))))
         .containsExactlyInAnyOrder("limit PROVED", "nest PROVED", "handedOver SUSPECTED")
         .endsWith("handedOver SUSPECTED");
+  }
+
+  @Test
+  @Tag("full")
+  void confirmForcesALostUpdateAndKeepsTheSessionFormat() throws IOException {
+    launch(
+        Jdk.running(),
+        List.of("run", "--atomicity", "--session", file("session")),
+        "programs.LostUpdate");
+
+    Outcome confirm =
+        launch(
+            Jdk.running(),
+            List.of("confirm", "--delay", "30000", file("session")),
+            "programs.LostUpdate");
+
+    assertThat(confirm.status()).as(confirm.stdout() + confirm.stderr()).isEqualTo(66);
+    assertThat(confirm.stdout()).contains("exit status 1 instead of 0", "confirmed and harmful");
+    assertThat(grades(SessionReader.read(directory.resolve("session")).run().findings()))
+        .containsExactly("increment PROVED");
   }
 }

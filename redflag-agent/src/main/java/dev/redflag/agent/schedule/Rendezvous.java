@@ -1,11 +1,14 @@
 package dev.redflag.agent.schedule;
 
+import dev.redflag.runtime.mode.sampling.ThreadMethods;
+import dev.redflag.runtime.mode.sampling.WaitingRoom;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,9 @@ final class Rendezvous {
 
   /** How long the first party runs on alone, so that the effects of its access can follow. */
   private static final long HEAD_START_MILLIS = 100;
+
+  /** Guards the mutable fields. */
+  private final WaitingRoom room = new WaitingRoom("confirm", null);
 
   private final SteeringPlan plan;
   private final Path directory;
@@ -63,13 +69,14 @@ final class Rendezvous {
 
   void arrive(@Nullable Object target, @Nullable Object key, int parties) {
     if (!over) {
-      meet(
-          new Party(
-              target, (plan.comparesKeys() && key != null) ? KeyHash.of(key) : null, parties));
+      Long hash = (plan.comparesKeys() && key != null) ? KeyHash.of(key) : null;
+      synchronized (room) {
+        meet(new Party(target, hash, parties));
+      }
     }
   }
 
-  private synchronized void meet(Party me) {
+  private void meet(Party me) {
     if (over) {
       return;
     }
@@ -123,7 +130,7 @@ final class Rendezvous {
 
   private void release(List<Party> parties) {
     parties.forEach(party -> party.met = true);
-    notifyAll();
+    room.notifyAll();
     try {
       SteeringPlan.recordMeeting(directory);
     } catch (IOException e) {
@@ -131,26 +138,26 @@ final class Rendezvous {
     }
   }
 
-  /** Waits on this object, and returns for how many milliseconds. An interrupt ends the wait. */
-  private long waitUntil(java.util.function.BooleanSupplier done, long millis) {
+  /** Waits, and returns for how many milliseconds. An interrupt ends the wait. */
+  private long waitUntil(BooleanSupplier done, long millis) {
     long start = System.nanoTime();
     long waited = 0;
-    try {
-      while (!done.getAsBoolean() && waited < millis) {
-        wait(millis - waited);
-        waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // it was meant for the program
+    boolean interrupted = false;
+    while (!interrupted && !done.getAsBoolean() && waited < millis) {
+      interrupted = room.pause(millis - waited);
+      waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    }
+    if (interrupted) {
+      ThreadMethods.interrupt(Thread.currentThread()); // it was meant for the program
     }
     return Math.max(1, waited);
   }
 
   void pass() {
     if (leader == Thread.currentThread()) {
-      synchronized (this) {
+      synchronized (room) {
         leader = null;
-        notifyAll();
+        room.notifyAll();
       }
     }
   }

@@ -4,16 +4,16 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.confirm.Confirmation;
+import dev.redflag.cli.confirm.FindingsFile;
 import dev.redflag.cli.session.FindingExplanation;
 import dev.redflag.cli.session.SessionInput;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
-import dev.redflag.report.binary.SessionReader;
-import dev.redflag.report.binary.SessionWriter;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,25 +107,41 @@ final class ConfirmCommand implements Callable<Integer> {
     }
     int split = words.size() - commandWords;
     Path file = Path.of(words.get(0));
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
+      throw new CommandException(ExitStatus.WRONG_USE, "'" + file + "' is not a regular file");
+    }
     SessionInput input = new SessionInput(spec.commandLine().getErr());
     Run run = input.read(List.of(file));
     input.failIfDamaged();
+    List<Finding> selected = select(run, words.subList(1, split));
+    FindingsFile source = new FindingsFile(file);
+    if (json != null && Files.exists(json) && Files.isSameFile(json, file)) {
+      json = null;
+    }
+    if (json != null) {
+      write(run, source); // an unusable path must not show only after all the runs
+    } else if (!selected.isEmpty()) {
+      source.requireUpdatable(run);
+    }
+    source.restoreAtExit();
     PrintWriter out = spec.commandLine().getOut();
     Confirmation confirmation =
         new Confirmation(
             words.subList(split, words.size()), delay, Duration.ofSeconds(timeout), out);
     List<Finding> findings = new ArrayList<>(run.findings());
     List<Confirmation.Result> results = new ArrayList<>();
-    for (Finding finding : select(run, words.subList(1, split))) {
-      Confirmation.Result result = confirmation.confirm(finding);
+    for (Finding finding : selected) {
+      Confirmation.Result result;
+      try {
+        result = confirmation.confirm(finding);
+      } finally {
+        source.restore();
+      }
       results.add(result);
       findings.set(findings.indexOf(finding), result.finding());
-      if (result.confirmed()) {
-        write(run.withFindings(findings), file); // at once, because the next runs may take long
+      if (result.confirmed() || json != null) {
+        write(run.withFindings(findings), source); // at once, because the next runs may take long
       }
-    }
-    if (json != null) {
-      write(run.withFindings(findings), file);
     }
     long confirmed = results.stream().filter(Confirmation.Result::confirmed).count();
     out.println(
@@ -157,17 +173,17 @@ final class ConfirmCommand implements Callable<Integer> {
     return List.copyOf(selected);
   }
 
-  private void write(Run run, Path file) throws CommandException {
-    Path target = Objects.requireNonNullElse(json, file);
+  private void write(Run run, FindingsFile source) throws CommandException {
     try {
-      if (json == null && SessionReader.isSession(file)) {
-        SessionWriter.write(run, file);
+      if (json == null) {
+        source.update(run);
       } else {
-        JsonReport.write(run, target);
+        JsonReport.write(run, json);
       }
     } catch (IOException e) {
       throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot write the findings to '" + target + "'");
+          ExitStatus.WRONG_USE,
+          "cannot write the findings to '" + Objects.requireNonNullElse(json, words.get(0)) + "'");
     }
   }
 }
