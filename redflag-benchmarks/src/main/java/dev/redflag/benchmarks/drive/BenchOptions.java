@@ -86,6 +86,8 @@ public record BenchOptions(
                            take --measure ms without the agent (default: real and suites, 3 forks)
         --recall           counts instead how many racy variables of five whole precise runs five
                            runs in fast mode find, and five other precise runs
+        --prediction [N...] times instead 'redflag replay --predict --deadlocks' in a 4 GB heap, on
+                           traces of N million events (default: 10 and 100)
         --hooks            measures the single hooks with JMH instead, and that none allocates
         --counts           prints instead the warnings, vector clocks and O(n) operations of the
                            detectors that the FastTrack paper compares
