@@ -1,6 +1,7 @@
 package dev.redflag.corpus;
 
 import dev.redflag.testkit.jvm.CorpusProgram;
+import dev.redflag.testkit.jvm.Jdk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +29,14 @@ final class Corpus {
 
   static List<CorpusProgram> programs() {
     return Stream.concat(CorpusProgram.in(SOURCES).stream(), newerPrograms().stream()).toList();
+  }
+
+  /** Returns the compiled programs that can share one JVM of a JDK and have no known gap. */
+  static List<CorpusProgram> batchable(Jdk jdk) {
+    Map<String, String> gaps = knownGaps();
+    return CorpusProgram.in(SOURCES).stream()
+        .filter(p -> p.runsOn(jdk) && !p.alone() && !gaps.containsKey(p.toString()))
+        .toList();
   }
 
   /** The programs that the build does not compile, since its JDK may be too old. */

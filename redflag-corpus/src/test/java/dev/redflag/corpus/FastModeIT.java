@@ -34,15 +34,6 @@ class FastModeIT {
     return Jdk.all();
   }
 
-  private static List<CorpusProgram> programs(Jdk jdk) {
-    List<String> uncompiled =
-        Corpus.newerPrograms().stream().map(CorpusProgram::mainClass).toList();
-    return Corpus.programs().stream()
-        .filter(p -> p.runsOn(jdk) && !p.alone() && !uncompiled.contains(p.mainClass()))
-        .filter(p -> !Corpus.knownGaps().containsKey(p.toString()))
-        .toList();
-  }
-
   /** Runs programs in fast mode, and returns how their verdicts differ from the expected ones. */
   private List<String> complaints(Jdk jdk, List<CorpusProgram> programs, String option) {
     Path json = directory.resolve("findings.json");
@@ -67,13 +58,13 @@ class FastModeIT {
   @ParameterizedTest
   @MethodSource("jdks")
   void everyProgramHasItsVerdict(Jdk jdk) {
-    assertThat(complaints(jdk, programs(jdk), "budget=5%")).isEmpty();
+    assertThat(complaints(jdk, Corpus.batchable(jdk), "budget=5%")).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("jdks")
   void raceFreeProgramsStaySilentWhileSitesRetireAndAreRearmed(Jdk jdk) {
-    List<CorpusProgram> raceFree = programs(jdk).stream().filter(p -> !p.races()).toList();
+    List<CorpusProgram> raceFree = Corpus.batchable(jdk).stream().filter(p -> !p.races()).toList();
     assertThat(complaints(jdk, raceFree, "retireAfter=2,budget=100%")).isEmpty();
   }
 

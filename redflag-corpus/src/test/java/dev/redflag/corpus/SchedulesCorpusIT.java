@@ -29,19 +29,26 @@ class SchedulesCorpusIT {
 
   @ParameterizedTest
   @MethodSource("jdks")
-  void noRaceFreeProgramGetsAPredictionOrAProvedDeadlock(Jdk jdk) throws IOException {
-    List<String> uncompiled =
-        Corpus.newerPrograms().stream().map(CorpusProgram::mainClass).toList();
+  void predictionStillReportsEveryObservedRace(Jdk jdk) {
     List<CorpusProgram> programs =
-        Corpus.programs().stream()
-            .filter(
-                p ->
-                    !p.races()
-                        && p.runsOn(jdk)
-                        && !p.alone()
-                        && !uncompiled.contains(p.mainClass()))
-            .filter(p -> !Corpus.knownGaps().containsKey(p.toString()))
-            .toList();
+        Corpus.batchable(jdk).stream().filter(CorpusProgram::races).toList();
+    Path json = directory.resolve("findings.json");
+    Batch.run(
+        ForkedJvm.of(jdk)
+            .option("-XX:+UseSerialGC")
+            .agent(ForkedJvm.agentJar(), "json=" + json, "predict", "quiet"),
+        programs,
+        Corpus.CLASSES);
+    List<Findings.Finding> findings = Findings.read(json).findings();
+    assertThat(programs)
+        .filteredOn(p -> findings.stream().noneMatch(f -> f.isOf(p.mainClass())))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("jdks")
+  void noRaceFreeProgramGetsAPredictionOrAProvedDeadlock(Jdk jdk) throws IOException {
+    List<CorpusProgram> programs = Corpus.batchable(jdk).stream().filter(p -> !p.races()).toList();
     Path json = directory.resolve("findings.json");
 
     Batch batch =
