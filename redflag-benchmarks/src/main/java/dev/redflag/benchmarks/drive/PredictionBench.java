@@ -78,7 +78,7 @@ final class PredictionBench {
   private static List<String> command(Path root, Path trace) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx4g", "-jar"));
+    command.addAll(List.of("-Xmx4g", "-XX:+UseSerialGC", "-jar")); // the launcher's collector
     command.add(root.resolve("redflag-cli/target/redflag-cli.jar").toString());
     command.addAll(List.of("replay", "--predict", "--deadlocks", "--exit-code", "0"));
     command.add(trace.toString());

@@ -17,7 +17,7 @@ public final class SyntheticTrace {
 
   private static final int THREADS = 8;
   private static final int LOCKS = 64;
-  private static final int PER_GROUP = 2_048;
+  private static final int PER_GROUP = 256;
   private static final int FIRST_OWN = LOCKS * PER_GROUP;
   private static final int FIRST_CONSTANT = FIRST_OWN + (THREADS * PER_GROUP);
   private static final int FIRST_RACY = FIRST_CONSTANT + PER_GROUP;

@@ -3,9 +3,9 @@ package dev.redflag.detectors.predict;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Histories {
   /** How many of the newest accesses are examined for one that a new access replaces. */
   private static final int EXAMINED = 6;
+
+  private static final int KINDS = AccessKind.values().length;
 
   private final int capacity;
 
@@ -39,12 +41,12 @@ final class Histories {
   PastAccess add(
       @Nullable PastAccess history,
       Timeline thread,
-      boolean write,
+      AccessKind kind,
       long word,
       @Nullable ThreadState observed) {
-    PastAccess older = withoutReplaced(history, EXAMINED, thread, write, word, observed);
+    PastAccess older = withoutReplaced(history, EXAMINED, thread, kind, word, observed);
     PastAccess added =
-        new PastAccess(thread.openSpan(), word, write, thread.index, older, roomBefore(older));
+        new PastAccess(thread.openSpan(), word, kind, thread.index, older, roomBefore(older));
     return added.room > 0 ? added : shorten(added, observed);
   }
 
@@ -56,14 +58,14 @@ final class Histories {
       @Nullable PastAccess list,
       int examined,
       Timeline thread,
-      boolean write,
+      AccessKind kind,
       long word,
       @Nullable ThreadState observed) {
     if (list == null || examined == 0) {
       return list;
     }
-    PastAccess rest = withoutReplaced(list.older, examined - 1, thread, write, word, observed);
-    if (isReplaced(list, thread, write, word, observed)) {
+    PastAccess rest = withoutReplaced(list.older, examined - 1, thread, kind, word, observed);
+    if (isReplaced(list, thread, kind, word, observed)) {
       return rest;
     }
     return rest == list.older ? list : list.before(rest, Math.max(list.room, roomBefore(rest)));
@@ -77,18 +79,18 @@ final class Histories {
   private boolean isReplaced(
       PastAccess earlier,
       Timeline thread,
-      boolean write,
+      AccessKind kind,
       long word,
       @Nullable ThreadState observed) {
     if (exact) {
       return earlier.span.thread == thread
-          && earlier.write == write
+          && earlier.kind == kind
           && Epoch.site(earlier.word) == Epoch.site(word)
           && earlier.span.dependencies() == thread.others
           && earlier.index > thread.lastAcquire;
     }
-    return (write || !earlier.write)
-        && earlier.isHardBefore(thread)
+    return kind.includes(earlier.kind)
+        && (earlier.isHardBefore(thread) || earlier.isNeededBy(thread))
         && earlier.span.holdsAllLocksOf(thread)
         && (observed == null || observed.knows(earlier.word));
   }
@@ -96,11 +98,15 @@ final class Histories {
   /** Keeps the newest accesses. A repetition of a newer one is the first to go. */
   private PastAccess shorten(PastAccess history, @Nullable ThreadState observed) {
     List<PastAccess> kept = new ArrayList<>();
-    Set<Timeline> unordered = new HashSet<>();
+    Map<Integer, PastAccess> unordered = new HashMap<>(); // the newest by thread and kind
     PastAccess lastWrite = PastAccess.lastWrite(history);
     for (PastAccess access = history.older; access != null; access = access.older) {
       boolean mayRace = observed != null && !observed.knows(access.word);
-      boolean needed = mayRace && unordered.add(access.span.thread);
+      int key = (access.span.thread.id * KINDS) + access.kind.ordinal();
+      boolean needed = mayRace && !unordered.containsKey(key);
+      if (needed) {
+        unordered.put(key, access);
+      }
       if (needed || access == lastWrite || (kept.size() < capacity && !repeats(kept, access))) {
         kept.add(access);
       } else {
@@ -118,7 +124,7 @@ final class Histories {
   private static boolean repeats(List<PastAccess> newer, PastAccess access) {
     for (PastAccess other : newer) {
       if (other.span.thread == access.span.thread
-          && other.write == access.write
+          && other.kind == access.kind
           && Epoch.site(other.word) == Epoch.site(access.word)) {
         return true;
       }

@@ -19,7 +19,7 @@ public final class PastAccess {
   /** The epoch and site. */
   public final long word;
 
-  public final boolean write;
+  public final AccessKind kind;
 
   /** At most the position of the access in its thread. */
   final int index;
@@ -40,10 +40,10 @@ public final class PastAccess {
 
   private int lastExcluded = -1;
 
-  PastAccess(Span span, long word, boolean write, int index, @Nullable PastAccess older, int room) {
+  PastAccess(Span span, long word, AccessKind kind, int index, @Nullable PastAccess older, int room) {
     this.span = span;
     this.word = word;
-    this.write = write;
+    this.kind = kind;
     this.index = index;
     this.older = older;
     this.olderWrite = lastWrite(older);
@@ -52,14 +52,14 @@ public final class PastAccess {
 
   /** Returns this access in front of another list. */
   PastAccess before(@Nullable PastAccess list, int newRoom) {
-    PastAccess copy = new PastAccess(span, word, write, index, list, newRoom);
+    PastAccess copy = new PastAccess(span, word, kind, index, list, newRoom);
     copy.excluded = excluded;
     copy.lastExcluded = lastExcluded;
     return copy;
   }
 
   static @Nullable PastAccess lastWrite(@Nullable PastAccess history) {
-    return (history == null || history.write) ? history : history.olderWrite;
+    return (history == null || history.kind.write) ? history : history.olderWrite;
   }
 
   /** Returns whether a thread made this access in its current span and epoch. */
@@ -68,15 +68,15 @@ public final class PastAccess {
   }
 
   /** Returns whether another access by a thread would add nothing to this history. */
-  public boolean covers(Timeline thread, long epoch, boolean writes) {
-    if (writes) {
-      return write && isCurrent(thread, epoch);
+  public boolean covers(Timeline thread, long epoch, AccessKind next) {
+    if (next.write) {
+      return isCurrent(thread, epoch) && kind.includes(next);
     }
     for (PastAccess access = this; access != null; access = access.older) {
-      if (access.isCurrent(thread, epoch)) {
+      if (access.isCurrent(thread, epoch) && access.kind.includes(next)) {
         return true;
       }
-      if (access.write) {
+      if (access.kind.write) {
         break;
       }
     }
@@ -84,14 +84,14 @@ public final class PastAccess {
   }
 
   /** Returns an access of this history that races with a thread's in the observed schedule. */
-  public @Nullable PastAccess findUnordered(ThreadState t, boolean writes) {
+  public @Nullable PastAccess findUnordered(ThreadState t, AccessKind next) {
     for (PastAccess access = lastWrite(this); access != null; access = access.olderWrite) {
-      if (!t.knows(access.word)) {
+      if (!t.knows(access.word) && access.kind.conflictsWith(next)) {
         return access;
       }
     }
-    for (PastAccess access = this; writes && access != null; access = access.older) {
-      if (!t.knows(access.word)) {
+    for (PastAccess access = this; next.write && access != null; access = access.older) {
+      if (!t.knows(access.word) && access.kind.conflictsWith(next)) {
         return access;
       }
     }
@@ -101,6 +101,11 @@ public final class PastAccess {
   /** Returns whether no schedule can move this access after a thread's latest event. */
   boolean isHardBefore(Timeline thread) {
     return span.thread == thread || span.hardTime <= thread.hardOrder.clock().get(span.thread.id);
+  }
+
+  /** Returns whether every schedule that reaches a thread's latest event contains this access. */
+  boolean isNeededBy(Timeline thread) {
+    return index <= thread.others.get(span.thread.id);
   }
 
   void exclude(Timeline other) {

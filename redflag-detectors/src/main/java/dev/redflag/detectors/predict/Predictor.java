@@ -190,16 +190,18 @@ public final class Predictor {
   public @Nullable Prediction findRace(
       Timeline thread,
       @Nullable PastAccess history,
-      boolean write,
+      AccessKind kind,
       int site,
       @Nullable ThreadState observed) {
     tick(thread);
     thread.dependOn(thread.racingWrites.clock());
     Prediction suspected = null;
+    boolean write = kind.write;
     for (PastAccess earlier = write ? history : PastAccess.lastWrite(history);
         earlier != null;
         earlier = write ? earlier.older : earlier.olderWrite) {
       if (earlier.excludes(thread)
+          || !earlier.kind.conflictsWith(kind)
           || earlier.isHardBefore(thread)
           || (observed != null && !observed.knows(earlier.word))) {
         continue;
@@ -207,10 +209,10 @@ public final class Predictor {
       if (!earlier.span.sharesLockWith(thread)) {
         String[] witness = witness(earlier, thread, write, site);
         if (witness.length > 0) {
-          return new Prediction(earlier.word, earlier.write, witness);
+          return new Prediction(earlier.word, earlier.kind.write, witness);
         }
         if (suspected == null) {
-          suspected = new Prediction(earlier.word, earlier.write, witness);
+          suspected = new Prediction(earlier.word, earlier.kind.write, witness);
         }
       }
       earlier.exclude(thread); // what the thread depends on only grows
@@ -229,18 +231,18 @@ public final class Predictor {
       Timeline thread,
       @Nullable PastAccess history,
       boolean reads,
-      boolean write,
+      AccessKind kind,
       long word,
       @Nullable ThreadState observed) {
-    if (reads && write) {
+    if (reads && kind.write) {
       readFrom(thread, history);
     }
     // A read is recorded without its own dependency: it need not see that write in order to race.
-    PastAccess added = histories.add(history, thread, write, word, observed);
+    PastAccess added = histories.add(history, thread, kind, word, observed);
     if (histories.exact) {
       closeSpan(thread);
     }
-    if (!write) {
+    if (!kind.write) {
       readFrom(thread, history);
     }
     return added;
@@ -254,7 +256,7 @@ public final class Predictor {
   public void blurOrder(Timeline thread, PastAccess history, ThreadState observed) {
     readFrom(thread, history);
     for (PastAccess access = history; access != null; access = access.older) {
-      if (!access.write && !observed.knows(access.word)) {
+      if (!access.kind.write && !observed.knows(access.word)) {
         access.span.thread.racingWrites.publish(thread.past());
       }
     }
@@ -275,7 +277,7 @@ public final class Predictor {
   }
 
   private String[] witness(PastAccess earlier, Timeline thread, boolean write, int site) {
-    if (!complete || earlier.index <= thread.others.get(earlier.span.thread.id)) {
+    if (!complete || earlier.isNeededBy(thread)) {
       return NO_WITNESS;
     }
     Point[] accesses = {

@@ -26,7 +26,7 @@ final class RaceWitness {
         "Thread \""
             + earlier.span.thread.name
             + "\" runs and pauses before its "
-            + kind(earlier.write)
+            + kind(earlier.kind.write)
             + sites.at(Epoch.site(earlier.word))
             + ".";
     String second =

@@ -25,7 +25,7 @@ public final class TransitionCache {
 
   /** Returns the history after an access, or null if it is not cached. */
   public @Nullable PastAccess find(
-      Timeline thread, @Nullable PastAccess before, boolean write, long word) {
+      Timeline thread, @Nullable PastAccess before, AccessKind kind, long word) {
     int slot = slot(before, word);
     PastAccess after = pairs[slot + 1];
     boolean matches =
@@ -33,7 +33,7 @@ public final class TransitionCache {
             && pairs[slot] == before
             && after.span == thread.span
             && after.word == word
-            && after.write == write;
+            && after.kind == kind;
     return matches ? after : null;
   }
 

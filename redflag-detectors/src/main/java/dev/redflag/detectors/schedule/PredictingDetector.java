@@ -1,5 +1,6 @@
 package dev.redflag.detectors.schedule;
 
+import dev.redflag.detectors.predict.AccessKind;
 import dev.redflag.detectors.predict.PastAccess;
 import dev.redflag.detectors.predict.Prediction;
 import dev.redflag.detectors.predict.Predictor;
@@ -16,6 +17,7 @@ import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
@@ -67,7 +69,7 @@ public final class PredictingDetector extends HappensBeforeDetector {
 
   @Override
   public Capabilities capabilities() {
-    return super.capabilities().withSignals(true);
+    return super.capabilities().withSignals(true).withSeparateAtomics(true).withVolatileChecks(true);
   }
 
   private static @Nullable PastAccess historyAt(Object base, long slot) {
@@ -76,33 +78,54 @@ public final class PredictingDetector extends HappensBeforeDetector {
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    return !t.holdsBack(base, slot, side, site) && access(t, base, slot, false, site);
+    return !t.holdsBack(base, slot, side, site) && access(t, base, slot, AccessKind.READ, site);
+  }
+
+  @Override
+  public boolean readAtomic(ThreadState t, Object base, long slot, Object side, int site) {
+    HeldReads held = t.heldReads;
+    boolean deferred = held != null && held.holdAtomic(base, slot, side, site);
+    return !deferred && access(t, base, slot, AccessKind.ATOMIC_READ, site);
   }
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    PastAccess history = historyAt(base, slot);
+    return checkDeferred(t, historyAt(base, slot), AccessKind.READ);
+  }
+
+  @Override
+  public boolean checkAtomicRead(
+      ThreadState t, Object base, long slot, Object side, int site, HeldReads held) {
+    return checkDeferred(t, historyAt(base, slot), AccessKind.ATOMIC_READ) && held.isStillValid();
+  }
+
+  private boolean checkDeferred(ThreadState t, @Nullable PastAccess history, AccessKind kind) {
     predictor.readFrom(tracker.thread(t).timeline(), history);
-    PastAccess unordered = history == null ? null : history.findUnordered(t, false);
+    PastAccess unordered = history == null ? null : history.findUnordered(t, kind);
     return unordered != null && t.prior.set(unordered.word, true);
   }
 
   @Override
+  public boolean writeAtomic(ThreadState t, Object base, long slot, Object side, int site) {
+    return access(t, base, slot, AccessKind.ATOMIC_WRITE, site);
+  }
+
+  @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    return access(t, base, slot, true, site);
+    return access(t, base, slot, AccessKind.WRITE, site);
   }
 
   /** Returns whether the access races in this schedule or may race in another. */
-  private boolean access(ThreadState t, Object base, long slot, boolean write, int site) {
+  private boolean access(ThreadState t, Object base, long slot, AccessKind kind, int site) {
     ScheduleThread thread = tracker.thread(t);
     PastAccess history = historyAt(base, slot);
-    return (history == null || !history.covers(thread.timeline(), t.epoch, write))
-        && record(t, thread, base, slot, write, site);
+    return (history == null || !history.covers(thread.timeline(), t.epoch, kind))
+        && record(t, thread, base, slot, kind, site);
   }
 
   @DontInline
   private boolean record(
-      ThreadState t, ScheduleThread thread, Object base, long slot, boolean write, int site) {
+      ThreadState t, ScheduleThread thread, Object base, long slot, AccessKind kind, int site) {
     long word = Epoch.at(t.epoch, site);
     boolean races = false;
     try {
@@ -110,10 +133,10 @@ public final class PredictingDetector extends HappensBeforeDetector {
       PastAccess after;
       do {
         before = historyAt(base, slot);
-        after = thread.transitions().find(thread.timeline(), before, write, word);
+        after = thread.transitions().find(thread.timeline(), before, kind, word);
         if (after == null) {
-          races |= check(t, thread.timeline(), before, write, site);
-          after = extend(t, thread, before, write, word, !races);
+          races |= check(t, thread.timeline(), before, kind, site);
+          after = extend(t, thread, before, kind, word, !races);
         }
       } while (!Memory.U.compareAndSetReference(base, Slot.writeOffset(slot), before, after));
     } catch (RuntimeException | Error e) {
@@ -127,17 +150,17 @@ public final class PredictingDetector extends HappensBeforeDetector {
   /** Returns whether an access races with a history, and describes the race in {@code t.prior}. */
   @DontInline
   private boolean check(
-      ThreadState t, Timeline timeline, @Nullable PastAccess history, boolean write, int site) {
+      ThreadState t, Timeline timeline, @Nullable PastAccess history, AccessKind kind, int site) {
     if (ShadowRoom.isNoted()) {
       predictor.distrust(); // some accesses had no shadow
     }
-    Prediction found = predictor.findRace(timeline, history, write, site, t);
-    PastAccess unordered = history == null ? null : history.findUnordered(t, write);
-    if (history != null && unordered != null) {
-      if (write && !exactOrder) {
-        predictor.blurOrder(timeline, history, t);
-      }
-      return t.prior.set(unordered.word, unordered.write);
+    Prediction found = predictor.findRace(timeline, history, kind, site, t);
+    PastAccess unordered = history == null ? null : history.findUnordered(t, kind);
+    if (history != null && kind.write && !exactOrder && history.findUnordered(t, AccessKind.WRITE) != null) {
+      predictor.blurOrder(timeline, history, t); // also between atomic accesses, which do not race
+    }
+    if (unordered != null) {
+      return t.prior.set(unordered.word, unordered.kind.write);
     }
     return found != null
         && reportsPredictions
@@ -150,13 +173,14 @@ public final class PredictingDetector extends HappensBeforeDetector {
       ThreadState t,
       ScheduleThread thread,
       @Nullable PastAccess history,
-      boolean write,
+      AccessKind kind,
       long word,
       boolean raceFree) {
-    Site place = write ? tracker.sites().site(Epoch.site(word)) : null;
-    boolean reads = place == null || ScheduleTracker.isCall(place); // a JDK method may do both
+    Site place = kind == AccessKind.WRITE ? tracker.sites().site(Epoch.site(word)) : null;
+    // A JDK method or an atomic update may read too.
+    boolean reads = place == null || ScheduleTracker.isCall(place);
     t.epochUsed = true;
-    PastAccess extended = predictor.record(thread.timeline(), history, reads, write, word, t);
+    PastAccess extended = predictor.record(thread.timeline(), history, reads, kind, word, t);
     if (raceFree) {
       thread.transitions().put(history, extended);
     }

@@ -6,7 +6,6 @@ import dev.redflag.detectors.predict.Timeline;
 import dev.redflag.detectors.predict.TransitionCache;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +41,18 @@ public final class ScheduleThread {
 
   /** Returns the timeline of a thread in a run with prediction. */
   Timeline timeline() {
-    return Objects.requireNonNull(timeline);
+    if (timeline == null) {
+      throw new IllegalStateException("prediction is off");
+    }
+    return timeline;
   }
 
   /** Returns the cache of a thread in a run with prediction. */
   TransitionCache transitions() {
-    return Objects.requireNonNull(transitions);
+    if (transitions == null) {
+      throw new IllegalStateException("prediction is off");
+    }
+    return transitions;
   }
 
   /** Returns a number that changes whenever a thread takes a lock. */

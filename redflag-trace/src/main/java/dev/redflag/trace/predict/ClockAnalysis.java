@@ -7,6 +7,7 @@ import dev.redflag.trace.event.EventSink;
 import dev.redflag.trace.event.Location;
 import dev.redflag.trace.event.Names;
 import dev.redflag.trace.replay.Warning;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ public abstract class ClockAnalysis implements EventSink {
 
   private final Names names;
   private final Consumer<Warning> warnings;
-  private final Map<Integer, VectorClock> threads = new HashMap<>();
+  private final List<VectorClock> threads = new ArrayList<>();
   private final Map<Integer, VectorClock> published = new HashMap<>();
   private final Map<Integer, VectorClock> publishedShared = new HashMap<>();
   private final Map<Location, LastAccesses> variables = new HashMap<>();
@@ -40,30 +41,36 @@ public abstract class ClockAnalysis implements EventSink {
   }
 
   final VectorClock clock(int thread) {
-    return threads.computeIfAbsent(thread, absent -> VectorClock.EMPTY.with(thread, 1));
+    while (threads.size() <= thread) {
+      threads.add(VectorClock.EMPTY.with(threads.size(), 1));
+    }
+    return threads.get(thread);
   }
 
   final void join(int thread, VectorClock other) {
-    threads.put(thread, clock(thread).join(other));
+    threads.set(thread, clock(thread).join(other));
   }
 
   /** Ends a thread's epoch, and returns its clock at that end. */
   final VectorClock tick(int thread) {
     VectorClock ended = clock(thread);
-    threads.put(thread, ended.with(thread, ended.get(thread) + 1));
+    threads.set(thread, ended.with(thread, ended.get(thread) + 1));
     return ended;
   }
 
-  /** Records an access, and reports its race with one that a clock does not cover. */
-  final void check(Event.Access access, VectorClock ordered, boolean proved) {
-    Warning race =
-        variables
-            .computeIfAbsent(access.location(), absent -> new LastAccesses())
-            .record(access, clock(access.thread()).get(access.thread()), ordered, proved, position);
+  /**
+   * Records an access, and reports its race with one that a clock does not cover.
+   *
+   * @return the state of the variable
+   */
+  final LastAccesses check(Event.Access access, VectorClock ordered, boolean proved) {
+    LastAccesses variable = variables.computeIfAbsent(access.location(), absent -> new LastAccesses());
+    Warning race = variable.record(access, clock(access.thread()).get(access.thread()), ordered, proved, position);
     if (race != null
         && !(names.site(race.site()).isAtomic() && names.site(race.earlierSite()).isAtomic())) {
       warnings.accept(race);
     }
+    return variable;
   }
 
   abstract void access(Event.Access access);

@@ -1,12 +1,8 @@
 package dev.redflag.trace.predict;
 
-import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.trace.event.Event;
-import dev.redflag.trace.event.Location;
 import dev.redflag.trace.event.Names;
 import dev.redflag.trace.replay.Warning;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,19 +12,17 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SchedulableHappensBefore extends ClockAnalysis {
-  private final Map<Location, VectorClock> lastWrites = new HashMap<>();
-
   SchedulableHappensBefore(Names names, Consumer<Warning> warnings) {
     super(names, warnings);
   }
 
   @Override
   void access(Event.Access access) {
-    check(access, clock(access.thread()), true);
+    LastAccesses variable = check(access, clock(access.thread()), true);
     if (access.write()) {
-      lastWrites.put(access.location(), tick(access.thread()));
+      variable.lastWrite = tick(access.thread());
     } else {
-      join(access.thread(), lastWrites.getOrDefault(access.location(), VectorClock.EMPTY));
+      join(access.thread(), variable.lastWrite);
     }
   }
 }

@@ -13,9 +13,7 @@ import dev.redflag.trace.event.Names;
 import dev.redflag.trace.replay.Replay;
 import dev.redflag.trace.replay.Warning;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -84,28 +82,20 @@ public final class SchedulePrediction implements EventSink {
    * Returns the sites of a trace. A place that has only a number appears as a file of that name.
    */
   public static SiteTable sitesOf(Names names) {
-    Map<Integer, Site> sites = new HashMap<>();
-    return number ->
-        number == 0
-            ? null
-            : sites.computeIfAbsent(
-                number,
-                absent -> {
-                  Names.SiteName name = names.site(number);
-                  return name.isNumbered()
-                      ? new Site(
-                          "trace",
-                          "location",
-                          Integer.toString(name.line()),
-                          -1,
-                          -1,
-                          null,
-                          null,
-                          null,
-                          null,
-                          false)
-                      : name.site();
-                });
+    List<Site> sites = new ArrayList<>();
+    return number -> {
+      while (sites.size() < number) {
+        sites.add(siteOf(names.site(sites.size() + 1)));
+      }
+      return number == 0 ? null : sites.get(number - 1);
+    };
+  }
+
+  private static Site siteOf(Names.SiteName name) {
+    String number = Integer.toString(name.line());
+    return name.isNumbered()
+        ? new Site("trace", "location", number, -1, -1, null, null, null, null, false)
+        : name.site();
   }
 
   @Override

@@ -101,7 +101,7 @@ public final class Replay implements EventSink {
   @Override
   public void accept(Event event) {
     ThreadState t = thread(event.thread());
-    if (!(event instanceof Event.End)) {
+    if (!(event instanceof Event.End) && !active.get(event.thread())) {
       active.set(event.thread(), true);
     }
     if (event instanceof Event.Access e) {

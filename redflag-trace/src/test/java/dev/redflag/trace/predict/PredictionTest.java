@@ -3,6 +3,7 @@ package dev.redflag.trace.predict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.detectors.deadlock.LockGraph;
+import dev.redflag.detectors.predict.AccessKind;
 import dev.redflag.detectors.predict.Edge;
 import dev.redflag.detectors.predict.HardOrder;
 import dev.redflag.detectors.predict.LockHistory;
@@ -228,13 +229,13 @@ class PredictionTest {
       Edge edge = new Edge();
       if (event instanceof Event.Access access) {
         PastAccess before = variables.get(access.object());
-        boolean write = access.write();
-        if (before != null && before.covers(thread, 1, write)) {
+        AccessKind kind = access.write() ? AccessKind.WRITE : AccessKind.READ;
+        if (before != null && before.covers(thread, 1, kind)) {
           continue;
         }
-        Prediction found = predictor.findRace(thread, before, write, access.site(), null);
+        Prediction found = predictor.findRace(thread, before, kind, access.site(), null);
         long word = Epoch.at(1, access.site());
-        variables.put(access.object(), predictor.record(thread, before, !write, write, word, null));
+        variables.put(access.object(), predictor.record(thread, before, !kind.write, kind, word, null));
         if (found != null && found.witness().length > 0) {
           racy.add(i);
         }
