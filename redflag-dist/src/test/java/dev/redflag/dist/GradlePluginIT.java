@@ -71,6 +71,24 @@ class GradlePluginIT {
   }
 
   @Test
+  void findingsOfOtherSchedulesFailTheirTests() throws Exception {
+    Sample sample = withPlugin("schedules");
+    sample.write(
+        "build.gradle",
+        sample.read("build.gradle")
+            + "redflag { predict = true; deadlocks = true; atomicity = true }\n");
+    run(sample, "check", "--continue").failed();
+    assertThat(sample.failedTests())
+        .containsExactlyInAnyOrder("hidesARace", "invertsLocks", "checksThenActs");
+    assertThat(sample.namedTests(REPORT, "findings"))
+        .containsExactly("com.acme.BankTest#hidesARace");
+    assertThat(sample.namedTests(REPORT, "deadlocks"))
+        .containsExactly("com.acme.BankTest#invertsLocks");
+    assertThat(sample.namedTests(REPORT, "atomicity"))
+        .containsExactly("com.acme.BankTest#checksThenActs");
+  }
+
+  @Test
   void exactlyTheRacingTestFailsAndTheFixMakesTheBuildPass() throws Exception {
     Sample shop = withPlugin("shop");
     String log = run(shop, "check", "--continue", "--parallel", "--configuration-cache").failed();

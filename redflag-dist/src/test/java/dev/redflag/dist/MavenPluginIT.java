@@ -118,6 +118,22 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
+  void findingsOfOtherSchedulesFailTheirTests() throws Exception {
+    Sample sample = Maven.withPlugin("schedules");
+    Maven.run(sample, "verify", "-Dredflag.predict", "-Dredflag.deadlocks", "-Dredflag.atomicity")
+        .failed();
+    assertThat(sample.failedTests())
+        .containsExactlyInAnyOrder("hidesARace", "invertsLocks", "checksThenActs");
+    assertThat(sample.namedTests(Maven.REPORT, "findings"))
+        .containsExactly("com.acme.BankTest#hidesARace");
+    assertThat(sample.namedTests(Maven.REPORT, "deadlocks"))
+        .containsExactly("com.acme.BankTest#invertsLocks");
+    assertThat(sample.namedTests(Maven.REPORT, "atomicity"))
+        .containsExactly("com.acme.BankTest#checksThenActs");
+  }
+
+  @Test
+  @Tag("full")
   void aJunit4TestFails() throws Exception {
     Sample sample = Maven.withPlugin("junit4");
     Maven.run(sample, "verify").failed();

@@ -78,6 +78,18 @@ record Sample(Path directory) {
         .toList();
   }
 
+  /** Returns the tests that the entries of one list of a JSON report name. */
+  List<String> namedTests(String report, String list) throws IOException {
+    return JsonParser.parseString(read(report))
+        .getAsJsonObject()
+        .getAsJsonArray(list)
+        .asList()
+        .stream()
+        .flatMap(f -> f.getAsJsonObject().getAsJsonArray("tests").asList().stream())
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+
   /** Returns the test methods that failed according to the build tool's own XML reports. */
   List<String> failedTests() throws Exception {
     List<String> failed = new ArrayList<>();
@@ -93,7 +105,8 @@ record Sample(Path directory) {
           Element test = (Element) cases.item(i);
           assertThat(test.getElementsByTagName("error").getLength()).as(file.toString()).isZero();
           if (test.getElementsByTagName("failure").item(0) instanceof Element failure) {
-            assertThat(failure.getAttribute("message")).contains("WARNING: DATA RACE");
+            assertThat(failure.getAttribute("message"))
+                .containsPattern("WARNING: (DATA RACE|[A-Z -]*DEADLOCK|CHECK-THEN-ACT)");
             failed.add(test.getAttribute("name").replace("()", ""));
           }
         }
