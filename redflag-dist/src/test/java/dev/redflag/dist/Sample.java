@@ -106,7 +106,7 @@ record Sample(Path directory) {
           assertThat(test.getElementsByTagName("error").getLength()).as(file.toString()).isZero();
           if (test.getElementsByTagName("failure").item(0) instanceof Element failure) {
             assertThat(failure.getAttribute("message"))
-                .containsPattern("WARNING: (DATA RACE|[A-Z -]*DEADLOCK|CHECK-THEN-ACT)");
+                .containsPattern("WARNING: (DATA RACE|(POSSIBLE )?DEADLOCK|ATOMICITY VIOLATION)");
             failed.add(test.getAttribute("name").replace("()", ""));
           }
         }

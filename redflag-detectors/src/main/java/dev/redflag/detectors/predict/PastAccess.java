@@ -40,7 +40,8 @@ public final class PastAccess {
 
   private int lastExcluded = -1;
 
-  PastAccess(Span span, long word, AccessKind kind, int index, @Nullable PastAccess older, int room) {
+  PastAccess(
+      Span span, long word, AccessKind kind, int index, @Nullable PastAccess older, int room) {
     this.span = span;
     this.word = word;
     this.kind = kind;

@@ -69,7 +69,10 @@ public final class PredictingDetector extends HappensBeforeDetector {
 
   @Override
   public Capabilities capabilities() {
-    return super.capabilities().withSignals(true).withSeparateAtomics(true).withVolatileChecks(true);
+    return super.capabilities()
+        .withSignals(true)
+        .withSeparateAtomics(true)
+        .withVolatileChecks(true);
   }
 
   private static @Nullable PastAccess historyAt(Object base, long slot) {
@@ -156,7 +159,10 @@ public final class PredictingDetector extends HappensBeforeDetector {
     }
     Prediction found = predictor.findRace(timeline, history, kind, site, t);
     PastAccess unordered = history == null ? null : history.findUnordered(t, kind);
-    if (history != null && kind.write && !exactOrder && history.findUnordered(t, AccessKind.WRITE) != null) {
+    if (history != null
+        && kind.write
+        && !exactOrder
+        && history.findUnordered(t, AccessKind.WRITE) != null) {
       predictor.blurOrder(timeline, history, t); // also between atomic accesses, which do not race
     }
     if (unordered != null) {

@@ -64,8 +64,11 @@ public abstract class ClockAnalysis implements EventSink {
    * @return the state of the variable
    */
   final LastAccesses check(Event.Access access, VectorClock ordered, boolean proved) {
-    LastAccesses variable = variables.computeIfAbsent(access.location(), absent -> new LastAccesses());
-    Warning race = variable.record(access, clock(access.thread()).get(access.thread()), ordered, proved, position);
+    LastAccesses variable =
+        variables.computeIfAbsent(access.location(), absent -> new LastAccesses());
+    Warning race =
+        variable.record(
+            access, clock(access.thread()).get(access.thread()), ordered, proved, position);
     if (race != null
         && !(names.site(race.site()).isAtomic() && names.site(race.earlierSite()).isAtomic())) {
       warnings.accept(race);

@@ -235,7 +235,8 @@ class PredictionTest {
         }
         Prediction found = predictor.findRace(thread, before, kind, access.site(), null);
         long word = Epoch.at(1, access.site());
-        variables.put(access.object(), predictor.record(thread, before, !kind.write, kind, word, null));
+        variables.put(
+            access.object(), predictor.record(thread, before, !kind.write, kind, word, null));
         if (found != null && found.witness().length > 0) {
           racy.add(i);
         }
