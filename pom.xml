@@ -241,6 +241,10 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>2</forkCount>
+            <argLine>${test.jvm}</argLine>
+            <environmentVariables>
+              <REDFLAG_CACHE_DIR>${maven.multiModuleProjectDirectory}/target/cache</REDFLAG_CACHE_DIR>
+            </environmentVariables>
             <groups>${full.only}</groups>
             <excludedGroups>${full.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -295,7 +299,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Checks the format of all modules at once; mvn -N spotless:apply mends it. -->
+      <!-- Formats all modules at once: mvn -N spotless:apply. The script .ci/lint checks the format. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -312,12 +316,6 @@
             </googleJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

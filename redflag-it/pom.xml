@@ -54,6 +54,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Nor is the command. -->
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Nor are the benchmark programs, which the profile soak runs. -->
     <dependency>
       <groupId>dev.redflag</groupId>
