@@ -471,9 +471,15 @@ public final class FastHook {
   @Hidden
   @ForceInline
   public static void stateValueReturned(
-      Object receiver, Object key, Object result, int told, long kept, int method, int site) {
-    if (kept != SKIPPED_ON_MAP) {
-      Hook.stateValueReturned(receiver, key, result, told, kept, method, site);
+      Object receiver,
+      Object key,
+      Object result,
+      int primitiveResult,
+      long before,
+      int method,
+      int site) {
+    if (before != SKIPPED_ON_MAP) {
+      Hook.stateValueReturned(receiver, key, result, primitiveResult, before, method, site);
     }
   }
 

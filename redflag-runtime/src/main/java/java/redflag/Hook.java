@@ -1,6 +1,7 @@
 package java.redflag;
 
 import dev.redflag.runtime.hook.AccessChecks;
+import dev.redflag.runtime.hook.AllocationHooks;
 import dev.redflag.runtime.hook.AtomicValueHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
@@ -179,6 +180,13 @@ public final class Hook {
   @ForceInline
   public static void made() {
     FirstWriteHooks.made();
+  }
+
+  /** After the allocation of an array or a non-thread-safe JDK object. */
+  @Hidden
+  @ForceInline
+  public static void allocated(Object object) {
+    AllocationHooks.allocated(object);
   }
 
   /** Before a {@code getstatic} of a field known not to be volatile. */

@@ -1,5 +1,7 @@
 package dev.redflag.happensbefore;
 
+import java.util.List;
+
 /**
  * What a call does to the elements of an array that it is given.
  *
@@ -11,6 +13,29 @@ package dev.redflag.happensbefore;
  * @param other the second array, where two are compared; else null
  */
 public record ArrayEffect(Kind kind, boolean before, boolean lent, Range range, Range other) {
+  /** Compares two lists. Linking the generated {@code equals} would delay every JVM's start. */
+  public static boolean areEqual(List<ArrayEffect> some, List<ArrayEffect> others) {
+    boolean equal = some.size() == others.size();
+    for (int i = 0; equal && i < some.size(); i++) {
+      ArrayEffect a = some.get(i);
+      ArrayEffect b = others.get(i);
+      equal =
+          a.kind == b.kind
+              && a.before == b.before
+              && a.lent == b.lent
+              && areEqual(a.range, b.range)
+              && areEqual(a.other, b.other);
+    }
+    return equal;
+  }
+
+  private static boolean areEqual(Range x, Range y) {
+    if (x == null || y == null) {
+      return x == y;
+    }
+    return x.array == y.array && x.form == y.form && x.a == y.a && x.b == y.b && x.c == y.c;
+  }
+
   /** What is done to the elements. */
   public enum Kind {
     /** They are read. */

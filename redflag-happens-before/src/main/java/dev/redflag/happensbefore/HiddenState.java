@@ -30,7 +30,10 @@ public final class HiddenState {
   private final List<Rule> rules;
 
   /** Subclasses of the classes that rules name: class and superclass, between a blank. */
-  private final Set<String> extending = new HashSet<>();
+  private final Set<String> extending;
+
+  /** Receives the index of each rule that hides code; null if the rules count their own uses. */
+  private final List<Integer> log;
 
   /** A line of the file, and how often it held. */
   public static final class Rule {
@@ -71,7 +74,27 @@ public final class HiddenState {
   }
 
   private HiddenState(List<Rule> rules) {
+    this(rules, new HashSet<>(), null);
+  }
+
+  private HiddenState(List<Rule> rules, Set<String> extending, List<Integer> log) {
     this.rules = rules;
+    this.extending = extending;
+    this.log = log;
+  }
+
+  /**
+   * Returns a view for one thread, which logs the rules that hide code instead of counting them.
+   */
+  public HiddenState loggingTo(List<Integer> uses) {
+    return new HiddenState(rules, extending, uses);
+  }
+
+  /** Counts the uses that a view has logged. */
+  public void count(List<Integer> uses) {
+    for (int rule : uses) {
+      rules.get(rule).uses++;
+    }
   }
 
   /** What is known of compilers and tools. */
@@ -148,7 +171,11 @@ public final class HiddenState {
   private boolean hides(String kind, String name) {
     for (Rule rule : rules) {
       if (rule.names(kind, name)) {
-        rule.uses++;
+        if (log == null) {
+          rule.uses++;
+        } else {
+          log.add(rules.indexOf(rule));
+        }
         return true;
       }
     }

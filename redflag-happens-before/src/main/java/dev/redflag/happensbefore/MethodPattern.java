@@ -9,6 +9,19 @@ package dev.redflag.happensbefore;
 public record MethodPattern(String name, String parameters) {
   static final String ANY = "*";
 
+  // The generated equals method would be linked by method handles, which delays every JVM's start.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof MethodPattern pattern
+        && name.equals(pattern.name)
+        && parameters.equals(pattern.parameters);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * name.hashCode() + parameters.hashCode();
+  }
+
   /** Whether it names one overload, not all of a name. */
   public boolean isExact() {
     return !parameters.equals(ANY);

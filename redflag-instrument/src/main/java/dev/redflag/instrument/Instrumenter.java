@@ -1,12 +1,18 @@
 package dev.redflag.instrument;
 
+import dev.redflag.instrument.cache.ClassCache;
+import dev.redflag.instrument.cache.WovenClass;
+import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.Members;
+import dev.redflag.instrument.classfile.SkippedAccesses;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.link.RelocatableClass;
 import dev.redflag.instrument.mode.fast.FastHookCalls;
 import dev.redflag.instrument.mode.fast.FastPlanner;
 import dev.redflag.instrument.mode.sampling.AccessSite;
@@ -48,6 +54,9 @@ public final class Instrumenter {
 
   private final boolean fast;
 
+  /** Null if classes are not cached. */
+  private final ClassCache cache;
+
   /** An instrumenter that knows nothing of JDK methods, and leaves out nothing. */
   public Instrumenter(Scope scope, ShadowLayout layout, Coverage coverage) {
     this(scope, layout, coverage, CallTables.NONE, Pruning.OFF);
@@ -55,7 +64,7 @@ public final class Instrumenter {
 
   public Instrumenter(
       Scope scope, ShadowLayout layout, Coverage coverage, CallTables tables, Pruning pruning) {
-    this(scope, layout, coverage, tables, pruning, new AnnotatedCode(List.of()), null, false);
+    this(scope, layout, coverage, tables, pruning, new AnnotatedCode(List.of()), null, false, null);
   }
 
   private Instrumenter(
@@ -66,7 +75,8 @@ public final class Instrumenter {
       Pruning pruning,
       AnnotatedCode annotated,
       Selection selection,
-      boolean fast) {
+      boolean fast,
+      ClassCache cache) {
     this.scope = scope;
     this.layout = layout;
     this.coverage = coverage;
@@ -75,11 +85,13 @@ public final class Instrumenter {
     this.annotated = annotated;
     this.selection = selection;
     this.fast = fast;
+    this.cache = cache;
   }
 
   /** This instrumenter, which also notes the annotations of the classes that it weaves. */
   public Instrumenter noting(AnnotatedCode annotations) {
-    return new Instrumenter(scope, layout, coverage, tables, pruning, annotations, selection, fast);
+    return new Instrumenter(
+        scope, layout, coverage, tables, pruning, annotations, selection, fast, cache);
   }
 
   /**
@@ -88,19 +100,25 @@ public final class Instrumenter {
    */
   public Instrumenter selecting(Selection accesses) {
     return new Instrumenter(
-        scope, layout, coverage, tables, Pruning.OFF, annotated, accesses, fast);
+        scope, layout, coverage, tables, Pruning.OFF, annotated, accesses, fast, cache);
+  }
+
+  /** Returns an instrumenter that takes classes from a cache, and stores them there. */
+  public Instrumenter caching(ClassCache classes) {
+    return new Instrumenter(
+        scope, layout, coverage, tables, pruning, annotated, selection, fast, classes);
   }
 
   /** Returns an instrumenter for fast mode. */
   public Instrumenter forFastMode() {
     return new Instrumenter(
-        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, true);
+        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, true, cache);
   }
 
   /** An instrumenter that leaves out nothing; for classes whose own methods order threads. */
   public Instrumenter withoutPruning() {
     return new Instrumenter(
-        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, fast);
+        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, fast, cache);
   }
 
   /**
@@ -153,16 +171,18 @@ public final class Instrumenter {
     if (verdict == Scope.Verdict.UNTOUCHED || record == null || !isReference(reader, className)) {
       return null;
     }
+    List<Integer> hiddenUses = new ArrayList<>();
     ClassPlan plan =
         ClassPlan.ofReference(
+            reader,
             ClassShape.read(reader, annotated),
             host.getClassLoader(),
             record,
             verdict == Scope.Verdict.WHOLE && selection == null,
-            scope,
+            loggingScope(hiddenUses),
             place(className, calls));
     try {
-      return weave(bytes, plan, false);
+      return link(weave(bytes, plan, false, hiddenUses), record);
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       coverage.untouched(className, "a method reference could not be instrumented: " + e);
       return null;
@@ -199,6 +219,7 @@ public final class Instrumenter {
     if (reader.getSuperName() != null) {
       scope.hidden().loads(shape.className(), reader.getSuperName().replace('/', '.'));
     }
+    SkippedAccesses.restrictFor(shape, reader);
     if (shape.isModule() || shape.isEmpty() || shape.isWoven(reader)) {
       return null;
     }
@@ -206,8 +227,24 @@ public final class Instrumenter {
     boolean checks = selected == null ? checked : !selected.isEmpty();
     ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks);
     boolean members = redefined == null ? addMembers : hasMembers(redefined, record);
-    ClassPlan plan = new ClassPlan(shape, loader, record, checks, scope, pruning);
-    return weave(bytes, selected == null ? plan : plan.of(among(selected)), members);
+    String key = null;
+    if (cache != null && selected == null) {
+      ClassContext context = new ClassContext(shape, loader, record);
+      key = cache.key(context.internalName(), bytes, settings(context, checks, members));
+      WovenClass cached = cache.find(key, context, tables.arrays());
+      if (cached != null) {
+        return link(cached, record);
+      }
+    }
+    List<Integer> hiddenUses = new ArrayList<>();
+    ClassPlan plan =
+        new ClassPlan(reader, shape, loader, record, checks, loggingScope(hiddenUses), pruning);
+    WovenClass woven =
+        weave(bytes, selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
+    if (key != null) {
+      cache.store(key, plan.context(), woven);
+    }
+    return link(woven, record);
   }
 
   private static ClassReader reader(byte[] bytes) {
@@ -273,8 +310,25 @@ public final class Instrumenter {
     return !names.isEmpty() && ClassRecords.hasMember(loaded, names.get(0));
   }
 
+  /** Returns the scope for one class, which logs the rules for generated code that apply to it. */
+  private Scope loggingScope(List<Integer> hiddenUses) {
+    return scope.knowing(scope.hidden().loggingTo(hiddenUses), scope.unmodelled());
+  }
+
+  /** Returns what, besides the options, decides how a class is instrumented. */
+  private String settings(ClassContext context, boolean checks, boolean members) {
+    StringBuilder text = new StringBuilder();
+    text.append(checks ? 'c' : '-').append(members ? 'm' : '-');
+    text.append(context.isLoadedByJdk() ? 'j' : '-').append(fast ? 'f' : '-');
+    for (Optimization optimization : Optimization.values()) {
+      text.append(pruning.has(optimization) ? 'o' : '-');
+    }
+    return text.append(layout.name()).toString();
+  }
+
   /** Weaves as much as the limits of the class file allow. */
-  private byte[] weave(byte[] bytes, ClassPlan plan, boolean members) {
+  private WovenClass weave(
+      byte[] bytes, ClassPlan plan, boolean members, List<Integer> hiddenUses) {
     if (fast) {
       plan.omitInlineWords();
     }
@@ -289,13 +343,9 @@ public final class Instrumenter {
       try {
         byte[] woven =
             ClassWeaver.weave(bytes, plan, planner, output, members, amount, tables, lightened);
-        if (reason != null) {
-          coverage.untouched(plan.className(), reason);
-        }
-        for (Coverage.Lightened method : lightened) {
-          coverage.lightened(method);
-        }
-        return woven;
+        RelocatableClass code =
+            woven == null ? RelocatableClass.UNCHANGED : plan.placeholders().collect(woven);
+        return new WovenClass(code, reason, lightened, hiddenUses);
       } catch (ClassTooLargeException e) {
         reason = "with our hooks its constant pool would be too large";
       } catch (MethodTooLargeException e) {
@@ -303,5 +353,17 @@ public final class Instrumenter {
       }
     }
     throw new IllegalStateException(reason);
+  }
+
+  /** Reports what is not checked in a class, and links it. */
+  private byte[] link(WovenClass woven, ClassRecord record) {
+    if (woven.unchecked() != null) {
+      coverage.untouched(record.name, woven.unchecked());
+    }
+    for (Coverage.Lightened method : woven.lightened()) {
+      coverage.lightened(method);
+    }
+    scope.hidden().count(woven.hiddenUses());
+    return woven.code().link(record);
   }
 }

@@ -240,6 +240,18 @@ public enum Option {
       Place.BOTH,
       "none",
       "Properties file with more options. Every other way of setting an option overrides it."),
+  CACHE(
+      "cache",
+      Type.NAME,
+      Place.BOTH,
+      "on; off for a plain -javaagent",
+      "Keep instrumented classes on disk, so that later runs start faster: on or off."),
+  CACHE_DIR(
+      "cache-dir",
+      Type.FOLDER,
+      Place.BOTH,
+      "redflag in the user's cache directory",
+      "Directory of the class cache. Giving it turns the cache on."),
   CLASSDUMPDIR(
       "classdumpdir",
       Type.FOLDER,

@@ -43,6 +43,7 @@ import java.util.TreeMap;
  * @param stats whether the detector's counters are printed at the end
  * @param haltOnRace whether the first finding ends the program
  * @param classDump folder for woven classes, or null
+ * @param cache the options of the class cache; null if it is off
  * @param verbose whether more is printed
  * @param launch folder shared with {@code redflag run}, or null
  * @param chase what the detector racechaser chases; null for every other detector
@@ -73,6 +74,7 @@ public record Options(
     boolean stats,
     boolean haltOnRace,
     Path classDump,
+    CacheOptions cache,
     boolean verbose,
     Path launch,
     ChaseOptions chase,
@@ -123,6 +125,7 @@ public record Options(
         flag(Option.STATS, texts),
         flag(Option.HALT_ON_RACE, texts),
         path(Option.CLASSDUMPDIR, texts.get(Option.CLASSDUMPDIR)),
+        CacheOptions.of(texts),
         flag(Option.VERBOSE, texts),
         path(Option.LAUNCH, texts.get(Option.LAUNCH)),
         ChaseOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
@@ -146,6 +149,7 @@ public record Options(
       case SUPPRESSIONS -> files(option, "suppression file", text);
       case RULES -> files(option, "rule file", text);
       case SOURCE_ROOT -> sourceRoots(text);
+      case CACHE -> CacheOptions.isOn(text);
       case PRUNE -> pruning(text);
       case HISTORY -> history(text);
       case EXIT_CODE -> exitCode(text);

@@ -2,9 +2,11 @@ package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
+import dev.redflag.instrument.link.RelocatableClass;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
 import dev.redflag.instrument.reflect.MemberFilterWeaver;
 import dev.redflag.runtime.thread.ThreadState;
@@ -33,6 +35,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final JarRules jarRules;
   private final Coverage coverage;
   private final ClassDump dump;
+  private final ClassCache cache;
 
   /**
    * @param instrumenter weaves the classes outside the JDK
@@ -43,6 +46,7 @@ public final class HookTransformer implements ClassFileTransformer {
    *     dumped
    * @param coverage is told of what could not be woven
    * @param dump folder into which woven classes are written, or null
+   * @param cache the cache for JDK classes, or null
    */
   public HookTransformer(
       Instrumenter instrumenter,
@@ -51,7 +55,9 @@ public final class HookTransformer implements ClassFileTransformer {
       OwnRules ownRules,
       Consumer<String> warnings,
       Coverage coverage,
-      Path dump) {
+      Path dump,
+      ClassCache cache) {
+    this.cache = cache;
     this.instrumenter = instrumenter;
     this.unpruned = instrumenter.withoutPruning();
     this.jdkWeaver = jdkWeaver;
@@ -134,12 +140,26 @@ public final class HookTransformer implements ClassFileTransformer {
   }
 
   private byte[] weaveJdk(String name, byte[] bytes) {
+    if (cache == null) {
+      return weaveRelocatable(name, bytes).link(null);
+    }
+    String key = cache.key(name, bytes, "jdk");
+    String className = name.replace('/', '.');
+    RelocatableClass woven = cache.findJdk(key, className);
+    if (woven == null) {
+      woven = weaveRelocatable(name, bytes);
+      cache.storeJdk(key, className, woven);
+    }
+    return woven.link(null);
+  }
+
+  private RelocatableClass weaveRelocatable(String name, byte[] bytes) {
     if (HiddenClassWeaver.concerns(name)) {
-      return HiddenClassWeaver.weave(name, bytes);
+      return RelocatableClass.withoutPlaceholders(HiddenClassWeaver.weave(name, bytes));
     }
     return MemberFilterWeaver.concerns(name)
-        ? MemberFilterWeaver.weave(bytes)
-        : jdkWeaver.weave(name, bytes);
+        ? RelocatableClass.withoutPlaceholders(MemberFilterWeaver.weave(bytes))
+        : jdkWeaver.weaveRelocatable(name, bytes);
   }
 
   private void failed(String name, Throwable error) {

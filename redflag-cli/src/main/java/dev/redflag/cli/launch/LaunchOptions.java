@@ -51,7 +51,12 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
 
   private static final List<Option> PATH_LISTS =
       List.of(
-          Option.SUPPRESSIONS, Option.AIM, Option.PROJECT_CODE, Option.RULES, Option.CLASSDUMPDIR);
+          Option.SUPPRESSIONS,
+          Option.AIM,
+          Option.PROJECT_CODE,
+          Option.RULES,
+          Option.CLASSDUMPDIR,
+          Option.CACHE_DIR);
 
   private static final List<Option> PATHS =
       List.of(Option.RECORD, Option.SESSION, Option.BASELINE, Option.PAIRS);

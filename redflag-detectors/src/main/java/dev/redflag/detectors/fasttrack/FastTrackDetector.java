@@ -82,6 +82,24 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   @ForceInline
+  public boolean isRedundantAcquire(ThreadState t, SyncObject variable) {
+    return !observesEvents() && !variable.isLocked() && t.covers(variable.clock);
+  }
+
+  @Override
+  @ForceInline
+  public boolean isRedundantRelease(ThreadState t, SyncObject variable) {
+    return !observesEvents() && t.hasPublished(variable.clock) && !variable.retractable;
+  }
+
+  /** Subclasses count or analyze synchronization, and so need every event. */
+  @ForceInline
+  private boolean observesEvents() {
+    return getClass() != FastTrackDetector.class;
+  }
+
+  @Override
+  @ForceInline
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
     long w = Memory.U.getLong(base, Slot.writeOffset(slot));
     long r = Memory.U.getLong(base, Slot.readOffset(slot));

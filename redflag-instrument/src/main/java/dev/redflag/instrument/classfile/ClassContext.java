@@ -5,6 +5,7 @@ import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,11 @@ public final class ClassContext {
       otherClasses.put(owner, ClassRecords.classRecord(owner.replace('/', '.'), loader));
     }
     return otherClasses.get(owner);
+  }
+
+  /** Returns the names that were passed to {@link #recordOfOther} so far. */
+  public Set<String> consultedClasses() {
+    return otherClasses.keySet();
   }
 
   /** Returns the field that an instruction names, if its owner is known to declare it. */

@@ -35,6 +35,7 @@ public final class ClassShape {
   private boolean defaultMethod;
   private boolean code;
   private boolean finalizer;
+  private boolean nativeMethod;
 
   /** How many methods it declares that compare its objects. */
   private int comparing;
@@ -127,6 +128,7 @@ public final class ClassShape {
         initializer |= name.equals("<clinit>") && descriptor.equals("()V");
         defaultMethod |= isInterface() && (methodAccess & Opcodes.ACC_STATIC) == 0;
       }
+      nativeMethod |= (methodAccess & Opcodes.ACC_NATIVE) != 0;
       ofMethod.method = name;
       return ofMethod;
     }
@@ -148,6 +150,10 @@ public final class ClassShape {
   /** Whether the class declares how its objects are finalized. */
   boolean hasFinalizer() {
     return finalizer;
+  }
+
+  boolean hasNativeMethod() {
+    return nativeMethod;
   }
 
   /** Whether nothing in the class can be woven: no code and no field. */

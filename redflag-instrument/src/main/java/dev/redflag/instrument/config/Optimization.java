@@ -20,6 +20,10 @@ public enum Optimization {
   ARRAY_FIELDS,
   /** Constructors enter their writes without a check: first-writes.md. */
   FIRST_WRITES,
+  /** New arrays and JDK objects are not checked until a release: unrecorded-accesses.md. */
+  YOUNG_OBJECTS,
+  /** Nothing is recorded while the program has one thread: unrecorded-accesses.md. */
+  SINGLE_THREAD,
   /** Calls on collections, and monitors, have the thread's state at hand: calls-in-place.md. */
   CALLS_IN_PLACE,
   /** The clock of a release is made by who needs it: put-off-releases.md. */

@@ -1,5 +1,7 @@
 package dev.redflag.instrument.config;
 
+import dev.redflag.runtime.jdk.objects.StateTable;
+
 /** The table of JDK methods that read or write the state of an object that is not thread-safe. */
 @FunctionalInterface
 public interface StateMethods {
@@ -55,6 +57,11 @@ public interface StateMethods {
    *     such state
    */
   int number(String owner, String name, String descriptor);
+
+  /** Returns the number of any method, whether or not the table has a row for it. */
+  default int numberOfAny(String name, String descriptor) {
+    return StateTable.numberOf(name, descriptor);
+  }
 
   /**
    * The numbers for {@code Hook.stateCall} of the arguments whose state a call reads or writes.

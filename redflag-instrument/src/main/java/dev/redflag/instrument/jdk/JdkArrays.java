@@ -51,7 +51,7 @@ public final class JdkArrays implements ArrayMethods {
       }
       List<ArrayRow> same = ofObjects.computeIfAbsent(method, m -> new ArrayList<>());
       same.add(row);
-      if (!same.get(0).effects().equals(row.effects())) {
+      if (!ArrayEffect.areEqual(same.get(0).effects(), row.effects())) {
         throw new IllegalStateException("two rows for " + method);
       }
     }

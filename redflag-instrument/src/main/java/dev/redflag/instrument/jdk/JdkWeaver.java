@@ -4,7 +4,12 @@ import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.QuietClasses;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.config.ArrayMethods;
+import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.StateMethods;
+import dev.redflag.instrument.link.Placeholders;
+import dev.redflag.instrument.link.RelocatableClass;
+import dev.redflag.instrument.link.RelocatingTables;
 import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import java.util.ArrayList;
@@ -107,11 +112,25 @@ public final class JdkWeaver {
 
   /** Weaves a class; null where nothing was woven. */
   public byte[] weave(String internalName, byte[] bytes) {
+    return weaveRelocatable(internalName, bytes).link(null);
+  }
+
+  /** Weaves a class, and leaves it to the caller to link it. */
+  public RelocatableClass weaveRelocatable(String internalName, byte[] bytes) {
     if (rulesOf(internalName) == null && !quiet.isQuiet(internalName)) {
       boolean waits = internalName.equals(WaitPoints.PARKING) || waits(bytes);
-      return waits ? WaitPoints.weave(internalName, bytes) : null;
+      return RelocatableClass.withoutPlaceholders(
+          waits ? WaitPoints.weave(internalName, bytes) : null);
     }
-    byte[] ruled = weaveRules(internalName, bytes);
+    Placeholders placeholders = new Placeholders(new ClassReader(bytes));
+    CallTables tables =
+        RelocatingTables.of(new CallTables(states, ArrayMethods.NONE), placeholders);
+    byte[] woven = weave(internalName, bytes, tables.states());
+    return woven == null ? RelocatableClass.UNCHANGED : placeholders.collect(woven);
+  }
+
+  private byte[] weave(String internalName, byte[] bytes, StateMethods relocating) {
+    byte[] ruled = weaveRules(internalName, bytes, relocating);
     if (!quiet.isQuiet(internalName)) {
       return ruled;
     }
@@ -119,7 +138,7 @@ public final class JdkWeaver {
     return muted == null ? ruled : muted;
   }
 
-  private byte[] weaveRules(String internalName, byte[] bytes) {
+  private byte[] weaveRules(String internalName, byte[] bytes, StateMethods relocating) {
     ClassRules rules = rulesOf(internalName);
     if (rules == null) {
       return null;
@@ -131,7 +150,7 @@ public final class JdkWeaver {
         internalName.startsWith("java/util/concurrent/")
             && JdkWaits.covers(internalName.replace('/', '.'));
     RuleClassVisitor visitor =
-        new RuleClassVisitor(covered ? parking : writer, rules, internalName, states);
+        new RuleClassVisitor(covered ? parking : writer, rules, internalName, relocating);
     reader.accept(visitor, 0);
     return visitor.isWoven() || parking.isWoven() ? writer.toByteArray() : null;
   }

@@ -1,7 +1,6 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.instrument.config.StateMethods;
-import dev.redflag.runtime.jdk.objects.StateTable;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -217,7 +216,7 @@ final class MonitorPoints extends MethodVisitor {
       return;
     }
     mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    HookCalls.push(mv, StateTable.numberOf(name, call.descriptor));
+    HookCalls.push(mv, states.numberOfAny(name, call.descriptor));
     mv.visitVarInsn(Opcodes.ILOAD, call.site); //              receiver number site
     HookCalls.hook(mv, "stateArguments", "(Ljava/lang/Object;II)I");
     mv.visitVarInsn(Opcodes.ISTORE, call.kept);

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.optimize;
 
+import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +23,14 @@ public final class FieldArrayPlan {
    *
    * @param insn the {@code getfield} instruction
    * @param field the field
-   * @param number the class number in the upper half, and the field's ordinal in the lower half
+   * @param owner the class that declares the field
    * @param straight accesses to the array that straight-line code reaches from the load
    * @param inLoops accesses to the array in loops after the load
    */
   public record Load(
       FieldInsnNode insn,
       FieldRecord field,
-      long number,
+      ClassRecord owner,
       List<AbstractInsnNode> straight,
       List<AbstractInsnNode> inLoops) {
     public Load {

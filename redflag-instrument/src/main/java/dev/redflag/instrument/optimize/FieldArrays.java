@@ -167,7 +167,6 @@ final class FieldArrays {
       List<AbstractInsnNode> inLoops) {
     FieldRecord field = context.declared(insn.owner, insn.name, insn.desc);
     ClassRecord record = context.recordOf(insn.owner);
-    long number = (long) record.number << 32 | field.ordinal();
-    return new FieldArrayPlan.Load(insn, field, number, straight, inLoops);
+    return new FieldArrayPlan.Load(insn, field, record, straight, inLoops);
   }
 }

@@ -35,7 +35,7 @@ public final class LocalObjects {
   private static final int MAX_INSTRUCTIONS = 4_000;
 
   /** Of a method that has none, or is not followed. */
-  static final LocalObjects NONE = new LocalObjects(Set.of(), Map.of());
+  static final LocalObjects NONE = new LocalObjects(Set.of(), Map.of(), Set.of());
 
   /** The accesses to such objects. */
   final Set<AbstractInsnNode> accesses;
@@ -46,8 +46,14 @@ public final class LocalObjects {
    */
   final Map<AbstractInsnNode, AbstractInsnNode> steps;
 
+  /** The instructions that allocate such objects. */
+  final Set<AbstractInsnNode> allocations;
+
   private LocalObjects(
-      Set<AbstractInsnNode> accesses, Map<AbstractInsnNode, AbstractInsnNode> steps) {
+      Set<AbstractInsnNode> accesses,
+      Map<AbstractInsnNode, AbstractInsnNode> steps,
+      Set<AbstractInsnNode> allocations) {
+    this.allocations = allocations;
     this.accesses = accesses;
     this.steps = steps;
   }
@@ -71,7 +77,11 @@ public final class LocalObjects {
     Set<AbstractInsnNode> found = Collections.newSetFromMap(new IdentityHashMap<>());
     Map<AbstractInsnNode, AbstractInsnNode> steps = new IdentityHashMap<>();
     AbstractInsnNode[] code = method.instructions.toArray();
+    Set<AbstractInsnNode> allocations = new HashSet<>();
     for (int i = 0; i < code.length; i++) {
+      if (makes(code[i]) && !origins.left.contains(code[i])) {
+        allocations.add(code[i]);
+      }
       int depth = depth(code[i]);
       if (depth > 0 && frames[i] != null) {
         SourceValue object = frames[i].getStack(frames[i].getStackSize() - depth);
@@ -82,7 +92,7 @@ public final class LocalObjects {
         }
       }
     }
-    return new LocalObjects(found, steps);
+    return new LocalObjects(found, steps, allocations);
   }
 
   /** A glance: false where the method makes no such object or accesses none. */

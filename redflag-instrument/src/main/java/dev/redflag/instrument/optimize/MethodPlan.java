@@ -17,6 +17,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * @param redundant accesses whose races the check of another access finds
  * @param firstWrites a constructor's writes to its own object, which no other thread can see yet
  * @param earliestWrite the first of {@code firstWrites} in code order
+ * @param allocations instructions that leave a new array or JDK object on the stack
  * @param loops the loops whose array accesses are checked as ranges
  * @param fieldArrays the array accesses that take their shadow from an injected field
  * @param cached the values that the method keeps in extra locals for its hooks
@@ -33,6 +34,7 @@ public record MethodPlan(
     Set<AbstractInsnNode> redundant,
     Set<AbstractInsnNode> firstWrites,
     @Nullable AbstractInsnNode earliestWrite,
+    Set<AbstractInsnNode> allocations,
     LoopPlan loops,
     FieldArrayPlan fieldArrays,
     CachedValues cached,
@@ -51,6 +53,7 @@ public record MethodPlan(
         Set.of(),
         Set.of(),
         null,
+        Set.of(),
         LoopPlan.NONE,
         FieldArrayPlan.NONE,
         CachedValues.NONE,
@@ -64,5 +67,6 @@ public record MethodPlan(
     iteratorSteps = Map.copyOf(iteratorSteps);
     redundant = Set.copyOf(redundant);
     firstWrites = Set.copyOf(firstWrites);
+    allocations = Set.copyOf(allocations);
   }
 }

@@ -6,10 +6,6 @@ import org.jspecify.annotations.NullMarked;
 /** Plans the methods of one class. */
 @NullMarked
 public interface MethodPlanner {
-  /** Returns a planner that runs no analysis and gives every method the empty plan. */
-  static MethodPlanner none() {
-    return (facts, compact) -> MethodPlan.EMPTY;
-  }
 
   /**
    * Plans a method whose accesses are checked, without modifying it.

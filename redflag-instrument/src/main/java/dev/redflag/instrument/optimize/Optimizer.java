@@ -96,6 +96,9 @@ public final class Optimizer implements MethodPlanner {
         redundant,
         firstWrites,
         NewObjects.first(firstWrites, facts.original),
+        pruning.has(Optimization.YOUNG_OBJECTS) && !selective && !compact
+            ? Allocations.of(facts, local.allocations)
+            : Set.of(),
         loops,
         fieldArrays,
         cached,

@@ -6,6 +6,7 @@ import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.flow.MethodFacts;
+import dev.redflag.instrument.link.RelocatingTables;
 import dev.redflag.instrument.optimize.MethodPlan;
 import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.weave.emit.Body;
@@ -75,7 +76,7 @@ public final class ClassWeaver extends ClassVisitor {
     this.amount = amount;
     this.planner = planner;
     this.output = output;
-    this.tables = tables;
+    this.tables = RelocatingTables.of(tables, plan.placeholders());
     this.lightened = lightened;
   }
 
@@ -86,7 +87,7 @@ public final class ClassWeaver extends ClassVisitor {
    * @param output wraps the visitor that receives each woven method
    * @param members whether the class has the members of its record
    * @param lightened is given the methods that got fewer hooks than they need
-   * @return the woven bytes, or null where there was nothing to weave
+   * @return the woven bytes with placeholders, or null where there was nothing to weave
    */
   public static byte[] weave(
       byte[] bytes,
@@ -97,7 +98,8 @@ public final class ClassWeaver extends ClassVisitor {
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened) {
-    byte[] woven = pass(bytes, plan, planner, output, members, amount, tables, lightened, 0);
+    int flags = plan.isOptimized() ? ClassReader.EXPAND_FRAMES : 0;
+    byte[] woven = pass(bytes, plan, planner, output, members, amount, tables, lightened, flags);
     if (woven != WANTS_FRAMES) {
       return woven;
     }

@@ -63,7 +63,7 @@ final class ExitWeaver {
     AbstractInsnNode start = kept == null ? body.code.getFirst() : kept.getNext();
     Emitter entry = kept == null ? Emitter.atStart(body.code) : Emitter.after(body.code, kept);
     if (uses(record)) {
-      entry.push(record.number).call(body, Hooks.CLASS_USED);
+      entry.pushClassNumber(body, record).call(body, Hooks.CLASS_USED);
     }
     if (locks) {
       if (!body.facts.isStatic()) {
@@ -74,7 +74,8 @@ final class ExitWeaver {
       entry.call(body, Hooks.MONITOR_ENTERED); //
     }
     if (body.plan.synchronizationFree()) {
-      entry.pushThread(body).push(record.needsInitialization() ? record.number : 0);
+      int used = record.needsInitialization() ? body.classPlan.placeholders().ofClass(record) : 0;
+      entry.pushThread(body).push(used);
       entry.call(Hooks.QUIET_BEGINS).local(ASTORE, body.locals.region());
     }
     if (handles()) {
@@ -110,7 +111,7 @@ final class ExitWeaver {
   }
 
   private void emitInitialized(Emitter emitter) {
-    emitter.push(body.context.record().number).call(Hooks.INITIALIZER_ENDING);
+    emitter.pushClassNumber(body, body.context.record()).call(Hooks.INITIALIZER_ENDING);
   }
 
   /** Keeps {@code this} where it is, or in a variable of its own, which all frames then name. */

@@ -39,11 +39,17 @@ final class FieldArrayWeaver {
             .op(DUP) // array array
             .local(ALOAD, holder)
             .local(ALOAD, shadow)
-            .add(new LdcInsnNode(load.number()))
+            .add(fieldNumber(body, load))
             .call(Hooks.SHADOW_BESIDE) // array shadow
             .local(ASTORE, body.locals.arrayShadow(access)); // array
       }
     }
+  }
+
+  /** The class number is in the upper half, and the field's ordinal in the lower half. */
+  private static LdcInsnNode fieldNumber(Body body, FieldArrayPlan.Load load) {
+    long owner = body.classPlan.placeholders().ofClass(load.owner());
+    return new LdcInsnNode((owner << 32) | load.field().ordinal());
   }
 
   /** Emits the check of an access. It consumes a copy of the array and the index. */
@@ -53,7 +59,7 @@ final class FieldArrayWeaver {
         .local(ALOAD, body.locals.holder(load))
         .local(ALOAD, body.locals.holderShadow(load))
         .pushThread(body)
-        .add(new LdcInsnNode(load.number()))
+        .add(fieldNumber(body, load))
         .push(site) // array index holder shadow thread field site
         .call(hook);
   }

@@ -266,7 +266,7 @@ final class LoopWeaver {
   private static void index(Emitter emitter, int variable, int plus) {
     emitter.local(Opcodes.ILOAD, variable);
     if (plus != 0) {
-      emitter.push(plus).op(Opcodes.IADD);
+      emitter.pushProgramValue(plus).op(Opcodes.IADD);
     }
   }
 

@@ -47,6 +47,9 @@ final class MethodWeaver {
       } else if (Instructions.isReal(insn)) {
         body.moveTo(insn, indices == null ? -1 : indices[i]);
         weaveInstruction(insn);
+        if (body.plan.allocations().contains(insn)) {
+          Emitter.after(body.code, insn).op(Opcodes.DUP).call(Hooks.ALLOCATED); // object
+        }
       }
     }
     body.moveToEntry();

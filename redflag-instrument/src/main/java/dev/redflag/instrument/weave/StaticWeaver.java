@@ -57,7 +57,7 @@ final class StaticWeaver {
   private static void use(Body body, FieldInsnNode insn) {
     ClassRecord record = body.context.record();
     if (record.needsInitialization() && !body.facts.isStatic() && !body.facts.isConstructor()) {
-      Emitter.before(body.code, insn).push(record.number).call(body, Hooks.CLASS_USED);
+      Emitter.before(body.code, insn).pushClassNumber(body, record).call(body, Hooks.CLASS_USED);
     }
   }
 

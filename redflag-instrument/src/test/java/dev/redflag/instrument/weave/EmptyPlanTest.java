@@ -9,7 +9,7 @@ import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.optimize.MethodPlanner;
+import dev.redflag.instrument.optimize.MethodPlan;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
 import dev.redflag.instrument.weave.emit.ClassPlan;
@@ -85,15 +85,18 @@ class EmptyPlanTest {
         .instrument(loader, name.replace('.', '/'), null, true, original);
     ClassRecord record = ClassRecords.classRecord(name, loader);
     ClassShape shape = ClassShape.read(new ClassReader(original), new AnnotatedCode(List.of()));
-    ClassPlan plan = new ClassPlan(shape, loader, record, true, scope, Pruning.ON);
-    return ClassWeaver.weave(
-        original,
-        plan,
-        MethodPlanner.none(),
-        UnaryOperator.identity(),
-        true,
-        ClassWeaver.Amount.WHOLE,
-        WovenLoader.TABLES,
-        new ArrayList<>());
+    ClassPlan plan =
+        new ClassPlan(new ClassReader(original), shape, loader, record, true, scope, Pruning.ON);
+    byte[] woven =
+        ClassWeaver.weave(
+            original,
+            plan,
+            (facts, compact) -> MethodPlan.EMPTY,
+            UnaryOperator.identity(),
+            true,
+            ClassWeaver.Amount.WHOLE,
+            WovenLoader.TABLES,
+            new ArrayList<>());
+    return plan.placeholders().collect(woven).link(record);
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.detector;
 
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -73,6 +74,16 @@ public interface FastPath {
    */
   default boolean isRedundantPart(
       ThreadState t, Object target, long written, int site, boolean write) {
+    return false;
+  }
+
+  /** Returns whether the acquire of a volatile variable would change nothing. */
+  default boolean isRedundantAcquire(ThreadState t, SyncObject variable) {
+    return false;
+  }
+
+  /** Returns whether the release of a volatile variable would change nothing. */
+  default boolean isRedundantRelease(ThreadState t, SyncObject variable) {
     return false;
   }
 

@@ -61,6 +61,11 @@ public final class AccessChecks {
     return ON;
   }
 
+  /** Returns whether the detector may skip any access that the thread's current epoch covers. */
+  public static boolean keepsEpochs() {
+    return EPOCHS;
+  }
+
   /** Checks an access to a location of a table shadow. Returns whether it races. */
   static boolean check(ThreadState t, TableShadow shadow, int location, int site, boolean write) {
     return shadow.findsRoom(location)

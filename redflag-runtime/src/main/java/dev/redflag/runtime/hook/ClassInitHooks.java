@@ -90,7 +90,7 @@ public final class ClassInitHooks {
     if (t.clock == before) {
       return hasUsed(t, classNumber);
     }
-    t.clock = before;
+    t.restoreClock(before);
     if (hasUsed(t, classNumber)) {
       t.initialised[classNumber >> 6] &= ~(1L << classNumber);
     }

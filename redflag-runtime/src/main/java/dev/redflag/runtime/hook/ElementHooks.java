@@ -87,7 +87,8 @@ public final class ElementHooks {
   private static void checkFound(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
-      if (!FAST_PATH.ignores(site, moment.writes())
+      if (!t.needsNoRecord(array)
+          && !FAST_PATH.ignores(site, moment.writes())
           && !RangeHooks.isPutOff(array, index, t, site, moment)) {
         TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
         checkNow(array, shadow, index, t, site, moment);
@@ -150,7 +151,7 @@ public final class ElementHooks {
 
   @ForceInline
   private static boolean isShadowOf(Object array, TableShadow shadow) {
-    return array != null && shadow != null && shadow.refersTo(array);
+    return array != null && shadow != null && shadow.isFor(array);
   }
 
   /** An access to another array than the last one at its place. */
@@ -161,6 +162,9 @@ public final class ElementHooks {
       return null;
     }
     try {
+      if (t.needsNoRecord(array)) {
+        return null;
+      }
       TableShadow shadow = t.arrays.shadowOf(array);
       if (!isRedundant(t, shadow, index, moment)) {
         checkElement(array, shadow, index, t, site, moment);
@@ -188,7 +192,7 @@ public final class ElementHooks {
     TableShadow shadow = WORDS ? (TableShadow) kept : null;
     if (ON
         && (shadow == null
-            || !shadow.refersTo(array)
+            || !shadow.isFor(array)
             || !FAST_PATH.isRedundantRead(t, shadow, index))) {
       checkKept(array, index, holder, shadow, t, field, site, Moment.READ);
     }
@@ -201,7 +205,7 @@ public final class ElementHooks {
     TableShadow shadow = WORDS ? (TableShadow) kept : null;
     if (ON
         && (shadow == null
-            || !shadow.refersTo(array)
+            || !shadow.isFor(array)
             || !FAST_PATH.isRedundantWrite(t, shadow, index))) {
       checkKept(array, index, holder, shadow, t, field, site, Moment.BEFORE_WRITE);
     }
@@ -218,7 +222,7 @@ public final class ElementHooks {
       return null;
     }
     TableShadow shadow = (TableShadow) kept;
-    return shadow != null && shadow.refersTo(array) && !shadow.isStale()
+    return shadow != null && shadow.isFor(array) && !shadow.isStale()
         ? shadow
         : putBeside(array, holder, field);
   }
@@ -251,6 +255,7 @@ public final class ElementHooks {
       Moment moment) {
     try {
       if (array == null
+          || t.needsNoRecord(array)
           || FAST_PATH.ignores(site, moment.writes())
           || RangeHooks.isPutOff(array, index, t, site, moment)) {
         return;

@@ -112,7 +112,9 @@ public final class FieldHooks {
       return;
     }
     if (slot <= 0) {
-      VolatileHooks.afterRead(t, target, site);
+      if (slot != Slot.VOLATILE || !VolatileHooks.isRedundant(t, target, site, false)) {
+        VolatileHooks.afterRead(t, target, site);
+      }
     } else if (WORDS) {
       long written = Memory.U.getLong(target, Slot.writeOffset(slot));
       readField(target, written, Memory.U.getLong(target, Slot.readOffset(slot)), t, site);
@@ -135,7 +137,9 @@ public final class FieldHooks {
       return;
     }
     if (slot <= 0) {
-      VolatileHooks.beforeWriteOrBind(t, target, site);
+      if (slot != Slot.VOLATILE || !VolatileHooks.isRedundant(t, target, site, true)) {
+        VolatileHooks.beforeWriteOrBind(t, target, site);
+      }
     } else if (ON
         && !(WORDS
             && isRedundantWrite(

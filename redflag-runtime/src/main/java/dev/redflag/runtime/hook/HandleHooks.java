@@ -52,9 +52,21 @@ public final class HandleHooks {
    */
   @ForceInline
   public static void before(Object handle, Object target, long index, int mode, int site) {
-    if (ON && handle != null && !onlyReads(mode)) {
+    if (ON && handle != null && !onlyReads(mode) && !isUnordered(handle, target, mode)) {
       accessing(handle, target, index, mode, site);
     }
+  }
+
+  /**
+   * Returns whether an access is certain to create no edge. The mode of a reflective access depends
+   * on its field, and a static access acquires the initialization of its class.
+   */
+  @ForceInline
+  private static boolean isUnordered(Object handle, Object target, int mode) {
+    int kind = mode & ((1 << AccessModes.WIDTH_SHIFT) - 1) & ~AccessModes.UNCHECKED;
+    return (kind == AccessModes.READ || kind == AccessModes.WRITE)
+        && target != null
+        && !(target instanceof Class || handle instanceof Field);
   }
 
   /** Whether an access has nothing to do before it is over. */
@@ -189,6 +201,7 @@ public final class HandleHooks {
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
     if (ON
         && handle != null
+        && !((mode & AccessModes.UNCHECKED) != 0 && isUnordered(handle, target, mode))
         && !(AccessChecks.EPOCHS
             && isPlainRead(mode)
             && isRedundantRead(handle, target, index, site))) {

@@ -189,7 +189,7 @@ public final class RangeHooks {
   private static void checkRange(
       Object array, int from, int to, ThreadState t, int site, boolean write) {
     try {
-      if (t.inRuntime) {
+      if (t.inRuntime || t.needsNoRecord(array)) {
         return;
       }
       ShadowRoom.lookWhereGrown();

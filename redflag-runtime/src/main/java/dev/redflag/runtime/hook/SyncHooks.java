@@ -157,7 +157,7 @@ public final class SyncHooks {
     try {
       if (!t.inRuntime) {
         sync = t.locks.innermost();
-        if (sync == null || !sync.monitor || !sync.refersTo(monitor)) {
+        if (sync == null || !sync.monitor || !sync.isFor(monitor)) {
           sync = t.monitors.syncOf(monitor);
         }
         if (t.muted > 0 && t.calls.depth() == 0) {

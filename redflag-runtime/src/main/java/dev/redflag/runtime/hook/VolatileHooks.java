@@ -1,5 +1,7 @@
 package dev.redflag.runtime.hook;
 
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.memory.Memory;
@@ -62,11 +64,26 @@ public final class VolatileHooks {
     }
   }
 
+  /** Returns true if an access to a volatile field has nothing to acquire, release or check. */
+  @ForceInline
+  static boolean isRedundant(ThreadState t, Object target, int site, boolean write) {
+    long offset = SiteBindings.syncOffset(site);
+    Binding b = SiteBindings.bound(site);
+    if (offset <= 0 || b == null || VolatileChecks.isChecked(b)) {
+      return false;
+    }
+    SyncObject sync = (SyncObject) Memory.U.getReferenceAcquire(target, offset);
+    if (sync == null) {
+      return !write;
+    }
+    return write ? FAST_PATH.isRedundantRelease(t, sync) : FAST_PATH.isRedundantAcquire(t, sync);
+  }
+
   /** Acquires after a read of a volatile field with an injected sync object. It checks nothing. */
   @ForceInline
   public static void acquireField(Object target, long syncOffset) {
     Object sync = Memory.U.getReferenceAcquire(target, syncOffset);
-    if (sync != null) {
+    if (sync != null && !FAST_PATH.isRedundantAcquire(Threads.current(), (SyncObject) sync)) {
       acquireUnchecked((SyncObject) sync);
     }
   }

@@ -152,4 +152,14 @@ public final class Memory {
   public static int stolen() {
     return stolen;
   }
+
+  /**
+   * Returns true if an object appears to have no identity hash yet, without giving it one. The bits
+   * belong to the hash in HotSpot's mark word on all supported JDKs. A wrong answer costs only
+   * time.
+   */
+  @ForceInline
+  public static boolean seemsUnhashed(Object object) {
+    return (U.getInt(object, 0L) >>> 11) == 0;
+  }
 }

@@ -7,6 +7,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.LocksHeld;
+import dev.redflag.runtime.thread.SingleThread;
 import dev.redflag.runtime.thread.StackSampler;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
@@ -68,6 +69,9 @@ public final class Stacks {
   private static void take(ThreadState t, int site, boolean atAnyCost) {
     if (t.thread == null || t.inRuntime) { // in a replay there is no call chain
       return;
+    }
+    if (!t.isAlone()) {
+      SingleThread.end(); // a thread that the program did not start runs its code
     }
     History history = t.history;
     long start = System.nanoTime();

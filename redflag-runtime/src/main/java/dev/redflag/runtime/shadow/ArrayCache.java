@@ -1,5 +1,6 @@
 package dev.redflag.runtime.shadow;
 
+import dev.redflag.runtime.memory.Memory;
 import java.lang.ref.SoftReference;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -27,16 +28,21 @@ public final class ArrayCache {
   /** The shadow of an array. */
   @ForceInline
   public TableShadow shadowOf(Object array) {
-    TableShadow cached = cached(array);
+    TableShadow cached = hashed(array);
     return cached != null && !cached.isStale() ? cached : miss(array);
   }
 
   /** The shadow of an array, or null where it is not at hand. */
   @ForceInline
   public TableShadow cached(Object array) {
+    return Memory.seemsUnhashed(array) ? null : hashed(array); // a first hash is a call into the VM
+  }
+
+  @ForceInline
+  private TableShadow hashed(Object array) {
     TableShadow[] r = recent;
     TableShadow cached = r[System.identityHashCode(array) & r.length - 1];
-    return cached != null && cached.refersTo(array) ? cached : null;
+    return cached != null && cached.isFor(array) ? cached : null;
   }
 
   /** The shadow of the state of a JDK object, which is no array. */

@@ -52,7 +52,7 @@ final class IdentityEntries {
       }
       if (((slot ^ hash) & ~mask) == 0) {
         IdentityEntry e = entries[(slot & mask) - 1];
-        if (e != null && e.refersTo(referent)) {
+        if (e != null && e.isFor(referent)) {
           return e;
         }
       }

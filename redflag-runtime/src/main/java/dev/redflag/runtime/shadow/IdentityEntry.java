@@ -3,6 +3,7 @@ package dev.redflag.runtime.shadow;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.Reference;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * An entry of an {@link IdentityTable}: metadata of one object, which it does not keep alive.
@@ -32,6 +33,16 @@ public abstract class IdentityEntry extends PhantomReference<Object> {
   @Override
   public final Object get() {
     return Memory.U.getReference(this, REFERENT);
+  }
+
+  /**
+   * Returns true if this is the entry of an object. Hooks use it instead of {@code refersTo}, which
+   * is a native call until the optimizing compiler has compiled the caller. The load keeps the
+   * referent alive for a concurrent collection that is under way, so sweeping must not use it.
+   */
+  @ForceInline
+  public final boolean isFor(Object object) {
+    return Memory.U.getReference(this, REFERENT) == object;
   }
 
   /** Bytes that the entry takes, as far as they are counted; who has more is swept sooner. */

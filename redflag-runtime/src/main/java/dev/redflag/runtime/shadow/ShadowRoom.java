@@ -75,7 +75,15 @@ public final class ShadowRoom {
   /** At how much growth the heap is looked at. */
   private static long lookAt = Long.MAX_VALUE;
 
+  /** The bytes of all table entries that were ever created. A lost update does not matter. */
+  private static long created;
+
   private ShadowRoom() {}
+
+  /** Returns roughly how many bytes of table entries were ever created. */
+  public static long created() {
+    return created;
+  }
 
   /** The heap, as it is right after a collection. */
   public interface Heap {
@@ -138,6 +146,7 @@ public final class ShadowRoom {
   /** Shadows have grown. */
   static void grew(long bytes) {
     grown += bytes;
+    created += bytes;
   }
 
   /** There was no memory for a shadow: none is made until the heap eases. */

@@ -206,7 +206,7 @@ public final class TableShadow extends IdentityEntry {
 
   /** Whether it is the shadow of an object, and not stale. */
   public boolean isOf(Object object) {
-    return refersTo(object) && !isStale();
+    return isFor(object) && !isStale();
   }
 
   /** Whether it takes so much of the heap that it must not be held where it could be taken. */

@@ -3,6 +3,7 @@ package dev.redflag.runtime.site;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.SyncObject;
+import jdk.internal.vm.annotation.Stable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Binding {
   /** The class that declares the field, if it was woven. */
-  public final @Nullable ClassRecord declaring;
+  @Stable public final @Nullable ClassRecord declaring;
 
   /** The field as declared, if it is known. */
-  public final @Nullable FieldRecord field;
+  @Stable public final @Nullable FieldRecord field;
 
   /** The binary name of the declaring class, for reports. */
   public final String declaringName;

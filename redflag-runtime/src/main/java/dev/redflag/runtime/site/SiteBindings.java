@@ -33,7 +33,7 @@ public final class SiteBindings {
   @Stable private static final int[][] USED_CLASSES = new int[Sites.PAGES][];
 
   /** Written with release stores. */
-  private static final @Nullable Binding[][] BINDINGS = new Binding[Sites.PAGES][];
+  @Stable private static final @Nullable Binding[][] BINDINGS = new Binding[Sites.PAGES][];
 
   static {
     addPage(0);
@@ -72,6 +72,12 @@ public final class SiteBindings {
   @ForceInline
   public static long syncOffset(int site) {
     return SYNCS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
+  }
+
+  /** Returns the binding of a site, if this thread can see it. The JIT compiler folds it. */
+  @ForceInline
+  public static @Nullable Binding bound(int site) {
+    return BINDINGS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
   }
 
   /** Returns the offset at which the objects that a bound site accesses keep their read sets. */

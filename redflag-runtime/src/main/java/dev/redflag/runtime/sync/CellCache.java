@@ -26,10 +26,10 @@ public final class CellCache {
   }
 
   private Cells.@Nullable Entry entryOf(Object array) {
-    if (newer != null && newer.refersTo(array)) {
+    if (newer != null && newer.isFor(array)) {
       return newer;
     }
-    if (older != null && older.refersTo(array)) {
+    if (older != null && older.isFor(array)) {
       return older;
     }
     Cells.Entry entry = Cells.entryOf(array);

@@ -33,7 +33,7 @@ public final class SyncCache {
 
   /** Whether the object's sync object is the one that was asked for last; of null it may be. */
   public boolean isLast(Object of) {
-    return last.refersTo(of);
+    return last.isFor(of);
   }
 
   /** Returns the sync object that was asked for last. Other threads may get an older one. */
@@ -44,17 +44,17 @@ public final class SyncCache {
   /** The sync object of an object, made now where it had none. */
   public SyncObject syncOf(Object of) {
     SyncObject l = last;
-    return l.refersTo(of) ? l : other(of, true);
+    return l.isFor(of) ? l : other(of, true);
   }
 
   /** The sync object of an object, or null where it has none. */
   public SyncObject find(Object of) {
     SyncObject l = last;
-    return l.refersTo(of) ? l : other(of, false);
+    return l.isFor(of) ? l : other(of, false);
   }
 
   private SyncObject other(Object of, boolean make) {
-    SyncObject found = before.refersTo(of) ? before : hashed(of, make);
+    SyncObject found = before.isFor(of) ? before : hashed(of, make);
     if (found != null) {
       before = last;
       last = found;
@@ -66,7 +66,7 @@ public final class SyncCache {
   private SyncObject hashed(Object of, boolean make) {
     int hash = System.identityHashCode(of);
     SyncObject cached = recent[hash & recent.length - 1];
-    if (cached != null && cached.refersTo(of)) {
+    if (cached != null && cached.isFor(of)) {
       return cached;
     }
     if (make) {

@@ -7,6 +7,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ArrayCache;
 import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.RangeCache;
+import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.CellCache;
 import dev.redflag.runtime.sync.SyncCache;
 import dev.redflag.runtime.sync.SyncObject;
@@ -113,6 +114,18 @@ public final class ThreadState {
 
   /** Shadows of the arrays used last. */
   public final ArrayCache arrays = new ArrayCache();
+
+  /** The objects that the thread allocated last; null until it allocates one. */
+  YoungObjects young;
+
+  /** True during the {@link SingleThread} phase. Another thread may reset it. */
+  private boolean alone;
+
+  /** Stands for the state of each object whose accesses need no record; null until needed. */
+  private TableShadow unrecordedState;
+
+  /** The last clock of another thread that {@link #clock} is known to cover. */
+  private VectorClock lastAcquired;
 
   /** Ranges of arrays accessed last. */
   public final RangeCache ranges = new RangeCache();
@@ -239,8 +252,45 @@ public final class ThreadState {
   void begin(long present) {
     epoch = present;
     since = present;
-    span = 1;
+    span = alone ? Long.MAX_VALUE : 1;
     takePlace();
+  }
+
+  /** While the thread is alone, every shadow word counts as current, so every check is skipped. */
+  void setAlone(boolean value) {
+    alone = value;
+    span = value ? Long.MAX_VALUE : 1;
+  }
+
+  /** Returns true during the {@link SingleThread} phase. */
+  public boolean isAlone() {
+    return alone;
+  }
+
+  /** Returns true if no other thread can race with an access to an array or JDK object now. */
+  @ForceInline
+  public boolean needsNoRecord(Object object) {
+    return alone || (young != null && young.covers(this, object));
+  }
+
+  /**
+   * Returns the shadow of a JDK object's state. If the access needs no record, this is a stand-in
+   * that the thread has written in its current epoch, so that every check finds it redundant.
+   */
+  public TableShadow stateOf(Object owner) {
+    if (!needsNoRecord(owner)) {
+      return arrays.stateOf(owner);
+    }
+    if (unrecordedState == null) {
+      unrecordedState = TableShadow.detached(1, TableShadow.Holds.STATICS);
+    }
+    ((long[]) unrecordedState.base(0))[0] = epoch;
+    return unrecordedState;
+  }
+
+  /** Returns true if {@link #stateOf} has returned its stand-in. */
+  public boolean isUnrecorded(TableShadow state) {
+    return state == unrecordedState;
   }
 
   private void takePlace() {
@@ -352,7 +402,7 @@ public final class ThreadState {
   /** Makes all epochs from {@code first} to the current one count as current. */
   void extendPresent(long first) {
     since = first;
-    span = epoch - first + 1;
+    span = alone ? Long.MAX_VALUE : epoch - first + 1;
   }
 
   /**
@@ -383,10 +433,36 @@ public final class ThreadState {
     return released.maker() == serial;
   }
 
+  /** Returns true if acquiring a clock, which may be null, is known to change nothing. */
+  @ForceInline
+  public boolean covers(VectorClock released) {
+    return released == null
+        || released == clock
+        || released == lastAcquired
+        || released.maker() == serial;
+  }
+
+  /** Returns true if a release would publish exactly this clock, and change nothing else. */
+  @ForceInline
+  public boolean hasPublished(VectorClock released) {
+    return released == clock && !epochUsed && !lazyRelease.isClockBehind();
+  }
+
+  /** Undoes the acquires since the thread had an earlier clock. */
+  public void restoreClock(VectorClock earlier) {
+    clock = earlier;
+    lastAcquired = null;
+  }
+
   /** Takes in what a release published; free where this thread released it. */
   public void acquireClock(VectorClock released) {
-    if (released != null && released != clock && released.maker() != serial) {
-      clock = clock.join(released, serial);
+    if (!covers(released)) {
+      VectorClock joined = clock.join(released, serial);
+      if (joined == clock) {
+        lastAcquired = released;
+      } else {
+        clock = joined;
+      }
       if (sharesNumber) {
         stepAhead();
       }

@@ -199,6 +199,7 @@ public final class Threads {
    * @return the child's state, or null where the thread has one already (a second start)
    */
   public static ThreadState fork(ThreadState parent, Thread child) {
+    SingleThread.end();
     VectorClock inherited = parent.releaseClock();
     ThreadState s;
     lock();

@@ -30,8 +30,10 @@ public final class FastMode implements ClassFileTransformer {
   private final Rearming rearming;
   private final List<Path> projectCode;
 
-  /** The domain of the last class that was found to be a dependency's, to save the next lookup. */
-  private volatile @Nullable WeakReference<ProtectionDomain> lastDependency;
+  private record Origin(WeakReference<ProtectionDomain> domain, boolean isDependency) {}
+
+  /** The origin of the last class, which the next class usually shares. */
+  private volatile @Nullable Origin lastOrigin;
 
   private FastMode(Rearming rearming, List<Path> projectCode) {
     this.rearming = rearming;
@@ -105,14 +107,12 @@ public final class FastMode implements ClassFileTransformer {
   }
 
   private boolean isDependency(ProtectionDomain domain) {
-    WeakReference<ProtectionDomain> last = lastDependency;
-    if (last != null && last.refersTo(domain)) {
-      return true;
+    Origin last = lastOrigin;
+    if (last != null && last.domain().refersTo(domain)) {
+      return last.isDependency();
     }
     boolean dependency = !CodeLocation.of(domain, projectCode).isProject();
-    if (dependency) {
-      lastDependency = new WeakReference<>(domain);
-    }
+    lastOrigin = new Origin(new WeakReference<>(domain), dependency);
     return dependency;
   }
 }

@@ -52,12 +52,7 @@ public record FullMode(Options options) implements AgentMode {
             : new PairSelection(options.pair(), options.detector(), RunNotices::nothingChecked);
     ScheduleAnalyses analyses = options.schedule().any() ? ScheduleAnalyses.create(options) : null;
     Detector forAnalyses = analyses == null ? null : analyses.detector();
-    Detector chosen =
-        forAnalyses != null
-            ? forAnalyses
-            : pair == null
-                ? DetectorCatalog.create(options.detector(), options.stats())
-                : new LiteHbDetector(options.detector(), pair.roles());
+    Detector chosen = forAnalyses != null ? forAnalyses : createDetector(pair);
     Recording recording = startRecording(chosen);
     if (recording != null && forAnalyses != null) {
       recording.declareDetail(options.schedule().predict());
@@ -77,17 +72,7 @@ public record FullMode(Options options) implements AgentMode {
     if (options.stats()) {
       ClockCounts.enable();
     }
-    List<String> packages = new ArrayList<>();
-    packages.add(RuntimeClasses.packageOf(chosen.getClass()));
-    packages.add(RuntimeClasses.packageOf(detector.getClass()));
-    if (options.fast() != null) {
-      packages.add(RuntimeClasses.FAST);
-    }
-    if (analyses != null) {
-      packages.addAll(ScheduleAnalyses.runtimePackages());
-    }
-    RuntimeClasses.initialize(packages.toArray(new String[0]));
-
+    initializeRuntime(chosen, detector, analyses);
     Weaving weaving =
         new Weaving(
             options,
@@ -101,6 +86,26 @@ public record FullMode(Options options) implements AgentMode {
             analyses);
     return new Installed(
         suppressions, recording, context -> start(weaving, recording, context, instrumentation));
+  }
+
+  private Detector createDetector(@Nullable PairSelection pair) {
+    return pair == null
+        ? DetectorCatalog.create(options.detector(), options.stats())
+        : new LiteHbDetector(options.detector(), pair.roles());
+  }
+
+  private void initializeRuntime(
+      Detector chosen, Detector detector, @Nullable ScheduleAnalyses analyses) throws IOException {
+    List<String> packages = new ArrayList<>();
+    packages.add(RuntimeClasses.packageOf(chosen.getClass()));
+    packages.add(RuntimeClasses.packageOf(detector.getClass()));
+    if (options.fast() != null) {
+      packages.add(RuntimeClasses.FAST);
+    }
+    if (analyses != null) {
+      packages.addAll(ScheduleAnalyses.runtimePackages());
+    }
+    RuntimeClasses.initialize(packages.toArray(new String[0]));
   }
 
   private static Runnable start(

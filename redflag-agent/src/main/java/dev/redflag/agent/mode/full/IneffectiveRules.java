@@ -5,6 +5,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleVersions;
+import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.instrument.jdk.RuleTargets;
 import dev.redflag.text.Excerpt;
@@ -32,6 +33,7 @@ final class IneffectiveRules implements Runnable {
   private final RuleSet custom;
   private final OwnRules applied;
   private final Instrumentation instrumentation;
+  private final @Nullable ClassCache cache;
 
   /**
    * Creates the check.
@@ -39,7 +41,13 @@ final class IneffectiveRules implements Runnable {
    * @param all the built-in rules and the user's
    * @param custom the user's rules alone
    */
-  IneffectiveRules(RuleSet all, RuleSet custom, OwnRules applied, Instrumentation instrumentation) {
+  IneffectiveRules(
+      RuleSet all,
+      RuleSet custom,
+      OwnRules applied,
+      Instrumentation instrumentation,
+      @Nullable ClassCache cache) {
+    this.cache = cache;
     this.all = all;
     this.custom = custom;
     this.applied = applied;
@@ -52,6 +60,21 @@ final class IneffectiveRules implements Runnable {
     for (Class<?> c : instrumentation.getAllLoadedClasses()) {
       loaded.add(c.getName());
     }
+    if (cache == null || !custom.byClass().isEmpty()) {
+      check(loaded);
+      return;
+    }
+    StringBuilder fact = new StringBuilder("the built-in rules fit these classes:");
+    for (String name : all.byClass().keySet()) {
+      fact.append(' ').append(loaded.contains(name) ? name : "");
+    }
+    if (!cache.remembers(fact.toString()) && check(loaded)) {
+      cache.remember(fact.toString());
+    }
+  }
+
+  /** Reports the ineffective rules, and returns true if no built-in rule is among them. */
+  private boolean check(Set<String> loaded) {
     Map<String, Module> jdkPackages = jdkPackages();
     Set<String> customFiles = new HashSet<>();
     for (Row row : custom.rows()) {
@@ -72,7 +95,7 @@ final class IneffectiveRules implements Runnable {
         }
       }
     }
-    reportBuiltIn(builtIn);
+    return reportBuiltIn(builtIn);
   }
 
   private List<RuleTargets.Missing> missing(
@@ -130,11 +153,14 @@ final class IneffectiveRules implements Runnable {
     }
   }
 
-  private static void reportBuiltIn(List<RuleTargets.Missing> all) {
+  /** Returns true if there was nothing to report. */
+  private static boolean reportBuiltIn(List<RuleTargets.Missing> all) {
+    boolean fit = true;
     int feature = Runtime.version().feature();
     RuleVersions versions = RuleVersions.builtIn();
     for (RuleTargets.Missing missing : all) {
       if (versions.requires(missing.target(), feature)) {
+        fit = false;
         RunNotices.add(
             Notice.Kind.WARNING,
             "a built-in rule does not fit JDK "
@@ -143,5 +169,6 @@ final class IneffectiveRules implements Runnable {
                 + missing.sentence());
       }
     }
+    return fit;
   }
 }

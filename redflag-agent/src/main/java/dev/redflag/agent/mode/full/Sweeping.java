@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.lifecycle.Guarded;
+import dev.redflag.runtime.shadow.HeapGrowth;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
@@ -13,11 +14,12 @@ import jdk.internal.ref.CleanerFactory;
  * thread that the JVM has for its own cleaning: no thread of ours can be seen. Each time an object
  * that nobody holds is entered there, which the next collection finds.
  */
-final class Sweeping implements Runnable, ShadowRoom.Heap {
+final class Sweeping implements Runnable, HeapGrowth.Heap {
   /** Collections that follow one another faster are left to the next one. */
   private static final long PERIOD_NANOS = 1_000_000_000L;
 
   private final Cleaner cleaner;
+  private final HeapGrowth growth = new HeapGrowth(this);
   private long last = System.nanoTime();
 
   private Sweeping(Cleaner cleaner) {
@@ -49,7 +51,13 @@ final class Sweeping implements Runnable, ShadowRoom.Heap {
       last = now;
       Sweeper.sweep();
     }
+    growth.check(ShadowRoom.created());
     enter();
+  }
+
+  @Override
+  public long committed() {
+    return Runtime.getRuntime().totalMemory();
   }
 
   @Override

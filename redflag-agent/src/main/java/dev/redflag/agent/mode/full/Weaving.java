@@ -9,6 +9,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.tests.TestFrameworks;
+import dev.redflag.agent.transform.ClassCaches;
 import dev.redflag.agent.transform.HookTransformer;
 import dev.redflag.agent.transform.JdkLibraries;
 import dev.redflag.agent.transform.LoadedClasses;
@@ -17,9 +18,11 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.UnmodelledMethods;
 import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
 import dev.redflag.instrument.jdk.JdkArrays;
@@ -27,8 +30,11 @@ import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
+import dev.redflag.runtime.thread.SingleThread;
+import dev.redflag.runtime.thread.YoungObjects;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -60,13 +66,16 @@ record Weaving(
     JdkStates states = new JdkStates(rules);
     CallTables tables = new CallTables(states, new JdkArrays(rules));
     IndirectCalls.table(new IndirectEffects(tables));
+    String unwatched = String.join(":", suppressions.unwatchedMethods());
+    ClassCache cache = ClassCaches.open(options, unwatched, StandardError::say);
     Scope scope =
         Scope.of(options.includes(), options.excludes())
-            .withoutMethods(String.join(":", suppressions.unwatchedMethods()))
+            .withoutMethods(unwatched)
             .knowing(context.hidden(), UnmodelledMethods.of(rules));
-    JvmEnd.beforeReport(new IneffectiveRules(rules, customRules, appliedRules, instrumentation));
+    JvmEnd.beforeReport(
+        new IneffectiveRules(rules, customRules, appliedRules, instrumentation, cache));
 
-    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables);
+    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, cache);
     if (candidates != null) {
       instrumenter = instrumenter.selecting(candidates);
     }
@@ -79,7 +88,7 @@ record Weaving(
                 jdkWeaver,
                 context.coverage(),
                 StandardError::say,
-                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables));
+                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
@@ -88,7 +97,14 @@ record Weaving(
             appliedRules,
             StandardError::say,
             context.coverage(),
-            options.classDump());
+            options.classDump(),
+            cache);
+    if (isSingleThreaded()) {
+      SingleThread.begin();
+    }
+    if (scope.isNarrowed()) {
+      YoungObjects.disable(); // Unchecked code could pass a reference to another thread unnoticed.
+    }
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);
     if (analyses != null) {
@@ -105,12 +121,29 @@ record Weaving(
       libraries.reportRefused(instrumentation);
       JvmEnd.beforeReport(() -> libraries.reportGaps(instrumentation));
     }
+    if (cache != null && options.verbose()) {
+      JvmEnd.beforeReport(
+          () ->
+              StandardError.say(
+                  "class cache: " + cache.hits() + " found, " + cache.misses() + " not found."));
+    }
     UnusedPatterns.reportAtEnd(scope, instrumentation);
   }
 
-  private Instrumenter instrumenter(Scope scope, Coverage coverage, CallTables tables) {
+  /** Returns true if accesses need no record until the program starts a thread. */
+  private boolean isSingleThreaded() {
+    return options.pruning().has(Optimization.SINGLE_THREAD)
+        && AccessChecks.keepsEpochs()
+        && Thread.currentThread().getName().equals("main") // not so after a dynamic attach
+        && Thread.activeCount() == 1;
+  }
+
+  private Instrumenter instrumenter(
+      Scope scope, Coverage coverage, CallTables tables, @Nullable ClassCache cache) {
     Instrumenter instrumenter =
-        new Instrumenter(scope, layout, coverage, tables, options.pruning()).noting(annotated);
+        new Instrumenter(scope, layout, coverage, tables, options.pruning())
+            .noting(annotated)
+            .caching(cache);
     if (pair != null) {
       instrumenter = instrumenter.selecting(pair);
     }

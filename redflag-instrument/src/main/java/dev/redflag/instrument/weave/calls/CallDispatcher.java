@@ -1,11 +1,11 @@
 package dev.redflag.instrument.weave.calls;
 
 import dev.redflag.instrument.config.CallTables;
+import dev.redflag.instrument.link.Target;
 import dev.redflag.instrument.weave.calls.state.StateCallWeaver;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
-import dev.redflag.runtime.site.UnmodelledCalls;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -59,7 +59,7 @@ public final class CallDispatcher {
       String method = insn.owner.replace('/', '.') + "." + insn.name;
       String site = body.classPlan.sites().describe(body.method.name, body.line());
       Emitter.before(body.code, insn)
-          .push(UnmodelledCalls.number(method, site))
+          .push(body.classPlan.placeholders().of(new Target.OfUnmodelledCall(method, site)))
           .call(Hooks.UNMODELLED);
     }
   }

@@ -46,7 +46,12 @@ final class HandleWeaver {
   private HandleWeaver(Body body, MethodInsnNode insn, int mode, int coordinates) {
     this.body = body;
     this.insn = insn;
-    this.mode = mode;
+    this.mode =
+        body.isChecked()
+                || mode == AccessModes.OF_HANDLE
+                || insn.owner.equals("java/lang/reflect/Field")
+            ? mode
+            : mode | AccessModes.UNCHECKED;
     this.coordinates = coordinates;
     this.arguments = Type.getArgumentTypes(insn.desc);
     this.locals = new int[arguments.length];

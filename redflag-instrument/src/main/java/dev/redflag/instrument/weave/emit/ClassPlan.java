@@ -4,13 +4,16 @@ import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.link.Placeholders;
 import dev.redflag.runtime.site.ClassRecord;
 import java.nio.charset.StandardCharsets;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.MethodNode;
 
 /** What is to be checked in the class that is being woven. */
 public final class ClassPlan {
   private final ClassContext context;
+  private final Placeholders placeholders;
   private final ClassSites sites;
   private final boolean checked;
   private final Scope scope;
@@ -36,13 +39,14 @@ public final class ClassPlan {
 
   /** A plan for a class, in which accesses are checked or not. */
   public ClassPlan(
+      ClassReader reader,
       ClassShape shape,
       ClassLoader loader,
       ClassRecord record,
       boolean checked,
       Scope scope,
       Pruning pruning) {
-    this(shape, loader, record, checked, scope, pruning, null);
+    this(reader, shape, loader, record, checked, scope, pruning, null);
   }
 
   /**
@@ -53,16 +57,18 @@ public final class ClassPlan {
    * @param reference where it stands
    */
   public static ClassPlan ofReference(
+      ClassReader reader,
       ClassShape shape,
       ClassLoader loader,
       ClassRecord host,
       boolean checked,
       Scope scope,
       StackTraceElement reference) {
-    return new ClassPlan(shape, loader, host, checked, scope, Pruning.OFF, reference);
+    return new ClassPlan(reader, shape, loader, host, checked, scope, Pruning.OFF, reference);
   }
 
   private ClassPlan(
+      ClassReader reader,
       ClassShape shape,
       ClassLoader loader,
       ClassRecord record,
@@ -75,12 +81,23 @@ public final class ClassPlan {
     this.pruning = pruning;
     this.checked = checked;
     this.context = new ClassContext(shape, loader, record);
-    this.sites = new ClassSites(record, reference);
+    this.placeholders = new Placeholders(reader);
+    this.sites = new ClassSites(record, placeholders, reference);
   }
 
   /** What is known about the class and about the classes that it names. */
   public ClassContext context() {
     return context;
+  }
+
+  /** Returns the placeholders for the numbers that the class's hooks receive. */
+  public Placeholders placeholders() {
+    return placeholders;
+  }
+
+  /** Returns true if the class is optimized, which usually needs expanded frames. */
+  public boolean isOptimized() {
+    return checked && !pruning.optimizations().isEmpty();
   }
 
   /** The registry for the sites of the class. */

@@ -1,5 +1,7 @@
 package dev.redflag.instrument.weave.emit;
 
+import dev.redflag.instrument.link.Placeholders;
+import dev.redflag.instrument.link.Target;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
@@ -9,11 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Registers the sites of one class with the runtime. */
+/** Describes the sites of one class. They are registered when the class is linked. */
 @NullMarked
 public final class ClassSites {
   private final ClassRecord record;
-  private final SiteNumbers numbers;
+  private final Placeholders placeholders;
 
   /** For the class of a method reference, the position of the reference, which all sites use. */
   private final @Nullable StackTraceElement reference;
@@ -22,9 +24,9 @@ public final class ClassSites {
   private final Map<String, String> interned = new HashMap<>();
   private @Nullable String sourceFile;
 
-  ClassSites(ClassRecord record, @Nullable StackTraceElement reference) {
+  ClassSites(ClassRecord record, Placeholders placeholders, @Nullable StackTraceElement reference) {
     this.record = record;
-    this.numbers = new SiteNumbers(record);
+    this.placeholders = placeholders;
     this.reference = reference;
     this.sourceFile = reference == null ? null : reference.getFileName();
   }
@@ -44,10 +46,10 @@ public final class ClassSites {
   }
 
   /**
-   * Registers a site.
+   * Adds a site.
    *
    * @param shape the {@link AccessShape} of the access, or 0 if the site is not an access
-   * @return the site number, or 0 if no number is left
+   * @return the placeholder for the site id
    */
   int register(
       String method,
@@ -59,7 +61,7 @@ public final class ClassSites {
       boolean isStatic,
       boolean isChecked,
       long shape) {
-    return numbers.of(
+    Site site =
         new Site(
             record.name,
             intern(reference != null ? reference.getMethodName() : method),
@@ -74,7 +76,8 @@ public final class ClassSites {
             intern(descriptor),
             isStatic,
             isChecked,
-            reference != null ? shape | AccessShape.FRAMELESS : shape));
+            reference != null ? shape | AccessShape.FRAMELESS : shape);
+    return placeholders.of(new Target.OfSite(site));
   }
 
   /** Sites share their strings across classes, because they are many and outlive their code. */

@@ -1,6 +1,8 @@
 package dev.redflag.instrument.weave.emit;
 
 import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.link.Placeholders;
+import dev.redflag.runtime.site.ClassRecord;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -88,6 +90,19 @@ public final class Emitter {
       return add(new IntInsnNode(Opcodes.SIPUSH, value));
     }
     return add(new LdcInsnNode(value));
+  }
+
+  /** Pushes an int that is derived from the program, and so may look like a placeholder. */
+  public Emitter pushProgramValue(int value) {
+    if (value == (short) value) {
+      return push(value);
+    }
+    return push(value & ~Placeholders.MARK).push(value & Placeholders.MARK).op(Opcodes.IOR);
+  }
+
+  /** Pushes the number of a class. */
+  public Emitter pushClassNumber(Body body, ClassRecord record) {
+    return push(body.classPlan.placeholders().ofClass(record));
   }
 
   /** Pushes the class that holds the code, which runs: it need not be loaded for it. */

@@ -18,6 +18,7 @@ public enum Hooks {
   FIRST_WRITER("firstWriter", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;I)J"),
   FIRST_WRITE("firstWrite", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;I)J"),
   MADE("made", "()V"),
+  ALLOCATED("allocated", "(Ljava/lang/Object;)V"),
   READ_STATIC("readStatic", "(I)V"),
   WRITE_STATIC("writeStatic", "(I)V"),
   READ_ARRAY("readArray", "(Ljava/lang/Object;II)V"),

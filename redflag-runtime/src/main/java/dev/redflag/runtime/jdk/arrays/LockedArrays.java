@@ -66,6 +66,13 @@ public final class LockedArrays {
     }
   }
 
+  /** Returns true if {@link #add} was called for a class. */
+  public static boolean wasAdded(String className) {
+    synchronized (NAMES) {
+      return className.equals(NAMES.get(className));
+    }
+  }
+
   private static boolean hasLockingMethod(Class<?> c) {
     synchronized (NAMES) {
       for (Class<?> k = c; k != null; k = k.getSuperclass()) {
@@ -210,7 +217,7 @@ public final class LockedArrays {
       RangeHooks.run(array, from, to, t, lent.site(), write);
     } finally {
       if (learned) {
-        t.clock = known;
+        t.restoreClock(known);
       }
       while (--taken >= 0) {
         SyncObject lock = lent.lock(taken);

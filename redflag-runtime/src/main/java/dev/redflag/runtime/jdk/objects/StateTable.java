@@ -82,6 +82,19 @@ public final class StateTable {
    * @param parameters the part of the descriptor that gives its parameters, without parentheses
    */
   public record Method(String name, String parameters) {
+    // The generated methods would be linked by method handles, which delays every JVM's start.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Method method
+          && name.equals(method.name)
+          && parameters.equals(method.parameters);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * name.hashCode() + parameters.hashCode();
+    }
+
     /** Its name as it is declared. */
     public String declaredName() {
       int colon = name.indexOf(':');

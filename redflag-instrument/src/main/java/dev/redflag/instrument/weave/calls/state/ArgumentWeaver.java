@@ -74,7 +74,8 @@ final class ArgumentWeaver {
   private void weaveArguments(int[] entries) {
     if (dependsOnReceiver()) {
       int exact = insn.getOpcode() == INVOKESPECIAL ? StateMethods.EXACT : 0;
-      before.op(DUP).push(StateTable.numberOf(insn.name, insn.desc) | exact).push(site);
+      int method = StateTable.numberOf(insn.name, insn.desc) | exact;
+      before.op(DUP).push(body.classPlan.placeholders().ofStateMethod(method)).push(site);
       before.call(Hooks.STATE_ARGUMENTS).local(ISTORE, siteLocal); // receiver
     }
     int withOutcome = -1;

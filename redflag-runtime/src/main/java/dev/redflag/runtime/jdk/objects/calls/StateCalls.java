@@ -4,6 +4,7 @@ import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
 import dev.redflag.runtime.jdk.objects.StateAccess;
+import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.buffers.BufferElements;
@@ -122,7 +123,10 @@ public final class StateCalls {
   /** The most frequent case: an unconditional access to the receiver's own state. */
   private static void checkOwner(ThreadState t, Object o, CallEffect call, int index, int site) {
     String name = call.effect().reported();
-    TableShadow state = t.arrays.stateOf(StateOwners.of(o));
+    TableShadow state = t.stateOf(StateOwners.of(o));
+    if (t.isUnrecorded(state)) {
+      return;
+    }
     StateChecks.check(t, state, 0, name, call.way() == CallEffect.Way.WRITE, site);
     if (call.ofElement() && index >= 0 && index < Memory.U.getInt(o, call.size())) {
       TableShadow elements = t.arrays.shadowOf(Memory.U.getReference(o, call.through()));
@@ -163,6 +167,9 @@ public final class StateCalls {
 
   /** Translates the part of the state that a method accesses into a range of elements. */
   private static void checkPart(ThreadState t, Object o, StateEffect effect, int index, int site) {
+    if (effect.kind() == StateKind.OWNER && t.needsNoRecord(o)) {
+      return;
+    }
     StateAccess access = effect.access();
     boolean write = access.write() && effect.isCertain();
     if (effect.flag() >= 0 && Memory.U.getBoolean(o, effect.flag()) != access.when()) {

@@ -123,7 +123,7 @@ public final class ValueCalls {
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    TableShadow state = t.arrays.stateOf(map);
+    TableShadow state = t.stateOf(map);
     StateChecks.check(t, state, 0, effect.reported(), false, site);
     if (!MapValues.isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
@@ -190,8 +190,7 @@ public final class ValueCalls {
       if (known != null && known.isOfValue(receiver.getClass(), number)) {
         ThreadState t = Threads.current();
         if (!t.inRuntime) {
-          StateChecks.check(
-              t, t.arrays.stateOf(receiver), 0, known.effect().reported(), false, site);
+          StateChecks.check(t, t.stateOf(receiver), 0, known.effect().reported(), false, site);
         }
         return MapPlaces.structure(receiver);
       }
@@ -305,7 +304,7 @@ public final class ValueCalls {
       return;
     }
     try {
-      TableShadow state = t.arrays.stateOf(map);
+      TableShadow state = t.stateOf(map);
       boolean changed = MapPlaces.structure(map) >>> 1 != kept >>> 1;
       if (changed) {
         StateChecks.check(t, state, 0, call.effect().reported(), true, site);

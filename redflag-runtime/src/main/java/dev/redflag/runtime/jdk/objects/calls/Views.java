@@ -133,7 +133,7 @@ final class Views {
           boolean writesStructure = structure || (write && !ofValues);
           StateChecks.checkStructure(t, o, effect.reported(), writesStructure, site);
           if (effect.values() && structure) {
-            MapValues.discardIfOutgrown(t.arrays.stateOf(o), o);
+            MapValues.discardIfOutgrown(t.stateOf(o), o);
           } else if (ofValues && from < to && to == OPEN) {
             MapValues.checkAll(t, o, write, site);
           }

@@ -79,7 +79,7 @@ public final class MapValues {
 
   private static void checkWalk(
       ThreadState t, Object map, @Nullable Object sought, boolean stops, boolean write, int site) {
-    TableShadow state = t.arrays.stateOf(map);
+    TableShadow state = t.stateOf(map);
     if (!isCovered(t, state)) {
       MapPlaces.Walk walk = new MapPlaces.Walk(map, sought, stops);
       for (int i = 0; i < walk.count(); i++) {
@@ -92,7 +92,7 @@ public final class MapValues {
   public static void checkValue(
       ThreadState t, Object map, long slot, @Nullable Object key, boolean write, int site) {
     if (slot != MapPlaces.NONE) {
-      TableShadow state = t.arrays.stateOf(map);
+      TableShadow state = t.stateOf(map);
       if (!isCovered(t, state)) {
         checkSlot(t, map, state, slot, key, write, site);
       }

@@ -1,4 +1,4 @@
-package dev.redflag.instrument.weave.emit;
+package dev.redflag.instrument.link;
 
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;

@@ -1,0 +1,71 @@
+package dev.redflag.agent.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.testkit.jvm.Findings;
+import dev.redflag.testkit.jvm.ForkedJvm;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What is skipped for young objects and for a single thread, and what is still found. */
+@ParameterizedClass
+@MethodSource("jdks")
+class UnrecordedAccessesIT {
+  private final Jdk jdk;
+  @TempDir Path directory;
+
+  UnrecordedAccessesIT(Jdk jdk) {
+    this.jdk = jdk;
+  }
+
+  static List<Jdk> jdks() {
+    return Jdk.all();
+  }
+
+  private Outcome run(String options, String main, String... arguments) {
+    return ForkedJvm.of(jdk)
+        .option("-XX:+UseSerialGC", "-Xmx256m")
+        .agent(ForkedJvm.agentJar(), "json=" + directory.resolve("found.json"), options)
+        .classPath(Path.of("target/test-classes"))
+        .run("programs." + main, arguments);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Plain, before, prune=on, Plain.value",
+    "Plain, before, prune=no-young-objects, Plain.value Object[] int[] ArrayList",
+    "Plain, before, excludes=*$Plain, Object[] int[] ArrayList",
+    "Opaque, before, prune=on, Object[] int[] ArrayList",
+    "Volatile, after, prune=on, int[] ArrayList",
+  })
+  void aRaceIsNeverTheOnlyOneThatIsLost(
+      String channel, String filled, String options, String expected) {
+    Outcome outcome = run(options, "YoungPublication", channel, filled);
+
+    assertThat(outcome.stdout()).as(outcome.stderr()).isEqualToIgnoringNewLines("2");
+    assertThat(Findings.read(directory.resolve("found.json")).findings())
+        .extracting(finding -> finding.variable().replaceAll("@.*|.*\\$|java\\.\\w+\\.", ""))
+        .containsExactlyInAnyOrder(expected.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "alone, prune=no-young-objects, false",
+    "threads, prune=on, false",
+    "threads, prune=no-young-objects, true",
+    "alone, prune=no-young-objects:no-single-thread, true",
+  })
+  void unrecordedArraysHaveNoShadows(String threads, String options, boolean shadows) {
+    Outcome outcome = run(options, "ShadowFree", threads);
+
+    int bytesPerArray = Integer.parseInt(outcome.stdout().lines().findFirst().orElseThrow());
+    assertThat(bytesPerArray > 100).as("%d bytes per array", bytesPerArray).isEqualTo(shadows);
+  }
+}

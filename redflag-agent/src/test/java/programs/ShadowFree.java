@@ -1,0 +1,32 @@
+package programs;
+
+import java.util.concurrent.CountDownLatch;
+
+/** Fills many small arrays that stay alive, and prints the bytes that each occupies. */
+public final class ShadowFree {
+  private static final int ARRAYS = 100_000;
+
+  private ShadowFree() {}
+
+  /** With the argument "threads", the program has a second thread first. */
+  public static void main(String[] args) {
+    CountDownLatch done = new CountDownLatch(1);
+    if (args[0].equals("threads")) {
+      new Thread(done::countDown).start();
+    }
+    int[][] arrays = new int[ARRAYS][];
+    long before = usedMemory();
+    for (int i = 0; i < ARRAYS; i++) {
+      int[] array = new int[4];
+      array[i & 3] = i;
+      arrays[i] = array;
+    }
+    System.out.println((usedMemory() - before) / arrays.length);
+    System.out.println(arrays[1][1]);
+  }
+
+  private static long usedMemory() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.redflag.instrument.cache;
+
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A size-bounded directory of checksummed files, which several JVMs may use at once. No method
+ * fails: a file that is missing, damaged or unreadable is absent, and a failed write is dropped.
+ *
+ * <p>A file is written under a temporary name and then renamed. The file {@code written} grows by
+ * one byte per block that any JVM writes. When it shows an eighth of the limit, the oldest files
+ * are deleted until three quarters of the limit are left.
+ *
+ * <p>The code runs inside class loading. It uses {@code java.io} only, which an interrupt does not
+ * affect, and no lambdas.
+ */
+public final class EntryFiles {
+  /** The default limit, in bytes. */
+  public static final long DEFAULT_LIMIT = 512L << 20;
+
+  private static final String SUFFIX = ".woven";
+  private static final int BLOCK = 4096;
+
+  private final File directory;
+  private final File ledger;
+  private final long limit;
+
+  /** Set after a failed write, because the next would probably fail too. */
+  private volatile boolean readOnly;
+
+  /** Uses an existing directory that only the current user can write to. */
+  public EntryFiles(File directory, long limit) {
+    this.directory = directory;
+    this.ledger = new File(directory, "written");
+    this.limit = limit;
+  }
+
+  /** Returns the content of a file, or null if it is absent. */
+  byte @Nullable [] read(String name) {
+    if (hasSecurityManager()) {
+      return null;
+    }
+    File file = new File(directory, name + SUFFIX);
+    long length = file.length() - Long.BYTES;
+    if (length <= 0 || length > limit / 16) {
+      return null;
+    }
+    byte[] content = new byte[(int) length];
+    byte[] checksum = new byte[Long.BYTES];
+    try (FileInputStream in = new FileInputStream(file)) {
+      in.readNBytes(content, 0, content.length);
+      in.readNBytes(checksum, 0, checksum.length);
+    } catch (IOException e) {
+      return null;
+    }
+    return Arrays.equals(checksum, checksum(content)) ? content : null;
+  }
+
+  /** Creates or replaces a file. */
+  void write(String name, byte[] content) {
+    if (readOnly || content.length > limit / 16 || hasSecurityManager()) {
+      return;
+    }
+    File temporary = new File(directory, name + '-' + System.nanoTime() + SUFFIX);
+    try {
+      try (FileOutputStream out = new FileOutputStream(ledger, true)) {
+        out.write(new byte[(int) (onDisk(content.length + Long.BYTES) / BLOCK)]);
+      }
+      try (FileOutputStream out = new FileOutputStream(temporary)) {
+        out.write(content);
+        out.write(checksum(content));
+      }
+    } catch (IOException e) {
+      readOnly = true;
+    }
+    File file = new File(directory, name + SUFFIX);
+    if (readOnly || !replace(file, temporary)) {
+      temporary.delete();
+    }
+    if (ledger.length() * BLOCK >= limit / 8 && ledger.delete()) {
+      trim();
+    }
+  }
+
+  private static boolean replace(File file, File replacement) {
+    if (replacement.renameTo(file)) {
+      return true;
+    }
+    file.delete(); // Windows does not rename onto an existing file.
+    return replacement.renameTo(file);
+  }
+
+  /** Deletes the oldest entries, and never a file of another kind. */
+  private void trim() {
+    File[] files = directory.listFiles();
+    if (files == null) {
+      return;
+    }
+    long[] ages = new long[files.length]; // seconds in the upper half, the index in the lower
+    int count = 0;
+    for (int i = 0; i < files.length; i++) {
+      if (files[i].getName().endsWith(SUFFIX)) {
+        long seconds = Math.max(0, (System.currentTimeMillis() - files[i].lastModified()) / 1000);
+        ages[count++] = (Math.min(seconds, Integer.MAX_VALUE) << 32) | i;
+      }
+    }
+    Arrays.sort(ages, 0, count);
+    long size = 0;
+    for (int i = 0; i < count; i++) {
+      File file = files[(int) ages[i]];
+      size += onDisk(file.length());
+      if (size > limit / 4 * 3) {
+        file.delete();
+      }
+    }
+  }
+
+  private static long onDisk(long length) {
+    return (length + BLOCK - 1) / BLOCK * BLOCK;
+  }
+
+  private static byte[] checksum(byte[] content) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(Checksums.of(content, content.length)).array();
+  }
+
+  /** A security manager would run the program's code in the middle of a transformation. */
+  @SuppressWarnings("removal")
+  private static boolean hasSecurityManager() {
+    return System.getSecurityManager() != null;
+  }
+}

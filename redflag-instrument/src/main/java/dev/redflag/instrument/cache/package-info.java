@@ -1,0 +1,5 @@
+/** The disk cache of instrumented classes. */
+@NullMarked
+package dev.redflag.instrument.cache;
+
+import org.jspecify.annotations.NullMarked;
