@@ -19,6 +19,9 @@ public final class HardOrder {
   private boolean stamped;
   private VectorClock clock = VectorClock.EMPTY;
 
+  /** The latest clock that was joined. A volatile field is mostly read many times per write. */
+  private VectorClock lastLearned = VectorClock.EMPTY;
+
   /** Hands out the thread ids of one run. */
   public static final class Ids {
     private static final long NEXT = Memory.offset(Ids.class, "next");
@@ -76,7 +79,12 @@ public final class HardOrder {
   }
 
   /** Learns what was published. */
+  @SuppressWarnings("ReferenceEquality") // only saves a join
   public void acquire(Edge edge) {
-    clock = clock.join(edge.clock());
+    VectorClock published = edge.clock();
+    if (published != clock && published != lastLearned) {
+      clock = clock.join(published);
+      lastLearned = published;
+    }
   }
 }

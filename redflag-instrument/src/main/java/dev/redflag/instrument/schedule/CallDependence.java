@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -48,8 +49,16 @@ final class CallDependence {
         }.analyze(method.owner.name, method.method);
   }
 
-  /** A value's sources are the instruction that created it, and the checks that it derives from. */
+  /**
+   * A value's sources are the call that created it, and the checks that it derives from. All other
+   * instructions count as one source, so that the analysis of a loop ends sooner.
+   */
   private static final class Origins extends SourceInterpreter {
+    private static final AbstractInsnNode NO_CALL = new InsnNode(Opcodes.NOP);
+    private static final List<SourceValue> NO_CALL_BY_SIZE =
+        List.of(
+            new SourceValue(0, NO_CALL), new SourceValue(1, NO_CALL), new SourceValue(2, NO_CALL));
+
     private final Set<AbstractInsnNode> checks;
 
     Origins(Set<AbstractInsnNode> checks) {
@@ -58,10 +67,25 @@ final class CallDependence {
     }
 
     private SourceValue derive(SourceValue result, List<? extends SourceValue> operands) {
-      Set<AbstractInsnNode> sources = new HashSet<>(result.insns);
-      operands.forEach(
-          operand -> operand.insns.stream().filter(checks::contains).forEach(sources::add));
-      return new SourceValue(result.size, sources);
+      Set<AbstractInsnNode> sources = null;
+      for (SourceValue operand : operands) {
+        for (AbstractInsnNode source : operand.insns) {
+          if (source instanceof MethodInsnNode && checks.contains(source)) {
+            sources = sources == null ? new HashSet<>(result.insns) : sources;
+            sources.add(source);
+          }
+        }
+      }
+      return sources == null ? result : new SourceValue(result.size, sources);
+    }
+
+    private static SourceValue noCall(SourceValue result) {
+      return NO_CALL_BY_SIZE.get(result.size);
+    }
+
+    @Override
+    public SourceValue newOperation(AbstractInsnNode insn) {
+      return noCall(super.newOperation(insn));
     }
 
     @Override
@@ -73,12 +97,12 @@ final class CallDependence {
     public SourceValue unaryOperation(AbstractInsnNode insn, SourceValue value) {
       return insn.getOpcode() == Opcodes.CHECKCAST
           ? value
-          : derive(super.unaryOperation(insn, value), List.of(value));
+          : derive(noCall(super.unaryOperation(insn, value)), List.of(value));
     }
 
     @Override
     public SourceValue binaryOperation(AbstractInsnNode insn, SourceValue left, SourceValue right) {
-      return derive(super.binaryOperation(insn, left, right), List.of(left, right));
+      return derive(noCall(super.binaryOperation(insn, left, right)), List.of(left, right));
     }
 
     @Override
