@@ -96,6 +96,7 @@ final class Histories {
   }
 
   /** Keeps the newest accesses. A repetition of a newer one is the first to go. */
+  @SuppressWarnings("EnumOrdinal") // the key is never stored
   private PastAccess shorten(PastAccess history, @Nullable ThreadState observed) {
     List<PastAccess> kept = new ArrayList<>();
     Map<Integer, PastAccess> unordered = new HashMap<>(); // the newest by thread and kind
