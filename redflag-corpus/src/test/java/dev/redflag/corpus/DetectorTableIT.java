@@ -62,9 +62,9 @@ class DetectorTableIT {
       table.append(row(detector, recorded, jdk));
     }
     table.append(
-        "\nThe wrong verdicts of `fasttrack` come from gaps in the JDK model or in the trace, not from the detector:\n");
-    table.append("missed ").append(names(missed)).append(";\n");
-    table.append("false ").append(names(wrong)).append(".\n");
+        "\nThe wrong verdicts of `fasttrack` come from gaps in the JDK model or in the trace, not from the detector.\n");
+    table.append("False negatives: ").append(names(missed)).append(".\n");
+    table.append("False positives: ").append(names(wrong)).append(".\n");
     String before = Files.readString(DOC);
     int from = before.indexOf(BEGIN);
     int to = before.indexOf(END);

@@ -120,7 +120,7 @@ public enum Option {
       "fail-tests",
       Type.FLAG,
       Place.BOTH,
-      "off",
+      "off; on in the build plugins",
       "Fail the JUnit test that causes a race, with the finding as its message."),
   PROJECT_CODE(
       "project-code",

@@ -43,7 +43,7 @@ public final class Placeholders {
   /** The target of each index, or null for a skipped index. */
   private final List<@Nullable Target> targets = new ArrayList<>();
 
-  private final Map<ClassRecord, Integer> classes = new IdentityHashMap<>();
+  private final IdentityHashMap<ClassRecord, Integer> classes = new IdentityHashMap<>();
   private final Map<Integer, Integer> stateMethods = new HashMap<>();
 
   /** Prepares the placeholders for a class that is not instrumented yet. */
