@@ -1,6 +1,7 @@
 package dev.redflag.runtime.handle;
 
 import dev.redflag.runtime.shadow.IdentityEntry;
+import java.lang.ref.PhantomReference;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -22,13 +23,13 @@ public final class BoundHandles {
 
   /** The field that a handle accesses in objects of exactly one class, which is the referent. */
   private static final class Bound extends IdentityEntry {
-    final IdentityEntry handle;
+    final PhantomReference<Object> handle;
     final long offset;
     final HandleTarget field;
 
     Bound(Object handle, Class<?> of, long offset, HandleTarget field) {
       super(of, 0);
-      this.handle = new IdentityEntry(handle, 0) {};
+      this.handle = new PhantomReference<>(handle, null);
       this.offset = offset;
       this.field = field;
     }
@@ -49,7 +50,9 @@ public final class BoundHandles {
       if (bound == null) {
         break;
       }
-      if (bound.offset == offset && bound.isFor(target.getClass()) && bound.handle.isFor(handle)) {
+      if (bound.offset == offset
+          && bound.refersTo(target.getClass())
+          && bound.handle.refersTo(handle)) {
         return bound.field;
       }
     }

@@ -3,6 +3,7 @@ package dev.redflag.runtime.shadow;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.Reference;
+import jdk.internal.misc.VM;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -16,6 +17,8 @@ import jdk.internal.vm.annotation.ForceInline;
  */
 public abstract class IdentityEntry extends PhantomReference<Object> {
   private static final long REFERENT = Memory.offset(Reference.class, "referent");
+
+  private static final boolean LOADS_REFERENT = !clearsReferencesConcurrently();
 
   /** The referent's identity hash, which outlives it. */
   final int hash;
@@ -42,7 +45,21 @@ public abstract class IdentityEntry extends PhantomReference<Object> {
    */
   @ForceInline
   public final boolean isFor(Object object) {
-    return Memory.U.getReference(this, REFERENT) == object;
+    return LOADS_REFERENT ? Memory.U.getReference(this, REFERENT) == object : refersTo(object);
+  }
+
+  /**
+   * ZGC and Shenandoah clear references while the program runs. A compiled load of a dead referent
+   * is not safe then. Neither collector is ever chosen without its flag.
+   */
+  private static boolean clearsReferencesConcurrently() {
+    String[] arguments = VM.getRuntimeArguments();
+    for (int i = 0; arguments != null && i < arguments.length; i++) {
+      if (arguments[i].endsWith("+UseZGC") || arguments[i].endsWith("+UseShenandoahGC")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Bytes that the entry takes, as far as they are counted; who has more is swept sooner. */
