@@ -9,7 +9,6 @@ import dev.redflag.fleet.RunReport.Kind;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.testkit.postgres.PostgresServer;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,16 +26,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The store in PostgreSQL, which is fetched and started for it: {@code mvn -P postgresql test}. */
+/** The store in PostgreSQL, which is started for it: {@code mvn -P postgresql test}. */
 @Tag("postgresql")
 class PostgresStoreTest extends StoreContract {
   private static final Map<String, String> USER = Map.of(StoreAddress.USER, PostgresServer.USER);
 
-  private static EmbeddedPostgres server;
+  private static PostgresServer server;
 
   @BeforeAll
-  static void start() throws IOException {
-    server = EmbeddedPostgres.start();
+  static void start(@TempDir Path data) throws IOException {
+    server = PostgresServer.start(data);
   }
 
   @AfterAll
@@ -50,7 +49,7 @@ class PostgresStoreTest extends StoreContract {
   }
 
   private static void execute(String... statements) throws SQLException {
-    try (Connection connection = server.getPostgresDatabase().getConnection();
+    try (Connection connection = server.connect();
         Statement statement = connection.createStatement()) {
       for (String sql : statements) {
         statement.execute(sql);
@@ -59,7 +58,7 @@ class PostgresStoreTest extends StoreContract {
   }
 
   private static String url() {
-    return "jdbc:postgresql://localhost:" + server.getPort() + "/postgres";
+    return server.url();
   }
 
   @Override
@@ -96,7 +95,7 @@ class PostgresStoreTest extends StoreContract {
     }
     try {
       while (true) {
-        all.add(server.getPostgresDatabase().getConnection());
+        all.add(server.connect());
       }
     } catch (SQLException full) {
       asked =
@@ -146,7 +145,7 @@ class PostgresStoreTest extends StoreContract {
   @Test
   void aLockThatIsNeverReleasedEndsInAnError() throws Exception {
     try (Store store = open();
-        Connection holder = server.getPostgresDatabase().getConnection();
+        Connection holder = server.connect();
         Statement statement = holder.createStatement()) {
       holder.setAutoCommit(false);
       statement.execute("lock table program_version");
