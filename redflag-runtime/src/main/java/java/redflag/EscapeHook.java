@@ -1,6 +1,7 @@
 package java.redflag;
 
 import dev.redflag.runtime.mode.escape.Escape;
+import dev.redflag.runtime.mode.escape.MarkCache;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 import jdk.internal.vm.annotation.Stable;
@@ -10,7 +11,7 @@ import jdk.internal.vm.annotation.Stable;
  * at; in its package for the same reason as {@link Hook}. Its hooks never throw.
  */
 public final class EscapeHook {
-  private static final byte[] SITES = Escape.sites();
+  private static final byte[] SITES = Escape.settled();
 
   /** Constant to the compiler once it is not 0, so that it sees the access to the mark as one. */
   @Stable private static final long[] PLACES = Escape.places();
@@ -21,11 +22,13 @@ public final class EscapeHook {
   @Hidden
   @ForceInline
   public static void look(Object base, int site) {
-    if (SITES[site] == 0) {
-      long place = PLACES[site];
-      if (place > 0 ? Escape.isSharedBy(base, place) : Escape.isSharedAt(base, site)) {
+    long place = PLACES[site];
+    if (place > 0) {
+      if (Escape.isSharedBy(base, place) && SITES[site] == 0) {
         Escape.met(site);
       }
+    } else if (SITES[site] == 0 && Escape.isSharedAt(base, site)) {
+      Escape.met(site);
     }
   }
 
@@ -42,28 +45,16 @@ public final class EscapeHook {
   @Hidden
   @ForceInline
   public static void met(boolean local, int site) {
-    if (SITES[site] == 0 && (!local || Escape.isEverythingShared())) {
+    if ((!local || Escape.isEverythingShared()) && SITES[site] == 0) {
       Escape.met(site);
     }
-  }
-
-  /**
-   * Whether a new object is local.
-   *
-   * @param own the class of the constructor, the objects of which are tracked; those of its
-   *     subclasses may not be
-   */
-  @Hidden
-  @ForceInline
-  public static boolean born(Object self, Class<?> own) {
-    return self.getClass() == own || Escape.isTracked(self);
   }
 
   /** Whether a new object is local, by what is known of its class. */
   @Hidden
   @ForceInline
-  public static boolean born(Object self) {
-    return Escape.isTracked(self);
+  public static boolean born(Object self, int slot) {
+    return MarkCache.isTracked(self, slot);
   }
 
   /** Before an access to what is always shared: a static field, an array element. */
@@ -85,8 +76,8 @@ public final class EscapeHook {
   /** Before a reference goes where other threads may find it. */
   @Hidden
   @ForceInline
-  public static void publish(Object o) {
-    if (o != null) {
+  public static void publish(Object o, int slot) {
+    if (o != null && MarkCache.isLocal(o, slot)) {
       Escape.publish(o);
     }
   }
@@ -94,9 +85,10 @@ public final class EscapeHook {
   /** Before a reference is stored into a field of an object. */
   @Hidden
   @ForceInline
-  public static void store(Object holder, Object o) {
-    if (o != null) {
-      Escape.store(holder, o);
+  public static void store(Object holder, Object o, int slot) {
+    if (o != null
+        && (holder == null || !MarkCache.isLocal(holder, slot) || Escape.isEverythingShared())) {
+      publish(o, slot + 1);
     }
   }
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs that a store in PostgreSQL tells what to do, which is started and killed for it:
- * {@code mvn -P postgresql verify}.
+ * Runs that a store in PostgreSQL tells what to do, which is started and killed for it: {@code mvn
+ * -P postgresql verify}.
  */
 @Tag("postgresql")
 class PostgresFleetIT extends FleetRounds {

@@ -23,6 +23,7 @@ import java.util.Map;
  * @param seen sites that it saw first
  * @param findings what was found, as JSON of one finding, by the finding's id
  * @param othersProved the further pairs of the run that were proved
+ * @param hot the seen sites that several threads kept executing in turns
  */
 public record RunReport(
     String run,
@@ -40,7 +41,8 @@ public record RunReport(
     boolean proved,
     List<String> seen,
     Map<String, String> findings,
-    List<SitePairName> othersProved) {
+    List<SitePairName> othersProved,
+    List<String> hot) {
 
   /** Creates the report of a run that proved no further pair. */
   public RunReport(
@@ -75,7 +77,32 @@ public record RunReport(
         proved,
         seen,
         findings,
+        List.of(),
         List.of());
+  }
+
+  /**
+   * Returns this report with the seen sites that were hot, and the further pairs that were proved.
+   */
+  public RunReport with(List<SitePairName> provedPairs, List<String> hotSites) {
+    return new RunReport(
+        run,
+        program,
+        version,
+        kind,
+        first,
+        second,
+        ended,
+        status,
+        totalMillis,
+        waitedMillis,
+        lateMillis,
+        waits,
+        proved,
+        seen,
+        findings,
+        provedPairs,
+        hotSites);
   }
 
   /** What a run does. */
@@ -87,6 +114,7 @@ public record RunReport(
 
   public RunReport {
     seen = List.copyOf(seen);
+    hot = List.copyOf(hot);
     findings = Map.copyOf(findings);
     othersProved = List.copyOf(othersProved);
   }

@@ -1,5 +1,6 @@
 package dev.redflag.pairs;
 
+import dev.redflag.analysis.pairs.ObjectSet;
 import dev.redflag.analysis.pairs.PairGroup;
 import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
@@ -84,7 +85,7 @@ public final class HeldObjects {
               .computeIfAbsent("object in " + call.holder(), key -> new LinkedHashMap<>())
               .merge(
                   List.of(name.className(), positionOf(name)),
-                  site,
+                  site.withObjects(ObjectSet.ANY), // The numbers belong to the old variable.
                   (one, other) -> one.isWrite() ? one : other);
         }
       }

@@ -10,17 +10,16 @@ import dev.redflag.pairs.code.FieldCode;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.flow.EscapedTypes;
 import dev.redflag.pairs.flow.TypeFlow;
+import dev.redflag.pairs.heap.AllocationSites;
+import dev.redflag.pairs.threads.ForkJoin;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.objectweb.asm.Opcodes;
 
@@ -155,7 +154,8 @@ public final class StaticPairs {
     flow.solve();
     EscapedTypes escaped = flow.escaped();
     return new Result(
-        new Pairs(main, groups(table, flow, escaped)),
+        new Pairs(
+            main, groups(table, flow, escaped, ForkJoin.of(source, table, flow, name, begin))),
         calls(flow),
         table.programClasses(),
         (int) flow.methods().stream().filter(MethodCode::hasCode).count(),
@@ -181,51 +181,60 @@ public final class StaticPairs {
         || name.startsWith("com/sun/");
   }
 
-  private List<PairGroup> groups(ClassTable table, TypeFlow flow, EscapedTypes escaped) {
+  private List<PairGroup> groups(
+      ClassTable table, TypeFlow flow, EscapedTypes escaped, ForkJoin threads) throws IOException {
     EntryLocks locks = trustsLocks || notesLocks ? new EntryLocks(table, flow) : null;
     CallEffects effects = new CallEffects(table, flow, escaped);
-    Map<String, Set<PairSite>> byVariable = new TreeMap<>();
+    SiteCollector collected = new SiteCollector(AllocationSites.of(source, table, flow));
     for (MethodCode method : flow.methods()) {
       boolean mainOnly = !flow.inOtherThreads(method);
       for (MethodCode.Access access : method.accesses()) {
         String variable = variable(table, escaped, effects, method, access);
-        if (variable != null) {
+        if (variable != null && !threads.isSequential(method, access.index())) {
           SiteName name = name(method, access.line(), access.isWrite(), access.index());
-          add(byVariable, variable, site(name, mainOnly, locks, method, access.held()));
+          collected.addAccess(variable, site(name, mainOnly, locks, method, access.held()), method);
         }
       }
       for (MethodCode.CallSite site : method.callSites()) {
+        // A method reference is created here, but may be called later in any thread.
+        if (!site.isIndirect() && threads.isSequential(method, site.index())) {
+          continue;
+        }
         effects
             .of(site)
             .forEach(
                 (variable, effect) -> {
                   if (effect.reads()) {
                     SiteName name = name(method, site.line(), false, site.index());
-                    add(byVariable, variable, site(name, mainOnly, locks, method, site.held()));
+                    collected.addCall(
+                        variable, site(name, mainOnly, locks, method, site.held()), method, site);
                   }
                   if (effect.writes()) {
                     SiteName name = name(method, site.line(), true, site.index());
-                    add(byVariable, variable, site(name, mainOnly, locks, method, site.held()));
+                    collected.addCall(
+                        variable, site(name, mainOnly, locks, method, site.held()), method, site);
                   }
                 });
       }
     }
     List<PairGroup> groups = new ArrayList<>();
-    byVariable.forEach(
-        (variable, found) -> {
-          List<PairSite> sites = new ArrayList<>(found);
-          sites.sort(
-              Comparator.comparing((PairSite site) -> site.name().className())
-                  .thenComparing(site -> site.name().line())
-                  .thenComparing(site -> site.name().toString()));
-          PairGroup group =
-              trustsLocks
-                  ? PairGroup.of(variable, sites)
-                  : PairGroup.ignoringLocks(variable, sites);
-          if (!group.sites().isEmpty()) {
-            groups.add(group);
-          }
-        });
+    collected
+        .sites()
+        .forEach(
+            (variable, found) -> {
+              List<PairSite> sites = new ArrayList<>(found);
+              sites.sort(
+                  Comparator.comparing((PairSite site) -> site.name().className())
+                      .thenComparing(site -> site.name().line())
+                      .thenComparing(site -> site.name().toString()));
+              PairGroup group =
+                  trustsLocks
+                      ? PairGroup.of(variable, sites)
+                      : PairGroup.ignoringLocks(variable, sites);
+              if (!group.sites().isEmpty()) {
+                groups.add(group);
+              }
+            });
     return groups;
   }
 
@@ -238,10 +247,6 @@ public final class StaticPairs {
       }
     }
     return calls;
-  }
-
-  private static void add(Map<String, Set<PairSite>> byVariable, String variable, PairSite site) {
-    byVariable.computeIfAbsent(variable, v -> new LinkedHashSet<>()).add(site);
   }
 
   private static PairSite site(

@@ -32,7 +32,7 @@ class StaticPairsTest {
     var result =
         Program.pairs(
             folder,
-            "n = 1; new Thread(() -> System.out.println(n)).start(); m++;",
+            "new Thread(() -> System.out.println(n)).start(); n = 1; m++;",
             "static int n, m;");
     assertThat(Program.sites(result))
         .containsExactlyInAnyOrder("P.n main write", "P.n lambda$main$0 read");
@@ -196,9 +196,9 @@ class StaticPairsTest {
     var result =
         Program.pairs(
             folder,
-            "List<Integer> list = new ArrayList<>(); List<Integer> other = new ArrayList<>();"
+            "List<Integer> list = new ArrayList<>();"
                 + " Consumer<Integer> c = list::add; new Thread(() -> copy(list)).start();"
-                + " c.accept(1); sort(other);",
+                + " c.accept(1); sort(list);",
             "static void copy(Collection<Integer> from) { new ArrayList<>(from); }",
             "static void sort(List<Integer> list) { Collections.sort(list); }");
     assertThat(Program.sites(result))
@@ -237,7 +237,7 @@ class StaticPairsTest {
           {"shared", "StringBuilder b = new StringBuilder(); give(b.append(1)); b.append(2);"},
           {
             "shared",
-            "StringBuilder b = n > 0 ? (StringBuilder) S : new StringBuilder(); b.append(1);"
+            "S = new StringBuilder(); StringBuilder b = n > 0 ? (StringBuilder) S : new StringBuilder(); b.append(1);"
           },
           {"shared", "List<Object> l = new ArrayList<>(); S = l.subList(0, 0); l.add(1);"},
           {"shared", "List<Object> l = new ArrayList<>(); Runnable r = l::clear; l.add(1);"},
@@ -247,7 +247,7 @@ class StaticPairsTest {
           Program.pairs(
               folder,
               "new Thread(P::work).start(); work();",
-              "static Object S; static volatile int n; static void give(Object o) {}",
+              "static Object S; static volatile int n; static void give(Object o) { S = o; }",
               "static void work() { " + way[1] + " }");
       assertThat(Program.sites(result).stream().anyMatch(s -> s.matches("java.*work write")))
           .as(way[1])
@@ -263,9 +263,13 @@ class StaticPairsTest {
           {"", "int[] a = {1, 2}; int[] b = a; b[0] = a.length + a.clone().length;"},
           {"shared", "int[] a = new int[3]; S = a; a[0] = 1;"},
           {"shared", "int[] a = new int[3]; give(a); a[0] = 1;"},
-          {"shared", "int[] a = n > 0 ? (int[]) S : new int[3]; a[0] = 1;"},
-          {"shared", "int[][] a = new int[3][3]; a[0][0] = 1;"},
-          {"shared", "Object[] all = new Object[1]; int[] a = new int[3]; all[0] = a; a[0] = 1;"},
+          {"shared", "S = F; int[] a = n > 0 ? (int[]) S : new int[3]; a[0] = 1;"},
+          {"", "int[][] a = new int[3][3]; a[0][0] = 1;"},
+          {"shared", "int[][] a = new int[3][3]; S = a; a[0][0] = 1;"},
+          {
+            "shared",
+            "Object[] all = new Object[1]; int[] a = new int[3]; all[0] = a; S = all; a[0] = 1;"
+          },
           {"shared", "int[] a = new int[3]; Runnable r = () -> give(a); a[0] = 1;"},
           {"shared", "int[] a = new int[3]; for (int i = 0; i < 3; i++) { a[i]++; a = F; }"},
         }) {
@@ -273,7 +277,7 @@ class StaticPairsTest {
           Program.pairs(
               folder,
               "new Thread(P::work).start(); work();",
-              "static Object S; static volatile int n; static void give(Object o) {}",
+              "static Object S; static volatile int n; static void give(Object o) { S = o; }",
               "static final int[] F = new int[1]; static void work() { " + way[1] + " }");
       assertThat(Program.sites(result).contains("int[] work write"))
           .as(way[1])

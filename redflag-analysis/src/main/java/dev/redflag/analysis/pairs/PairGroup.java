@@ -34,16 +34,9 @@ public record PairGroup(String variable, List<PairSite> sites) {
    */
   public static PairGroup ignoringLocks(String variable, List<PairSite> all) {
     Set<PairSite> paired =
-        new HashSet<>(
-            of(
-                    variable,
-                    all.stream().map(site -> new PairSite(site.name(), site.mainOnly())).toList())
-                .sites());
+        new HashSet<>(of(variable, all.stream().map(PairSite::withoutLocks).toList()).sites());
     return new PairGroup(
-        variable,
-        all.stream()
-            .filter(site -> paired.contains(new PairSite(site.name(), site.mainOnly())))
-            .toList());
+        variable, all.stream().filter(site -> paired.contains(site.withoutLocks())).toList());
   }
 
   private static Map<PairSite.Kind, Long> counts(List<PairSite> sites) {

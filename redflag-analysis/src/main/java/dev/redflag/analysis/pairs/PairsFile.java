@@ -35,13 +35,15 @@ import java.util.zip.CRC32;
  * may too. Two sites of a variable are a pair unless both read or both are run by the main thread
  * alone. Where the names of locks are trusted, which is unsound, the file is of version 2: a site
  * may have them before it, {@code any [com.acme.Account.lock,com.acme.Bank.class] com.acme…}, and
- * two of a common name are no pair. The last line counts variables, sites and pairs, and has the
- * CRC-32 of all lines before it.
+ * two of a common name are no pair. In version 3, a site may also have the numbers of the objects
+ * that it accesses, {@code any {0-3,7} com.acme…}, and two sites without a common number are no
+ * pair. The last line counts variables, sites and pairs, and has the CRC-32 of all lines before it.
  */
 public final class PairsFile {
   private static final String HEAD = "redflag-pairs ";
   private static final String VERSION = "1";
   private static final String WITH_LOCKS = "2";
+  private static final String WITH_OBJECTS = "3";
   private static final String MAIN = "main ";
   private static final String ANY = "any ";
   private static final String VARIABLE = "variable ";
@@ -60,15 +62,22 @@ public final class PairsFile {
     boolean locks =
         pairs.groups().stream()
             .anyMatch(group -> group.sites().stream().anyMatch(site -> !site.locks().isEmpty()));
-    lines.add(HEAD + (locks ? WITH_LOCKS : VERSION));
+    boolean objects =
+        pairs.groups().stream()
+            .anyMatch(group -> group.sites().stream().anyMatch(site -> !site.objects().isAny()));
+    lines.add(HEAD + (objects ? WITH_OBJECTS : locks ? WITH_LOCKS : VERSION));
     lines.add(MAIN + pairs.main());
     for (PairGroup group : pairs.groups()) {
       lines.add(VARIABLE + group.variable());
       for (PairSite site : group.sites()) {
-        lines.add((site.mainOnly() ? MAIN : ANY) + locks(site) + site.name());
+        lines.add((site.mainOnly() ? MAIN : ANY) + objects(site) + locks(site) + site.name());
       }
     }
     lines.end(pairs);
+  }
+
+  private static String objects(PairSite site) {
+    return site.objects().isAny() ? "" : "{" + site.objects() + "} ";
   }
 
   private static String locks(PairSite site) {
@@ -158,6 +167,7 @@ public final class PairsFile {
     private long number;
     private long linesRead;
     private boolean withLocks;
+    private boolean withObjects;
 
     Reading(String file, LineReader in) {
       this.file = file;
@@ -170,7 +180,8 @@ public final class PairsFile {
         throw new PairsFileException(
             "'" + file + "' is not a pairs file; create one with redflag pairs");
       }
-      withLocks = head.equals(HEAD + WITH_LOCKS);
+      withObjects = head.equals(HEAD + WITH_OBJECTS);
+      withLocks = withObjects || head.equals(HEAD + WITH_LOCKS);
       if (!head.equals(HEAD + VERSION) && !withLocks) {
         throw new PairsFileException(
             "'"
@@ -179,8 +190,8 @@ public final class PairsFile {
                 + Excerpt.of(head.substring(HEAD.length()))
                 + " of the format, but this Redflag reads versions "
                 + VERSION
-                + " and "
-                + WITH_LOCKS
+                + " to "
+                + WITH_OBJECTS
                 + "; create it again with redflag pairs");
       }
       String main = next();
@@ -229,6 +240,15 @@ public final class PairsFile {
         throw damaged();
       }
       String rest = line.substring(mainOnly ? MAIN.length() : ANY.length());
+      ObjectSet objects = ObjectSet.ANY;
+      if (withObjects && rest.startsWith("{")) {
+        int end = rest.indexOf("} ");
+        objects = end < 0 ? null : ObjectSet.parse(rest.substring(1, end));
+        if (objects == null) {
+          throw damaged();
+        }
+        rest = rest.substring(end + 2);
+      }
       Set<String> locks = Set.of();
       if (withLocks && rest.startsWith("[")) {
         int end = rest.indexOf("] ");
@@ -243,7 +263,7 @@ public final class PairsFile {
         if (name.kind() == null || name.index() < 0) {
           throw damaged();
         }
-        return new PairSite(name, mainOnly, locks);
+        return new PairSite(name, mainOnly, locks, objects);
       } catch (SiteNameException e) {
         throw damaged();
       }

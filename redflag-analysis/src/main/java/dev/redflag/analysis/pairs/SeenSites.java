@@ -47,6 +47,11 @@ public record SeenSites(long runs, SortedSet<String> sites) {
     return pairs.resolveSibling(pairs.getFileName() + ".seen");
   }
 
+  /** Returns the file of the same format to which runs add their hot sites, if it exists. */
+  public static Path hotFileOf(Path pairs) {
+    return pairs.resolveSibling(pairs.getFileName() + ".hot");
+  }
+
   /** The pairs of which both sites were seen. */
   public Pairs possible(Pairs all) {
     List<PairGroup> groups = new ArrayList<>();

@@ -90,10 +90,29 @@ class PairsFileTest {
   }
 
   @Test
+  void sitesWithoutACommonObjectAreNoPair() throws Exception {
+    List<PairSite> sites =
+        List.of(
+            site("a.B.c(B.java:1)#write@1", false).withObjects(ObjectSet.parse("0-3,7")),
+            site("a.B.c(B.java:1)#read@2", false).withObjects(ObjectSet.parse("3")),
+            site("a.B.c(B.java:1)#write@3", false).withObjects(ObjectSet.parse("4")),
+            site("a.B.c(B.java:1)#read@4", false));
+    Pairs pairs = new Pairs("a.B", List.of(PairGroup.of("int[]", sites)));
+    Path file = folder.resolve("a.pairs");
+    PairsFile.write(pairs, file);
+    assertThat(pairs.pairs()).isEqualTo(5);
+    assertThat(Files.readString(file)).startsWith("redflag-pairs 3\n").contains("any {0-3,7} a.B");
+    assertThat(PairsFile.read(file)).isEqualTo(pairs);
+    for (String malformed : List.of("", "1,", "3-1", "-1", "x", "65536", "0-2147483647")) {
+      assertThat(ObjectSet.parse(malformed)).as(malformed).isNull();
+    }
+  }
+
+  @Test
   void anotherVersionIsNamed() throws IOException {
     Path file = folder.resolve("a.pairs");
-    Files.writeString(file, "redflag-pairs 3\n");
-    assertThatThrownBy(() -> PairsFile.read(file)).hasMessageContaining("is of version 3");
+    Files.writeString(file, "redflag-pairs 4\n");
+    assertThatThrownBy(() -> PairsFile.read(file)).hasMessageContaining("is of version 4");
   }
 
   @Test

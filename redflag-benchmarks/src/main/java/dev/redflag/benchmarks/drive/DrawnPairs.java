@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -82,10 +83,25 @@ final class DrawnPairs {
     }
   }
 
-  private record Site(String name, boolean mainOnly) {
+  private record Site(String name, boolean mainOnly, BitSet objects) {
+    /** Parses a name, which may follow the numbers of its objects, as in {@code {0-3,7} NAME}. */
+    static Site of(String text, boolean mainOnly) {
+      BitSet objects = new BitSet();
+      int end = text.startsWith("{") ? text.indexOf("} ") : -1;
+      if (end < 0) {
+        return new Site(text, mainOnly, objects);
+      }
+      for (String range : text.substring(1, end).split(",")) {
+        String[] bounds = range.split("-");
+        objects.set(Integer.parseInt(bounds[0]), Integer.parseInt(bounds[bounds.length - 1]) + 1);
+      }
+      return new Site(text.substring(end + 2), mainOnly, objects);
+    }
+
     boolean mayRaceWith(Site other) {
       return (name.contains("#write") || other.name.contains("#write"))
-          && !(mainOnly && other.mainOnly);
+          && !(mainOnly && other.mainOnly)
+          && (objects.isEmpty() || other.objects.isEmpty() || objects.intersects(other.objects));
     }
   }
 
@@ -131,11 +147,11 @@ final class DrawnPairs {
 
   private static List<Group> groups(List<String> lines, Path file) throws UsageException {
     if (lines.size() < 2
-        || !lines.get(0).equals("redflag-pairs 1")
+        || !lines.get(0).matches("redflag-pairs [13]")
         || !lines.get(lines.size() - 1).startsWith(END)) {
       throw new UsageException(
           UsageException.WRONG_USE,
-          "'" + file + "' is no whole file of pairs of version 1; make it with redflag pairs");
+          "'" + file + "' is no whole file of pairs of version 1 or 3; make it with redflag pairs");
     }
     List<Group> groups = new ArrayList<>();
     List<Site> sites = null;
@@ -146,9 +162,9 @@ final class DrawnPairs {
           groups.add(new Group(sites));
         }
       } else if (sites != null && line.startsWith(MAIN)) {
-        sites.add(new Site(line.substring(MAIN.length()), true));
+        sites.add(Site.of(line.substring(MAIN.length()), true));
       } else if (sites != null && line.startsWith(ANY)) {
-        sites.add(new Site(line.substring(ANY.length()), false));
+        sites.add(Site.of(line.substring(ANY.length()), false));
       }
     }
     return groups;

@@ -71,8 +71,10 @@ final class Task {
     Path directory = Files.createTempDirectory("redflag-pairs-");
     Path pairs = directory.resolve("program.pairs");
     Path seen = SeenSites.fileOf(pairs);
+    Path hot = SeenSites.hotFileOf(pairs);
     try {
       PairsFile.write(observe.pairs(), pairs);
+      SeenSites.add(hot, List.of()); // The file asks the JVMs to look for hot sites.
       if (!observe.seen().isEmpty()) {
         SeenSites.add(seen, observe.seen());
       }
@@ -82,7 +84,9 @@ final class Task {
           result -> {
             Set<String> sites = readSeenSites(seen);
             sites.removeAll(observe.seen());
-            report = plainReport(Kind.OBSERVE, result.status(), List.copyOf(sites));
+            report =
+                plainReport(Kind.OBSERVE, result.status(), List.copyOf(sites))
+                    .with(List.of(), List.copyOf(readSeenSites(hot)));
           });
     } catch (PairsFileException e) {
       throw new IllegalStateException(e); // This method wrote the file itself.
@@ -157,7 +161,8 @@ final class Task {
         chase.others().isEmpty() ? !findings.isEmpty() : isProved(chase.pairs().get(0), result),
         List.of(),
         findings,
-        chase.others().stream().filter(pair -> isProved(pair, result)).toList());
+        chase.others().stream().filter(pair -> isProved(pair, result)).toList(),
+        List.of());
   }
 
   private static boolean isProved(SitePairName pair, Launcher.Result result) {

@@ -3,6 +3,7 @@ package dev.redflag.fleet.simulation;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.StoreSize;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -60,6 +62,7 @@ public final class Simulation {
    * @param proved by which run each race was proved, in order; as many as were
    * @param size of the store at the end
    * @param bytesARun by which the store grew in the second half, when the pairs were in
+   * @param acknowledged the ids of the runs whose reports the store has accepted
    */
   public record Result(
       long pairs,
@@ -72,7 +75,8 @@ public final class Simulation {
       Latencies telling,
       List<Integer> proved,
       StoreSize size,
-      double bytesARun) {}
+      double bytesARun,
+      Set<String> acknowledged) {}
 
   private final StoreAddress address;
   private final Settings settings;
@@ -84,6 +88,7 @@ public final class Simulation {
   private final long[] asking;
   private final long[] telling;
   private final Map<String, Integer> provedBy = new LinkedHashMap<>();
+  private final List<String> acknowledged = new ArrayList<>();
   private int begun;
   private int asked;
   private int ended;
@@ -161,7 +166,8 @@ public final class Simulation {
         Latencies.of(Arrays.copyOf(telling, ended)),
         proved,
         size,
-        half == null ? 0 : Math.max(0, size.bytes() - half.bytes()) / (double) second);
+        half == null ? 0 : Math.max(0, size.bytes() - half.bytes()) / (double) second,
+        Set.copyOf(acknowledged));
   }
 
   /** What one JVM after the other does in a place. */
@@ -171,7 +177,7 @@ public final class Simulation {
         long start = System.nanoTime();
         Assignment assignment;
         try (Store store = Store.open(address)) {
-          assignment = store.assign(version, System.currentTimeMillis());
+          assignment = store.assignSeveralPairs(version, System.currentTimeMillis());
         }
         asked(System.nanoTime() - start);
         RunReport report =
@@ -179,7 +185,10 @@ public final class Simulation {
         start = System.nanoTime();
         try (Store store = Store.open(address)) {
           store.report(report);
-          ended(report, System.nanoTime() - start, store);
+          boolean halfway = ended(report, System.nanoTime() - start);
+          if (halfway) {
+            measureHalf(store);
+          }
         }
       } catch (StoreException e) {
         failed(e);
@@ -195,14 +204,29 @@ public final class Simulation {
     asking[asked++] = nanos;
   }
 
-  private synchronized void ended(RunReport report, long nanos, Store store) throws StoreException {
+  /** Records an acknowledged run, and returns true if it completes the first half. */
+  private synchronized boolean ended(RunReport report, long nanos) {
     telling[ended++] = nanos;
+    acknowledged.add(report.run());
     observed += report.kind() == Kind.OBSERVE ? 1 : 0;
     if (report.proved()) {
       provedBy.putIfAbsent(program.race(report.first(), report.second()), ended);
     }
-    if (ended == settings.runs() / 2) {
-      half = store.size();
+    for (SitePairName pair : report.othersProved()) {
+      provedBy.putIfAbsent(program.race(pair.first(), pair.second()), ended);
+    }
+    return ended == settings.runs() / 2;
+  }
+
+  /** Measures outside the lock, so that other JVMs do not keep their connections meanwhile. */
+  private void measureHalf(Store store) {
+    try {
+      StoreSize size = store.size();
+      synchronized (this) {
+        half = size;
+      }
+    } catch (StoreException e) {
+      // The run itself has succeeded, and only the growth per run stays unknown.
     }
   }
 
@@ -213,11 +237,11 @@ public final class Simulation {
 
   private RunReport report(Assignment assignment, SplittableRandom luck) {
     if (assignment instanceof Assignment.Chase chase) {
-      boolean proved =
-          luck.nextDouble() < settings.luck()
-              && program.race(chase.first(), chase.second()) != null;
+      boolean proved = proves(chase.pairs().get(0), luck);
+      List<SitePairName> others =
+          chase.others().stream().filter(pair -> proves(pair, luck)).toList();
       Map<String, String> findings = proved ? Map.of(chase.first(), "{}") : Map.of();
-      return report(chase, Kind.CHASE, chase.first(), chase.second(), List.of(), findings);
+      return report(chase, Kind.CHASE, chase.first(), chase.second(), List.of(), findings, others);
     }
     List<String> met = new ArrayList<>();
     if (assignment instanceof Assignment.Observe observe) {
@@ -230,7 +254,11 @@ public final class Simulation {
         }
       }
     }
-    return report(assignment, Kind.OBSERVE, null, null, met, Map.of());
+    return report(assignment, Kind.OBSERVE, null, null, met, Map.of(), List.of());
+  }
+
+  private boolean proves(SitePairName pair, SplittableRandom luck) {
+    return luck.nextDouble() < settings.luck() && program.race(pair.first(), pair.second()) != null;
   }
 
   private RunReport report(
@@ -239,7 +267,8 @@ public final class Simulation {
       String first,
       String second,
       List<String> seen,
-      Map<String, String> findings) {
+      Map<String, String> findings,
+      List<SitePairName> othersProved) {
     return new RunReport(
         assignment.run(),
         version.program(),
@@ -255,6 +284,8 @@ public final class Simulation {
         kind == Kind.CHASE ? 1 : 0,
         !findings.isEmpty(),
         seen,
-        findings);
+        findings,
+        othersProved,
+        List.of());
   }
 }

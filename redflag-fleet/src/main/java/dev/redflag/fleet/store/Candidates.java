@@ -5,6 +5,7 @@ import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.PairTable.Sites;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class Candidates {
     VersionKey old = tables.versions().predecessor(key);
     Map<String, String> matches = old == null ? Map.of() : inheritance.matchSites(old, anchors);
     tables.pairs().addSeenSites(key, matches.values());
-    addPairs(tables, key, pairs, tables.pairs().seenSites(key));
+    addPairs(tables, key, pairs, tables.pairs().seenSites(key), Set.of());
     if (old != null) {
       inheritance.inheritHistories(old, matches);
     }
@@ -56,42 +57,50 @@ final class Candidates {
    *
    * @param known the version's static pairs, if an earlier transaction has read them
    */
-  static void addSeenSites(Tables tables, VersionKey key, List<String> sites, @Nullable Pairs known)
+  static void addSeenSites(Tables tables, VersionKey key, RunReport report, @Nullable Pairs known)
       throws SQLException {
     tables.versions().lock(key);
-    Set<String> added = tables.pairs().addSeenSites(key, sites);
+    Set<String> added = tables.pairs().addSeenSites(key, report.seen());
     if (!added.isEmpty()) {
       Pairs pairs = known != null ? known : readStaticPairs(tables, key).orElse(null);
       if (pairs != null) {
-        addPairs(tables, key, pairs, added);
+        addPairs(tables, key, pairs, added, Set.copyOf(report.hot()));
       }
     }
   }
 
   /** Adds each pair whose sites have both been seen, and which has one of {@code newSites}. */
-  private static void addPairs(Tables tables, VersionKey key, Pairs pairs, Set<String> newSites)
+  private static void addPairs(
+      Tables tables, VersionKey key, Pairs pairs, Set<String> newSites, Set<String> hotSites)
       throws SQLException {
     Set<String> seen = tables.pairs().seenSites(key);
     List<PairTable.Candidate> candidates = new ArrayList<>();
-    Suspicion suspicion = Suspicion.of(tables.versions(), key);
+    Suspicion suspicion = Suspicion.of(tables.versions(), key, hotSites);
     for (PairGroup group : pairs.groups()) {
       List<PairSite> sites =
           group.sites().stream().filter(site -> seen.contains(site.name().toString())).toList();
       List<String> names = sites.stream().map(site -> site.name().toString()).toList();
-      List<PairSite> lockless = sites.stream().map(Candidates::withoutLocks).toList();
+      List<PairSite> lockless = sites.stream().map(PairSite::withoutLocks).toList();
       List<Boolean> isNew = names.stream().map(newSites::contains).toList();
+      Set<String> updaters = Suspicion.updatingMethods(sites);
       for (int i = 0; i < sites.size(); i++) {
         for (int k = i; k < sites.size(); k++) {
           if ((isNew.get(i) || isNew.get(k)) && lockless.get(i).mayRaceWith(lockless.get(k))) {
-            long weight = suspicion.weigh(group.variable(), sites.get(i), sites.get(k));
+            String variable = queueVariable(group, sites.get(i));
+            long weight = suspicion.weigh(variable, sites.get(i), sites.get(k), updaters);
             candidates.add(
-                new PairTable.Candidate(
-                    new Sites(names.get(i), names.get(k)), group.variable(), weight));
+                new PairTable.Candidate(new Sites(names.get(i), names.get(k)), variable, weight));
           }
         }
       }
     }
     tables.pairs().add(key, candidates);
+  }
+
+  /** Arrays of one kind are a single variable, so the queue distinguishes them by class. */
+  private static String queueVariable(PairGroup group, PairSite first) {
+    String variable = group.variable();
+    return variable.endsWith("[]") ? variable + " in " + first.name().className() : variable;
   }
 
   /**
@@ -106,12 +115,8 @@ final class Candidates {
                 group ->
                     new PairGroup(
                         group.variable(),
-                        group.sites().stream().map(Candidates::withoutLocks).toList()))
+                        group.sites().stream().map(PairSite::withoutLocks).toList()))
             .toList());
-  }
-
-  private static PairSite withoutLocks(PairSite site) {
-    return new PairSite(site.name(), site.mainOnly());
   }
 
   static Optional<Pairs> readStaticPairs(Tables tables, VersionKey key) throws SQLException {

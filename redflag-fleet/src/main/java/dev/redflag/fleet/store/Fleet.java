@@ -65,8 +65,7 @@ public final class Fleet {
       SqliteLibrary.keepIn(folder);
     }
     try (Store store = Store.open(address)) {
-      Assignment assignment =
-          store.assign(asked.join(), System.currentTimeMillis(), Policy.PAIRS_PER_RUN);
+      Assignment assignment = store.assignSeveralPairs(asked.join(), System.currentTimeMillis());
       if (!answer.complete(assignment)) {
         store.withdraw(assignment); // too late, nobody runs it
       }

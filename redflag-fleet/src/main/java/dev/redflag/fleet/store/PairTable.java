@@ -25,6 +25,11 @@ final class PairTable {
   /** The order of testing: fewest tries first, then highest weight, then oldest last try. */
   static final String BY_PRIORITY = " order by tries, weight desc, last_try, site1, site2";
 
+  /**
+   * One try rarely proves a race, so urgent pairs get several before all others get their first.
+   */
+  static final String URGENT = " and tries < 4 and weight >= " + Suspicion.URGENT;
+
   private static final String OF_SITES = " and site1 = ? and site2 = ?";
 
   /** How far the queue is searched for pairs on further variables. */
@@ -108,7 +113,10 @@ final class PairTable {
   /** Returns the pair to test next, skipping those that other transactions have locked. */
   @Nullable Row next(VersionKey key) throws SQLException {
     String locking = sql.locksRows() ? " for update skip locked" : "";
-    List<Row> rows = select(OPEN + BY_PRIORITY + " limit 1" + locking, key);
+    List<Row> rows = select(OPEN + URGENT + BY_PRIORITY + " limit 1" + locking, key);
+    if (rows.isEmpty()) {
+      rows = select(OPEN + BY_PRIORITY + " limit 1" + locking, key);
+    }
     return rows.isEmpty() ? null : rows.get(0);
   }
 
@@ -131,21 +139,27 @@ final class PairTable {
                 chosen.second)
             .get(0)[0]);
     String locking = sql.locksRows() ? " for update skip locked" : "";
-    for (String[] head :
-        sql.texts(
-            "select site1, site2, variable from pair"
-                + OF_VERSION
-                + OPEN
-                + BY_PRIORITY
-                + " limit "
-                + WINDOW,
-            key.program(),
-            key.digest())) {
+    List<String[]> heads = new ArrayList<>(heads(key, URGENT));
+    heads.addAll(heads(key, ""));
+    for (String[] head : heads) {
       if (rows.size() < count && variables.add(head[2])) {
         rows.addAll(select(OF_SITES + OPEN + locking, key, head[0], head[1]));
       }
     }
     return rows;
+  }
+
+  private List<String[]> heads(VersionKey key, String condition) throws SQLException {
+    return sql.texts(
+        "select site1, site2, variable from pair"
+            + OF_VERSION
+            + OPEN
+            + condition
+            + BY_PRIORITY
+            + " limit "
+            + WINDOW,
+        key.program(),
+        key.digest());
   }
 
   /** Copies pairs with their history to another version of the program. */

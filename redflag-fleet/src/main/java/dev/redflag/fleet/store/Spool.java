@@ -98,6 +98,7 @@ final class Spool {
     text.setProperty("waits", Long.toString(report.waits()));
     text.setProperty("proved", Boolean.toString(report.proved()));
     put(text, "seen", report.seen());
+    put(text, "hot", report.hot());
     put(text, "provedFirst", report.othersProved().stream().map(SitePairName::first).toList());
     put(text, "provedSecond", report.othersProved().stream().map(SitePairName::second).toList());
     List<String> ids = new ArrayList<>(new TreeMap<>(report.findings()).keySet());
@@ -155,7 +156,8 @@ final class Spool {
         Boolean.parseBoolean(needed(text, "proved")),
         list(text, "seen"),
         findings,
-        othersProved);
+        othersProved,
+        list(text, "hot"));
   }
 
   private static String needed(Properties text, String key) {

@@ -47,10 +47,16 @@ final class Statistics {
   }
 
   private List<String> nextPairs(VersionKey key) throws SQLException {
+    List<String> urgent = nextPairs(key, PairTable.URGENT);
+    return urgent.isEmpty() ? nextPairs(key, "") : urgent;
+  }
+
+  private List<String> nextPairs(VersionKey key, String condition) throws SQLException {
     String query =
         "select site1, site2 from pair"
             + OF_VERSION
             + PairTable.OPEN
+            + condition
             + PairTable.BY_PRIORITY
             + " limit "
             + NEXT_PAIRS_SHOWN;

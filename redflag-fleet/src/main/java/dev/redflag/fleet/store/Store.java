@@ -46,6 +46,11 @@ public final class Store implements AutoCloseable {
     return assign(version, now, 1);
   }
 
+  /** Assigns a task that tests as many pairs as a run of the fleet does. */
+  public Assignment assignSeveralPairs(Version version, long now) throws StoreException {
+    return assign(version, now, Policy.PAIRS_PER_RUN);
+  }
+
   /** Assigns a task that tests up to {@code maxPairs} pairs, each on another variable. */
   public Assignment assign(Version version, long now, int maxPairs) throws StoreException {
     Scheduler.PendingAssignment pending =
@@ -80,7 +85,7 @@ public final class Store implements AutoCloseable {
           }
           tables.findings().add(report);
           if (!report.seen().isEmpty()) {
-            Candidates.addSeenSites(tables, key, report.seen(), known);
+            Candidates.addSeenSites(tables, key, report, known);
           }
           return true;
         });

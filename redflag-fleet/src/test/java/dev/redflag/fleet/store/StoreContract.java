@@ -142,9 +142,25 @@ abstract class StoreContract {
               false,
               List.of(),
               Map.of(),
-              chase.others().subList(0, 1)));
+              chase.others().subList(0, 1),
+              List.of()));
       assertThat(store.status().get(0).proved()).isEqualTo(1);
       assertThat(store.status().get(0).tried()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void aHotUpdateIsTriedRepeatedlyBeforeColdPairs() throws Exception {
+    try (Store store = open()) {
+      store.addStaticPairs(ONE, pairs(TAKE, WRITE, READ), Map.of(), 1);
+      for (int i = 0; i < Policy.FIRST_OBSERVATIONS; i++) {
+        RunReport saw = saw(store.assign(ONE, 2).run(), ONE, TAKE, WRITE, READ);
+        store.report(saw.with(List.of(), List.of(WRITE, READ)));
+      }
+      for (int i = 0; i < Policy.CHASES_BETWEEN; i++) {
+        Assignment.Chase chase = (Assignment.Chase) store.assign(ONE, 3 + i);
+        assertThat(List.of(chase.first(), chase.second())).isSubsetOf(WRITE, READ);
+      }
     }
   }
 

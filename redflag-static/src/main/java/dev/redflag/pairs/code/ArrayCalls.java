@@ -33,7 +33,32 @@ public final class ArrayCalls {
           "java/util/Arrays.deepEquals",
           "java/util/Objects.deepEquals");
 
+  /** Methods of {@code Arrays} that write to no argument. */
+  private static final Set<String> READING =
+      Set.of(
+          "asList",
+          "binarySearch",
+          "copyOf",
+          "copyOfRange",
+          "equals",
+          "hashCode",
+          "mismatch",
+          "toString");
+
   private ArrayCalls() {}
+
+  /** Whether a call may write, or else may read, the elements of the argument at a position. */
+  public static boolean mayAccessArgument(
+      MethodCode.Call call, Type type, int position, boolean write) {
+    if (call.owner().equals("java/lang/System") && call.name().equals("arraycopy")) {
+      return position == (write ? 2 : 0);
+    }
+    boolean onlyReads =
+        (call.owner().equals("java/util/Arrays") && READING.contains(call.name()))
+            || (call.owner().equals("java/lang/String") && !call.name().startsWith("get"));
+    return (type.getSort() == Type.ARRAY || TAKE_OBJECTS.contains(call.owner()))
+        && !(write && onlyReads);
+  }
 
   static boolean mayAccess(MethodCode.Call call) {
     return !arrays(call).isEmpty() || isCopy(call);

@@ -149,7 +149,8 @@ final class ClassReading extends ClassVisitor {
         method.addCall(called, values.arguments(i, call.desc), held.get(i));
         if (JdkCalls.mayAccess(called)) {
           method.callSites.add(
-              new MethodCode.CallSite(called, line, indices[i], fresh.contains(call), held.get(i)));
+              new MethodCode.CallSite(
+                  called, line, indices[i], fresh.contains(call), held.get(i), false));
         }
       } else if (insn instanceof InvokeDynamicInsnNode d) {
         method.dynamics.add(new MethodCode.Dynamic(d.name, d.desc, d.bsm, List.of(d.bsmArgs)));
@@ -176,7 +177,7 @@ final class ClassReading extends ClassVisitor {
     MethodCode.Call called =
         new MethodCode.Call(Opcodes.INVOKEVIRTUAL, by.type(), by.name(), by.descriptor());
     if (JdkCalls.mayAccess(called)) {
-      method.callSites.add(new MethodCode.CallSite(called, line, index, false, held));
+      method.callSites.add(new MethodCode.CallSite(called, line, index, false, held, true));
     }
   }
 
@@ -188,7 +189,7 @@ final class ClassReading extends ClassVisitor {
           new MethodCode.Call(
               opcode(handle.getTag()), handle.getOwner(), handle.getName(), handle.getDesc());
       if (JdkCalls.mayAccess(called)) {
-        method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of()));
+        method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of(), true));
       }
     }
   }
@@ -207,7 +208,7 @@ final class ClassReading extends ClassVisitor {
                 : new MethodCode.Call(
                     Opcodes.INVOKEVIRTUAL, type.getInternalName(), "toString", TO_STRING);
         if (JdkCalls.mayAccess(called)) {
-          method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of()));
+          method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of(), true));
         }
       }
     }
@@ -231,7 +232,7 @@ final class ClassReading extends ClassVisitor {
         MethodCode.Call called =
             new MethodCode.Call(Opcodes.INVOKEVIRTUAL, type, dynamic.name, descriptor);
         if (JdkCalls.mayAccess(called)) {
-          method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of()));
+          method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of(), true));
         }
       }
     }

@@ -28,6 +28,11 @@ public final class JdkCalls {
     return isInvoke(call, METHOD_HANDLE) || isInvoke(call, METHOD) || isConstruction(call);
   }
 
+  /** Whether it may access objects other than its operands and what those show. */
+  public static boolean hasHiddenOperands(MethodCode.Call call) {
+    return mayCallAnything(call) || isEndOfStream(call) || ArrayCalls.isDeep(call);
+  }
+
   /** Whether it may access the field that a method handle was made for. */
   public static boolean mayBeFieldHandle(MethodCode.Call call) {
     return isInvoke(call, METHOD_HANDLE);

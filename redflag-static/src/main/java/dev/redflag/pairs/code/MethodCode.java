@@ -62,8 +62,10 @@ public final class MethodCode {
    *
    * @param isFresh whether it is made on an object that never leaves the method
    * @param held names of the locks that the method itself holds there
+   * @param isIndirect whether the instruction there is not the call itself
    */
-  public record CallSite(Call call, int line, int index, boolean isFresh, Set<String> held) {}
+  public record CallSite(
+      Call call, int line, int index, boolean isFresh, Set<String> held, boolean isIndirect) {}
 
   private final ClassCode owner;
   private final String name;

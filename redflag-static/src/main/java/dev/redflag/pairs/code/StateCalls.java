@@ -91,7 +91,7 @@ public final class StateCalls {
   }
 
   /** Whether objects of a class have such a state of their own, by its internal name. */
-  static boolean isOwner(String className) {
+  public static boolean isOwner(String className) {
     return OWNERS.contains(className);
   }
 
@@ -139,6 +139,13 @@ public final class StateCalls {
       }
     }
     return effects;
+  }
+
+  /** Returns the variable of each class that has a state or shows one, by internal name. */
+  public Map<String, String> variablesByClass() {
+    Map<String, String> variables = new HashMap<>();
+    RULES.states().forEach(row -> variables.put(row.name().replace('.', '/'), variable(row)));
+    return variables;
   }
 
   /** Each variable, read and written. */

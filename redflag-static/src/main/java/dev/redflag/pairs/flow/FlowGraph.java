@@ -128,6 +128,10 @@ final class FlowGraph {
     }
   }
 
+  boolean areAllFieldsExposed() {
+    return allFieldsExposed;
+  }
+
   /** Returns the internal name of a field's type. No object type passes an array type's filter. */
   static String typeOf(FieldCode field) {
     return Type.getType(field.descriptor()).getInternalName();

@@ -24,4 +24,9 @@ final class TypeFilter {
   boolean meets(TypeFilter other) {
     return types.intersects(other.types);
   }
+
+  /** Returns the numbers of all types that pass. */
+  BitSet all() {
+    return (BitSet) types.clone();
+  }
 }

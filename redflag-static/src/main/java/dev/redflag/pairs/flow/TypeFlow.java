@@ -6,9 +6,11 @@ import dev.redflag.pairs.code.FieldCode;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.flow.ReflectionUse.Feature;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +33,7 @@ public final class TypeFlow {
   private final DynamicConstraints dynamics;
   private final Roots roots;
   private final Solver solver;
+  private final Map<MethodCode.Call, CallTargets> targets = new HashMap<>();
 
   /** Creates an analysis that periodically reports its number of steps to {@code progress}. */
   public TypeFlow(ClassTable table, LongConsumer progress) {
@@ -72,6 +75,19 @@ public final class TypeFlow {
   /** Whether a thread other than the main thread may run a reachable method. */
   public boolean inOtherThreads(MethodCode method) {
     return graph.existingNode(method).inOthers;
+  }
+
+  /** Returns what a call may run. The result is cached, so all roots must have been solved. */
+  public CallTargets targetsOf(MethodCode.Call call) {
+    return targets.computeIfAbsent(call, key -> CallTargets.of(graph, key));
+  }
+
+  /** Whether reflection, a handle, {@code Unsafe} or serialization may access a field. */
+  public boolean isExposed(FieldCode field) {
+    return graph.areAllFieldsExposed()
+        && (listsFields()
+            || names(field.name())
+            || (!field.isStatic() && mayBeBoth(field.owner().name(), "java/io/Serializable")));
   }
 
   /** Whether the code creates objects by reflection. */

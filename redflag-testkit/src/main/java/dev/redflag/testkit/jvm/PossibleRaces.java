@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,18 +18,34 @@ import java.util.Set;
 public final class PossibleRaces {
   private static final String VARIABLE = "variable ";
   private static final String MAIN = "main ";
-  private static final String ANY = "any ";
 
   private final Map<String, List<Site>> sites = new LinkedHashMap<>();
   private final Set<String> seen = new HashSet<>();
 
-  private record Site(String name, boolean mainOnly) {
+  private record Site(String name, boolean mainOnly, BitSet objects) {
+    /** Parses a line such as {@code any {0-3,7} NAME}. Without numbers, it means all objects. */
+    static Site of(String line) {
+      String rest = line.substring(line.indexOf(' ') + 1);
+      BitSet objects = new BitSet();
+      if (rest.startsWith("{")) {
+        int end = rest.indexOf("} ");
+        for (String range : rest.substring(1, end).split(",")) {
+          String[] bounds = range.split("-");
+          objects.set(Integer.parseInt(bounds[0]), Integer.parseInt(bounds[bounds.length - 1]) + 1);
+        }
+        rest = rest.substring(end + 2);
+      }
+      return new Site(rest, line.startsWith(MAIN), objects);
+    }
+
     boolean isWrite() {
       return name.contains("#write@");
     }
 
     boolean mayRaceWith(Site other) {
-      return (isWrite() || other.isWrite()) && !(mainOnly && other.mainOnly);
+      return (isWrite() || other.isWrite())
+          && !(mainOnly && other.mainOnly)
+          && (objects.isEmpty() || other.objects.isEmpty() || objects.intersects(other.objects));
     }
   }
 
@@ -76,8 +93,7 @@ public final class PossibleRaces {
         of = new ArrayList<>();
         read.sites.put(line.substring(VARIABLE.length()), of);
       } else {
-        boolean mainOnly = line.startsWith(MAIN);
-        of.add(new Site(line.substring(mainOnly ? MAIN.length() : ANY.length()), mainOnly));
+        of.add(Site.of(line));
       }
     }
     read.seen.addAll(Files.readAllLines(pairs.resolveSibling(pairs.getFileName() + ".seen")));

@@ -48,7 +48,10 @@ public final class PostgresServer implements AutoCloseable {
     if (IS_ROOT) {
       Files.setOwner(
           folder,
-          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(UNPRIVILEGED));
+          folder
+              .getFileSystem()
+              .getUserPrincipalLookupService()
+              .lookupPrincipalByName(UNPRIVILEGED));
     }
     server.run("initdb", "-U", USER, "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
     server.startAnew();
@@ -57,7 +60,8 @@ public final class PostgresServer implements AutoCloseable {
 
   private static Path findPrograms() throws IOException {
     List<Path> directories = new ArrayList<>();
-    for (String entry : System.getProperty("redflag.postgres", System.getenv("PATH")).split(File.pathSeparator)) {
+    for (String entry :
+        System.getProperty("redflag.postgres", System.getenv("PATH")).split(File.pathSeparator)) {
       directories.add(Path.of(entry));
     }
     Path debian = Path.of("/usr/lib/postgresql");
@@ -70,7 +74,9 @@ public final class PostgresServer implements AutoCloseable {
         .filter(directory -> Files.isExecutable(directory.resolve("initdb")))
         .findFirst()
         .orElseThrow(
-            () -> new IOException("install PostgreSQL, or name its programs with -Dredflag.postgres=DIR"));
+            () ->
+                new IOException(
+                    "install PostgreSQL, or name its programs with -Dredflag.postgres=DIR"));
   }
 
   private void run(String program, String... arguments) throws IOException {

@@ -14,11 +14,13 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.mode.escape.Escape;
+import dev.redflag.runtime.mode.escape.SiteHeat;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +47,9 @@ public final class Caper {
   /** What is seen, for a JVM that is killed; null where it cannot be kept. */
   private final SeenJournal journal;
 
+  /** Null unless there is a file for hot sites. */
+  private final SiteHeat heat;
+
   private CaperTransformer transformer;
 
   private Caper(
@@ -58,6 +63,7 @@ public final class Caper {
     this.sites = sites;
     this.counted = counted;
     this.journal = journal;
+    this.heat = Files.exists(SeenSites.hotFileOf(file)) ? Escape.measureHeat() : null;
   }
 
   /**
@@ -189,6 +195,7 @@ public final class Caper {
               + "'; if the program has changed, create the file again with redflag pairs.");
     }
     try {
+      saveHotSites();
       SeenSites seen = SeenSites.add(SeenSites.fileOf(file), names);
       if (journal != null) {
         journal.close();
@@ -210,6 +217,18 @@ public final class Caper {
     } catch (IOException | PairsFileException e) {
       RunNotices.add(
           Notice.Kind.INCOMPLETE, "cannot save what this run observed: " + e.getMessage() + ".");
+    }
+  }
+
+  private void saveHotSites() throws IOException, PairsFileException {
+    if (heat != null) {
+      List<String> hot = new ArrayList<>();
+      for (int i = 0; i < sites.size(); i++) {
+        if (heat.isHot(i)) {
+          hot.add(sites.get(i).toString());
+        }
+      }
+      SeenSites.add(SeenSites.hotFileOf(file), hot);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.mode.escape;
 
-import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
+import static dev.redflag.instrument.mode.escape.EscapeHooks.cachingHook;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.publish;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.publishTop;
 
@@ -49,7 +49,7 @@ final class Barriers {
       } else if (insn.getOpcode() == Opcodes.PUTFIELD) {
         InsnList code = new InsnList();
         code.add(new InsnNode(Opcodes.DUP2)); // base value base value
-        code.add(hook("store", "(Ljava/lang/Object;Ljava/lang/Object;)V")); // base value
+        code.add(cachingHook("store", "(Ljava/lang/Object;Ljava/lang/Object;I)V")); // base value
         method.instructions.insertBefore(insn, code);
       }
     }

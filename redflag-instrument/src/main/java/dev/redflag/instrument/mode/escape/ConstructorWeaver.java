@@ -1,5 +1,6 @@
 package dev.redflag.instrument.mode.escape;
 
+import static dev.redflag.instrument.mode.escape.EscapeHooks.cachingHook;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.publish;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.publishTop;
@@ -14,7 +15,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -92,13 +92,9 @@ final class ConstructorWeaver {
     code.add(new VarInsnNode(Opcodes.ALOAD, 0)); // this
     if (owner.isAlwaysTracked() && owner.isFinal) {
       code.add(new InsnNode(Opcodes.ICONST_1)); // this local
-    } else if (owner.isAlwaysTracked()) {
-      code.add(new VarInsnNode(Opcodes.ALOAD, 0));
-      code.add(new LdcInsnNode(Type.getObjectType(owner.name))); // this this class
-      code.add(hook("born", "(Ljava/lang/Object;Ljava/lang/Class;)Z")); // this local
     } else {
       code.add(new VarInsnNode(Opcodes.ALOAD, 0)); // this this
-      code.add(hook("born", "(Ljava/lang/Object;)Z")); // this local
+      code.add(cachingHook("born", "(Ljava/lang/Object;I)Z")); // this local
     }
     code.add(new FieldInsnNode(Opcodes.PUTFIELD, owner.name, EscapeClass.MARK, "Z"));
   }

@@ -1,15 +1,20 @@
 package dev.redflag.instrument.mode.escape;
 
+import dev.redflag.runtime.mode.escape.MarkCache;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Creates the calls of {@code EscapeHook}. */
 @NullMarked
 final class EscapeHooks {
   private static final String OWNER = "java/redflag/EscapeHook";
+
+  private static final AtomicInteger NEXT_SLOT = new AtomicInteger();
 
   private EscapeHooks() {}
 
@@ -18,8 +23,16 @@ final class EscapeHooks {
   }
 
   /** Returns the call that consumes a reference and marks its object as shared. */
-  static MethodInsnNode publish() {
-    return hook("publish", "(Ljava/lang/Object;)V");
+  static InsnList publish() {
+    return cachingHook("publish", "(Ljava/lang/Object;I)V");
+  }
+
+  /** Returns the call of a hook whose last argument is the first of two slots in the mark cache. */
+  static InsnList cachingHook(String name, String descriptor) {
+    InsnList code = new InsnList();
+    code.add(new IntInsnNode(Opcodes.SIPUSH, NEXT_SLOT.getAndAdd(2) & (MarkCache.SLOTS - 1)));
+    code.add(hook(name, descriptor));
+    return code;
   }
 
   /** Returns code that marks the object on top of the stack as shared, and leaves it there. */

@@ -160,6 +160,11 @@ public final class EscapeWeaver {
                   && !owner.hasFinalizer()
               ? FreshThis.accesses(method, owner.name, other)
               : Set.of();
+      // Other methods may publish a container unsafely, and the races on its contents are kept.
+      Set<AbstractInsnNode> initializing =
+          probes.hasChosenSites() && method.name.equals("<clinit>")
+              ? FreshContainers.fillsIn(method, owner.name)
+              : Set.of();
       int line = -1;
       for (int i = 0; i < code.length; i++) {
         AbstractInsnNode insn = code[i];
@@ -170,14 +175,19 @@ public final class EscapeWeaver {
           SiteProbes.Position at = new SiteProbes.Position(method, insn, line, indices[i]);
           probes.countAccess(at, isWrite(opcode));
           if (!uninitialized.contains(insn)) {
-            probes.probe(at, isWrite(opcode), fresh.contains(insn));
+            probes.probe(at, isWrite(opcode), fresh.contains(insn) || initializing.contains(insn));
+            if (opcode
+                == Opcodes.AASTORE) { // Objects.hash reads each argument that is stored here.
+              probes.probe(at, false, false);
+            }
             barriers.weaveStore(insn);
           }
         } else if (insn instanceof MethodInsnNode call) {
-          probes.weaveCall(new SiteProbes.Position(method, insn, line, indices[i]));
+          probes.weaveCall(
+              new SiteProbes.Position(method, insn, line, indices[i]), initializing.contains(insn));
           barriers.weaveCall(call);
         } else if (insn instanceof InvokeDynamicInsnNode call) { // a method reference is a site
-          probes.weaveCall(new SiteProbes.Position(method, insn, line, indices[i]));
+          probes.weaveCall(new SiteProbes.Position(method, insn, line, indices[i]), false);
           barriers.weaveDynamicCall(call);
         } else if (opcode == Opcodes.ARETURN) {
           barriers.weaveReturn(insn);

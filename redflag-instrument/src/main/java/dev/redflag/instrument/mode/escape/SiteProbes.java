@@ -68,11 +68,11 @@ final class SiteProbes {
   }
 
   /** Instruments a call or method reference, which can be both a read site and a write site. */
-  void weaveCall(Position at) {
+  void weaveCall(Position at, boolean neverShared) {
     count(at, false, null);
     count(at, true, null);
-    probe(at, false, false);
-    probe(at, true, false);
+    probe(at, false, neverShared);
+    probe(at, true, neverShared);
   }
 
   /** Counts a site under its own number, or else under {@code fallback} if there is one. */

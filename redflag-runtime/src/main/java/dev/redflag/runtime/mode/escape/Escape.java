@@ -2,6 +2,7 @@ package dev.redflag.runtime.mode.escape;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -30,6 +31,12 @@ public final class Escape {
 
   private static byte[] sites = {};
 
+  /** By site, whether its hook has nothing left to find out. */
+  private static byte[] settled = {};
+
+  /** Null unless hot sites are wanted. */
+  private static SiteHeat heat;
+
   /**
    * By site, where the mark lies in all objects that come there, or 0: not known yet. All are of
    * one class or of its subclasses, so that their topmost superclass is one. Written by any thread,
@@ -54,17 +61,38 @@ public final class Escape {
    */
   public static void install(int count, SiteWitness first) {
     sites = new byte[count];
+    settled = new byte[count];
+    heat = null;
     places = new long[count];
     witness = first;
   }
 
   /** A site has met a shared object; of threads that come at once, each says so. */
+  @DontInline
   public static void met(int site) {
-    sites[site] = 1;
-    SiteWitness told = witness;
-    if (told != null) {
-      told.met(site);
+    if (sites[site] == 0) {
+      sites[site] = 1;
+      SiteWitness told = witness;
+      if (told != null) {
+        told.met(site);
+      }
     }
+    if (heat == null || heat.record(site)) {
+      settled[site] = 1;
+    }
+  }
+
+  /**
+   * Keeps watching each site until it is known whether it is hot. Call it after {@link #install}.
+   */
+  public static SiteHeat measureHeat() {
+    heat = new SiteHeat(sites.length);
+    return heat;
+  }
+
+  /** By number, whether the hook of a site need not call {@link #met} again. */
+  public static byte[] settled() {
+    return settled;
   }
 
   /**
@@ -159,6 +187,7 @@ public final class Escape {
   }
 
   /** An object is about to become reachable for others, or null. */
+  @DontInline
   public static void publish(Object o) {
     if (o == null) {
       return;
@@ -166,16 +195,6 @@ public final class Escape {
     TrackedClass c = TrackedClass.of(o);
     if (c.mark >= 0 && Memory.U.getBoolean(o, c.mark)) {
       shareAll(o, c);
-    }
-  }
-
-  /** A reference to an object is about to be stored into another. */
-  public static void store(Object holder, Object o) {
-    if (o != null) {
-      TrackedClass c = TrackedClass.of(o);
-      if (c.mark >= 0 && Memory.U.getBoolean(o, c.mark) && isShared(holder)) {
-        shareAll(o, c);
-      }
     }
   }
 

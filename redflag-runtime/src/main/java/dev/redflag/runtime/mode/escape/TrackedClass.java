@@ -64,6 +64,10 @@ final class TrackedClass {
     return KNOWN.get(o.getClass());
   }
 
+  static TrackedClass ofClass(Class<?> type) {
+    return KNOWN.get(type);
+  }
+
   /** Whether it is a superclass that hands its objects to nobody, and has no fields. */
   private static boolean isTop(Class<?> c) {
     return c == Object.class || c == Record.class;
