@@ -17,6 +17,9 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /** Runs some packages of a library's published tests with JUnit, one test at a time. */
 @NullMarked
 public final class TestSuite implements Kernel {
+  /** Marks the inner test classes of Commons Collections, which JUnit 5 cannot construct. */
+  private static final String UNRUNNABLE = "$BulkTest";
+
   private final String name;
   private final String library;
   private final String root;
@@ -79,7 +82,10 @@ public final class TestSuite implements Kernel {
   @Override
   public void run(int threads) {
     PostDiscoveryFilter filter =
-        test -> FilterResult.includedIf(!test.getDisplayName().matches(excluded));
+        test ->
+            FilterResult.includedIf(
+                !test.getDisplayName().matches(excluded)
+                    && !test.getUniqueId().toString().contains(UNRUNNABLE));
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     LauncherFactory.create()
         .execute(
