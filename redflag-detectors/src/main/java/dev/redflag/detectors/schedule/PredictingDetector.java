@@ -120,6 +120,9 @@ public final class PredictingDetector extends HappensBeforeDetector {
 
   /** Returns whether the access races in this schedule or may race in another. */
   private boolean access(ThreadState t, Object base, long slot, AccessKind kind, int site) {
+    if (t.isAlone()) {
+      return false; // every other thread will depend on this access through its start
+    }
     ScheduleThread thread = tracker.thread(t);
     PastAccess history = historyAt(base, slot);
     return (history == null || !history.covers(thread.timeline(), t.epoch, kind))

@@ -92,7 +92,7 @@ public final class ScheduleTracker {
     ScheduleThread thread = thread(t);
     if (effect == Unobserved.LOGGING_STARTS || effect == Unobserved.LOGGING_ENDS) {
       thread.logs = effect == Unobserved.LOGGING_STARTS;
-    } else if (predictor != null && thread.timeline != null) {
+    } else if (predictor != null && thread.timeline != null && !t.isAlone()) {
       predictor.runUnobserved(thread.timeline, effect);
     }
   }

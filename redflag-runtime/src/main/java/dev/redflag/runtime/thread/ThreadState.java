@@ -284,7 +284,9 @@ public final class ThreadState {
     if (unrecordedState == null) {
       unrecordedState = TableShadow.detached(1, TableShadow.Holds.STATICS);
     }
-    ((long[]) unrecordedState.base(0))[0] = epoch;
+    if (unrecordedState.base(0) instanceof long[] words) { // prediction keeps references instead
+      words[0] = epoch;
+    }
     return unrecordedState;
   }
 

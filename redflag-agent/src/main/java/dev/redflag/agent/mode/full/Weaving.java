@@ -132,8 +132,9 @@ record Weaving(
 
   /** Returns true if accesses need no record until the program starts a thread. */
   private boolean isSingleThreaded() {
+    boolean predictsLive = options.schedule().predict() && options.record() == null;
     return options.pruning().has(Optimization.SINGLE_THREAD)
-        && AccessChecks.keepsEpochs()
+        && (AccessChecks.keepsEpochs() || predictsLive)
         && Thread.currentThread().getName().equals("main") // not so after a dynamic attach
         && Thread.activeCount() == 1;
   }
