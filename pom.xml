@@ -54,10 +54,10 @@
     <module>redflag-gradle-plugin</module>
     <module>redflag-gradle-marker</module>
     <module>redflag-testkit</module>
+    <module>redflag-dist</module>
     <module>redflag-corpus</module>
     <module>redflag-benchmarks</module>
     <module>redflag-it</module>
-    <module>redflag-dist</module>
   </modules>
 
   <properties>
@@ -88,7 +88,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Newer ones need a newer JDK; what they write is the same. -->
     <format.version>1.28.0</format.version>
-    <!-- The profile "full" runs integration tests on all JDKs, and includes those tagged "full". -->
+    <!-- The profile "full" runs integration tests on all JDKs, and includes the tests tagged "full". -->
     <jdk.scope>running</jdk.scope>
     <full.excluded>full</full.excluded>
     <full.only></full.only>
@@ -224,6 +224,8 @@
           <configuration>
             <argLine>${test.jvm} -Xbootclasspath/a:${boot.classpath} ${boot.opens} -Xshare:auto -Xlog:disable -Xlog:all=error:stderr</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${full.only}</groups>
+            <excludedGroups>${full.excluded}</excludedGroups>
           </configuration>
         </plugin>
         <!-- Tests named *IT fork JVMs with the agent's jar, and so run when the jars are there. -->

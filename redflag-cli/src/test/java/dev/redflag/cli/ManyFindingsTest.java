@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A session of 100,000 races, merged and reported in a small heap. */
+@Tag("full")
 class ManyFindingsTest {
   private static final int MANY = 100_000;
   private static final int FRAMES = 4;

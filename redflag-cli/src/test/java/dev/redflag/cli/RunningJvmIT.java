@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** {@code redflag dump} and {@code redflag doctor}, with real processes. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("full")
 class RunningJvmIT {
   private static final String PROGRAMS = Path.of("target/test-classes").toAbsolutePath().toString();
   private static final String RACE = "Variable: programs.RacyServer.served (static field)";

@@ -13,9 +13,11 @@ import java.redflag.Hook;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What goes when the program's objects, monitors and threads go. */
+@Tag("full")
 class GrowthTest {
   private static final int ATTEMPTS = 200;
 

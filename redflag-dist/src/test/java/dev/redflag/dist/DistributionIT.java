@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class DistributionIT {
   }
 
   @Test
+  @Tag("full")
   void specialCharactersInItsOwnPathAndInTheTemporaryDirectoryDoNoHarm() throws IOException {
     for (String name : List.of("it's \"here\"", "a=b")) {
       Path home = Files.createDirectories(directory.resolve(name));
@@ -109,6 +111,7 @@ class DistributionIT {
   }
 
   @Test
+  @Tag("full")
   void theProgramsJvmOptionsApplyToTheProgramOnly() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -23,6 +23,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Weaves every class of the libraries on the test class path, and of the jars that the system
  * property {@code redflag.libraries} names; the JVM must verify what it verifies unwoven.
  */
+@Tag("full")
 class LibrariesTest {
   @BeforeAll
   static void install() {

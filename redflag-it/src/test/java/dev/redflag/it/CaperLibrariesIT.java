@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is missing from what Caper says may race. All libraries but {@link #OFTEN} run only with {@code
  * mvn verify -P caper}.
  */
+@Tag("full")
 class CaperLibrariesIT {
   /** Drivers that run in each build: two fields, and a collection of the JDK. */
   private static final Set<String> OFTEN = Set.of("Log4jEvent", "JacksonCache");

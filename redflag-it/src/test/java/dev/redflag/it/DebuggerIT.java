@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Beside a debugger, which stops at a line and then swaps the code of a class that is in use. */
+@Tag("full")
 class DebuggerIT {
   private static final String OLD = "    synchronized (Swapped.class) { count++; }\n";
   private static final String NEW = "    count++;\n";

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A benchmark program to which detectors are attached, and detached, in turn. */
+@Tag("full")
 class WindowsIT {
   private static final String OFFER = "dev.redflag.benchmarks.classic.Tsp.offer(Tsp.java)@17";
 

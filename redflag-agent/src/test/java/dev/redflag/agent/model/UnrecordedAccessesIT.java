@@ -8,6 +8,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class UnrecordedAccessesIT {
     "threads, prune=no-young-objects, true",
     "alone, prune=no-young-objects:no-single-thread, true",
   })
+  @Tag("full")
   void unrecordedArraysHaveNoShadows(String threads, String options, boolean shadows) {
     Outcome outcome = run(options, "ShadowFree", threads);
 

@@ -36,11 +36,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The predictions against an exhaustive search, the textbook examples and the published counts. */
+@Tag("full")
 class PredictionTest {
   private static final int TRACES = 10_000;
   private static final int UNBOUNDED = 1 << 20;
