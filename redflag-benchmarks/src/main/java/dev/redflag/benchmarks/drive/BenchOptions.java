@@ -91,8 +91,8 @@ public record BenchOptions(
         --hooks            measures the single hooks with JMH instead, and that none allocates
         --counts           prints instead the warnings, vector clocks and O(n) operations of the
                            detectors that the FastTrack paper compares
-        --profile          tells instead where the time goes under each detector, by samples of
-                           stacks (5 s of warm-up and 5 s of samples where nothing is said)
+        --profile          shows where the time goes under each detector, from sampled
+                           stacks (by default 5 s of warm-up and 5 s of samples)
         --sampling         measures instead what datacollider costs and finds at several rates, in
                            pairs of JVMs; a slowdown with its 95% interval over --forks pairs
         --windows          measures instead what racechaser (or datacollider) costs in windows of
@@ -100,14 +100,14 @@ public record BenchOptions(
         --settle MS        how long a program runs after each attaching and detaching, before its
                            window of --measure ms (default 1000)
         --rounds N         windows of each setting in a JVM (default 6; 3 with --quick)
-        --drawn N          gives racechaser in each window another of N pairs of the program, drawn by
-                           chance, in place of those that eraser reports
-        --from code        draws of all that 'redflag pairs' finds in the program's code (default);
-               alias       of those by which threads came to one location without a common lock;
-               FOLDER      of those in FOLDER/NAME.pairs, as 'redflag pairs' writes them
+        --drawn N          gives racechaser in each window one of N random pairs of the program,
+                           instead of those that eraser reports
+        --from code        draws from all pairs that 'redflag pairs' finds in the program's code (default);
+               alias       from pairs that accessed one location without a common lock;
+               DIR         from the pairs in DIR/NAME.pairs, as 'redflag pairs' writes them
         --seed N           draws the same pairs again (default 1)
         --list             lists the programs
-      Exit status: 0, 1 where a program failed or a hook allocates, 64 for wrong use, 69 where the
+      Exit status: 0; 1 if a program failed or a hook allocates; 64 for a usage error; 69 if the
       agent is missing or did not attach.
       """;
 

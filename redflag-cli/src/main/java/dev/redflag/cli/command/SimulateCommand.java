@@ -126,8 +126,8 @@ final class SimulateCommand implements Callable<Integer> {
     line(
         "  %,.0f runs per second, %,.1f million per day",
         rate, rate * TimeUnit.DAYS.toSeconds(1) / MEGA);
-    line("  %s", times("to ask", of.asking()));
-    line("  %s", times("to tell", of.telling()));
+    line("  %s", times("requesting work", of.asking()));
+    line("  %s", times("storing a result", of.telling()));
     List<Integer> proved = of.proved();
     line(
         "  races: %,d of %,d proved%s",

@@ -8,17 +8,17 @@ import java.util.Locale;
 public enum Optimization {
   /** Arrays and JDK objects that never leave their method are not checked: pruning.md. */
   LOCAL_OBJECTS,
-  /** Nor is the place of an iterator that never leaves it: local-iterators.md. */
+  /** Nor is the place of an iterator that never leaves it: pruning.md. */
   LOCAL_ITERATORS,
   /** One check stands for others: covered-accesses.md. */
   COVERED_ACCESSES,
   /** The accesses of a loop are checked as a range: counted-loops.md. */
   COUNTED_LOOPS,
-  /** So are those of the methods that it calls: footprints.md. */
+  /** So are those of the methods that it calls: counted-loops.md. */
   FOOTPRINTS,
-  /** The shadow of an array lies beside the field that has the array: array-fields.md. */
+  /** The shadow of an array lies beside the field that has the array: calls-in-place.md. */
   ARRAY_FIELDS,
-  /** Constructors enter their writes without a check: first-writes.md. */
+  /** Constructors enter their writes without a check: pruning.md. */
   FIRST_WRITES,
   /** New arrays and JDK objects are not checked until a release: unrecorded-accesses.md. */
   YOUNG_OBJECTS,

@@ -17,7 +17,7 @@ import jdk.internal.vm.annotation.DontInline;
 /**
  * Calls on iterators that never leave the method which asks for them. Where the collection is known
  * to make a new one, no other thread has it: what it goes through is checked, its own place is not,
- * and it gets no shadow. See docs/internals/decisions/local-iterators.md.
+ * and it gets no shadow. See docs/internals/decisions/pruning.md.
  */
 public final class LocalIterators {
   private static final Class<?> UNMODIFIABLE =
