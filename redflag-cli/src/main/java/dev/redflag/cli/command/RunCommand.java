@@ -83,7 +83,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private static OptionSpec single(OptionSpec.Builder builder, Option option) {
-    return builder.type(String.class).paramLabel(option.type().placeholder()).build();
+    return builder.type(String.class).paramLabel(valueLabel(option)).build();
   }
 
   private static OptionSpec repeatable(OptionSpec.Builder builder, Option option) {
@@ -139,5 +139,14 @@ final class RunCommand implements Callable<Integer> {
       }
     }
     return given;
+  }
+
+  private static String valueLabel(Option option) {
+    return switch (option) {
+      case CACHE -> "on|off";
+      case FAIL_ON -> "all|project";
+      case MODE -> "precise|fast";
+      default -> option.type().placeholder();
+    };
   }
 }

@@ -29,7 +29,8 @@ public final class UseReport {
           .append(unused)
           .append(" of ")
           .append(Plural.of(uses.size(), "suppression"));
-      out.append(" matched no finding in this run; the option verbose lists them.\n");
+      out.append(
+          " matched no finding in this run; set the option 'verbose' to true to list them.\n");
     }
     return out.toString();
   }
