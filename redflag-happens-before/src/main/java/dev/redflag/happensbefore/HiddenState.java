@@ -39,13 +39,19 @@ public final class HiddenState {
   public static final class Rule {
     private final String kind;
     private final String name;
+
+    /** The name without its final {@code *}, or null if it has none. */
+    private final String prefix;
+
     private final String of;
     private final String what;
     private int uses; // racy: a count for people
 
     private Rule(String kind, String name, String of, String what) {
-      this.kind = kind;
+      this.kind = kind.intern(); // so that comparisons with the literals are quick
+
       this.name = name;
+      this.prefix = name.endsWith("*") ? name.substring(0, name.length() - 1) : null;
       this.of = of;
       this.what = what;
     }
@@ -61,10 +67,7 @@ public final class HiddenState {
     }
 
     private boolean names(String wanted, String text) {
-      return kind.equals(wanted)
-          && (name.endsWith("*")
-              ? text.startsWith(name.substring(0, name.length() - 1))
-              : text.equals(name));
+      return kind.equals(wanted) && (prefix != null ? text.startsWith(prefix) : text.equals(name));
     }
 
     @Override

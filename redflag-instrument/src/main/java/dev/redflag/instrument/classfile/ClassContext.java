@@ -18,7 +18,10 @@ public final class ClassContext {
   private final ClassShape shape;
   private final @Nullable ClassLoader loader;
   private final ClassRecord record;
+
+  /** The key is the name, followed by the descriptor if an earlier field has the same name. */
   private final Map<String, FieldRecord> ownFields = new HashMap<>();
+
   private final Map<String, @Nullable ClassRecord> otherClasses = new HashMap<>();
 
   /** Creates the context of a class; {@code loader} is null for the boot class loader. */
@@ -29,7 +32,9 @@ public final class ClassContext {
     for (ClassShape.Field declared : shape.fields) {
       FieldRecord field = record.field(declared.name(), declared.descriptor());
       if (field != null && field.access() == declared.access()) {
-        ownFields.put(declared.name() + ':' + declared.descriptor(), field);
+        boolean overloaded = ownFields.containsKey(declared.name());
+        ownFields.put(
+            overloaded ? declared.name() + ';' + declared.descriptor() : declared.name(), field);
       }
     }
   }
@@ -97,7 +102,10 @@ public final class ClassContext {
   /** Returns the field that an instruction names, if its owner is known to declare it. */
   public @Nullable FieldRecord declared(String owner, String name, String descriptor) {
     if (isOwn(owner)) {
-      return ownFields.get(name + ':' + descriptor);
+      FieldRecord first = ownFields.get(name);
+      return first == null || first.descriptor().equals(descriptor)
+          ? first
+          : ownFields.get(name + ';' + descriptor);
     }
     ClassRecord declaring = recordOfOther(owner);
     return declaring == null ? null : declaring.field(name, descriptor);

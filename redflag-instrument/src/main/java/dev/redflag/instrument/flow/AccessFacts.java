@@ -4,8 +4,8 @@ import dev.redflag.runtime.site.AccessShape;
 
 /** What was found out so far about one access of a method. */
 final class AccessFacts {
-  /** Which location: field, or array and index; compared by {@code equals}. */
-  final Object location;
+  /** Which location: field, or array and index. */
+  final AccessShapes.Location location;
 
   final boolean write;
 
@@ -15,7 +15,7 @@ final class AccessFacts {
   private long facts;
   private int constant;
 
-  AccessFacts(Object location, boolean write, int position) {
+  AccessFacts(AccessShapes.Location location, boolean write, int position) {
     this.location = location;
     this.write = write;
     this.position = position;

@@ -5,12 +5,13 @@ import static org.objectweb.asm.Opcodes.NEW;
 import dev.redflag.runtime.site.AccessShape;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -23,18 +24,21 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
  */
 public final class AccessShapes {
 
-  private final Map<AbstractInsnNode, AccessFacts> accesses = new HashMap<>();
   private final List<AccessFacts> inOrder = new ArrayList<>();
 
   /** Per backward jump the places of its label and of itself. */
   private final List<int[]> loops = new ArrayList<>();
 
-  private final Map<LabelNode, Integer> labels = new HashMap<>();
+  private final InsnList list;
+
+  private final Map<Object, Location> locations = new HashMap<>();
 
   /** Places from and up to which a monitor is held. */
   private final List<int[]> locked = new ArrayList<>();
 
-  private AccessShapes() {}
+  private AccessShapes(InsnList list) {
+    this.list = list;
+  }
 
   /** The shapes of a method's accesses; none where it has no access. */
   public static Map<AbstractInsnNode, Long> of(MethodNode method) {
@@ -42,14 +46,14 @@ public final class AccessShapes {
     if (!hasAccess(code)) {
       return Map.of();
     }
-    AccessShapes shapes = new AccessShapes();
+    AccessShapes shapes = new AccessShapes(method.instructions);
     shapes.findLoops(code);
     shapes.findLocked(method, code.length);
     new ValueFlow(method, shapes).run(code);
     shapes.compareReads();
-    Map<AbstractInsnNode, Long> found = new HashMap<>();
-    for (Map.Entry<AbstractInsnNode, AccessFacts> e : shapes.accesses.entrySet()) {
-      found.put(e.getKey(), e.getValue().shape());
+    Map<AbstractInsnNode, Long> found = new IdentityHashMap<>(shapes.inOrder.size());
+    for (AccessFacts facts : shapes.inOrder) {
+      found.put(code[facts.position], facts.shape());
     }
     return found;
   }
@@ -66,10 +70,8 @@ public final class AccessShapes {
 
   private void findLoops(AbstractInsnNode[] code) {
     for (int i = 0; i < code.length; i++) {
-      if (code[i] instanceof LabelNode label) {
-        labels.put(label, i);
-      } else if (code[i] instanceof JumpInsnNode jump && labels.containsKey(jump.label)) {
-        loops.add(new int[] {labels.get(jump.label), i});
+      if (code[i] instanceof JumpInsnNode jump && list.indexOf(jump.label) < i) {
+        loops.add(new int[] {list.indexOf(jump.label), i});
       }
     }
   }
@@ -81,29 +83,64 @@ public final class AccessShapes {
     }
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
       if (block.type == null && Instructions.monitorExitOf(block.handler) != null) {
-        locked.add(new int[] {labels.get(block.start), labels.get(block.end)});
+        locked.add(new int[] {list.indexOf(block.start), list.indexOf(block.end)});
       }
     }
   }
 
+  /** A field or element, with its reads so far. Each name has one instance per method. */
+  static final class Location {
+    private final Object name;
+    private final List<AccessFacts> reads = new ArrayList<>();
+
+    private Location(Object name) {
+      this.name = name;
+    }
+  }
+
   /** A field, as an instruction names it. */
-  private record FieldName(String owner, String name) {}
+  private record FieldName(String owner, String name) {
+    // The generated methods go through method handles, which are slow in code compiled by C1.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof FieldName field
+          && name.equals(field.name)
+          && owner.equals(field.owner);
+    }
+
+    @Override
+    public int hashCode() {
+      return name.hashCode();
+    }
+  }
 
   /** An element: of the same array and index values. */
-  private record ElementName(Object array, FlowValue index) {}
+  private record ElementName(Object array, FlowValue index) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof ElementName element
+          && array.equals(element.array)
+          && index.equals(element.index);
+    }
+
+    @Override
+    public int hashCode() {
+      return array.hashCode() * 31 + index.hashCode();
+    }
+  }
 
   static Object location(FieldInsnNode insn) {
     return new FieldName(insn.owner, insn.name);
   }
 
   static Object location(FlowValue array, FlowValue index) {
-    boolean named = array.isAsRead() && array.read().location instanceof FieldName;
-    return new ElementName(named ? array.read().location : array, index);
+    boolean named = array.isAsRead() && array.read().location.name instanceof FieldName;
+    return new ElementName(named ? array.read().location.name : array, index);
   }
 
   /** A read; returns its value. */
-  FlowValue read(AbstractInsnNode insn, int at, Object location, FlowValue target, boolean wide) {
-    AccessFacts facts = enter(insn, at, location, target, false);
+  FlowValue read(int at, Object location, FlowValue target, boolean wide) {
+    AccessFacts facts = enter(at, location, target, false);
     return FlowValue.read(facts, wide);
   }
 
@@ -114,20 +151,19 @@ public final class AccessShapes {
    * @param origins the reads of whose values calls made the value
    */
   void write(
-      AbstractInsnNode insn,
       int at,
       Object location,
       FlowValue target,
       FlowValue value,
       boolean stillUsed,
-      Set<AccessFacts> origins) {
-    AccessFacts facts = enter(insn, at, location, target, true);
+      Origins origins) {
+    AccessFacts facts = enter(at, location, target, true);
     if (stillUsed) {
       facts.add(AccessShape.RESULT_USED);
     }
     afterTests(facts);
-    for (AccessFacts origin : origins) {
-      if (origin.location.equals(location)) {
+    for (AccessFacts origin : origins.reads()) {
+      if (origin.location == facts.location) {
         origin.add(AccessShape.UPDATES);
         facts.add(AccessShape.UPDATE);
       }
@@ -142,9 +178,8 @@ public final class AccessShapes {
     }
   }
 
-  private AccessFacts enter(
-      AbstractInsnNode insn, int at, Object location, FlowValue target, boolean write) {
-    AccessFacts facts = new AccessFacts(location, write, at);
+  private AccessFacts enter(int at, Object location, FlowValue target, boolean write) {
+    AccessFacts facts = new AccessFacts(locationNamed(location), write, at);
     if (target == FlowValue.THIS) {
       facts.add(AccessShape.ON_THIS);
     }
@@ -153,29 +188,38 @@ public final class AccessShapes {
         facts.add(AccessShape.LOCKED);
       }
     }
-    accesses.put(insn, facts);
+    if (!write) {
+      facts.location.reads.add(facts);
+    }
     inOrder.add(facts);
     return facts;
   }
 
-  private void afterTests(AccessFacts write) {
-    for (AccessFacts before : inOrder) {
-      if (!before.write && before.location.equals(write.location)) {
-        if (before.hasAny(AccessShape.TESTED_ZERO)) {
-          write.add(AccessShape.AFTER_ZERO_TEST);
-        }
-        if (before.hasAny(AccessShape.TESTED)) {
-          write.add(AccessShape.AFTER_TEST);
-        }
-        if (before.hasAny(AccessShape.CHECKED)) {
-          write.add(AccessShape.AFTER_CHECK);
-        }
+  private Location locationNamed(Object name) {
+    Location location = locations.get(name);
+    if (location == null) {
+      location = new Location(name);
+      locations.put(name, location);
+    }
+    return location;
+  }
+
+  private static void afterTests(AccessFacts write) {
+    for (AccessFacts before : write.location.reads) {
+      if (before.hasAny(AccessShape.TESTED_ZERO)) {
+        write.add(AccessShape.AFTER_ZERO_TEST);
+      }
+      if (before.hasAny(AccessShape.TESTED)) {
+        write.add(AccessShape.AFTER_TEST);
+      }
+      if (before.hasAny(AccessShape.CHECKED)) {
+        write.add(AccessShape.AFTER_CHECK);
       }
     }
   }
 
   private static void update(AccessFacts write, FlowValue value) {
-    if (!value.read().location.equals(write.location)) {
+    if (value.read().location != write.location) {
       leaves(value);
       return;
     }
@@ -211,8 +255,8 @@ public final class AccessShapes {
   }
 
   /** A branch depends on what something of these reads' values gave. */
-  static void checked(Set<AccessFacts> origins) {
-    for (AccessFacts read : origins) {
+  static void checked(Origins origins) {
+    for (AccessFacts read : origins.reads()) {
       read.add(AccessShape.CHECKED);
     }
   }
@@ -240,10 +284,10 @@ public final class AccessShapes {
   }
 
   private boolean endsLoop(int readAt, int testAt, LabelNode target) {
-    Integer to = target == null ? null : labels.get(target);
-    if (to == null) {
+    if (target == null || loops.isEmpty()) {
       return false;
     }
+    int to = list.indexOf(target);
     for (int[] loop : loops) {
       boolean within = loop[0] <= readAt && testAt <= loop[1];
       if (within && (loop[1] == testAt || to < loop[0] || to > loop[1])) {
@@ -254,14 +298,8 @@ public final class AccessShapes {
   }
 
   private void compareReads() {
-    Map<Object, Integer> reads = new HashMap<>();
     for (AccessFacts facts : inOrder) {
-      if (!facts.write) {
-        reads.merge(facts.location, 1, Integer::sum);
-      }
-    }
-    for (AccessFacts facts : inOrder) {
-      if (reads.getOrDefault(facts.location, 0) == 1) {
+      if (facts.location.reads.size() == 1) {
         facts.add(AccessShape.READ_ONCE);
       }
     }

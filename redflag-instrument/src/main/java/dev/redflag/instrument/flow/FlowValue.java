@@ -2,16 +2,8 @@ package dev.redflag.instrument.flow;
 
 import org.objectweb.asm.Opcodes;
 
-/**
- * What is known of a value on the stack or in a local variable: where it comes from.
- *
- * @param kind where it comes from
- * @param wide whether it takes two slots
- * @param constant the constant, or that of the operation which made it of what was read
- * @param operation opcode of that operation; {@code NOP} where the value is as it was read
- * @param read the access that read it, or null
- */
-record FlowValue(Kind kind, boolean wide, int constant, int operation, AccessFacts read) {
+/** What is known of a value on the stack or in a local variable: where it comes from. */
+final class FlowValue {
   /** Where a value comes from. */
   enum Kind {
     UNKNOWN,
@@ -27,6 +19,63 @@ record FlowValue(Kind kind, boolean wide, int constant, int operation, AccessFac
   static final FlowValue UNKNOWN = new FlowValue(Kind.UNKNOWN, false, 0, Opcodes.NOP, null);
   static final FlowValue WIDE_UNKNOWN = new FlowValue(Kind.UNKNOWN, true, 0, Opcodes.NOP, null);
   static final FlowValue THIS = new FlowValue(Kind.THIS, false, 0, Opcodes.NOP, null);
+
+  private final Kind kind;
+  private final boolean wide;
+  private final int constant;
+  private final int operation;
+  private final AccessFacts read;
+
+  /** The reads that went into the value by a call, a constructor, or a look into an object. */
+  Origins origins = Origins.NONE;
+
+  private FlowValue(Kind kind, boolean wide, int constant, int operation, AccessFacts read) {
+    this.kind = kind;
+    this.wide = wide;
+    this.constant = constant;
+    this.operation = operation;
+    this.read = read;
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  /** Whether it takes two slots. */
+  boolean wide() {
+    return wide;
+  }
+
+  /** Returns the constant, or that of the operation that was applied to what was read. */
+  int constant() {
+    return constant;
+  }
+
+  /** Returns the opcode of that operation, or {@code NOP} if the value is as it was read. */
+  int operation() {
+    return operation;
+  }
+
+  /** Returns the access that read it, or null. */
+  AccessFacts read() {
+    return read;
+  }
+
+  /** The origins do not count. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof FlowValue value
+        && kind == value.kind
+        && wide == value.wide
+        && constant == value.constant
+        && operation == value.operation
+        && read == value.read;
+  }
+
+  @Override
+  public int hashCode() {
+    return (kind.ordinal() * 31 + constant) * 31 + (read == null ? 0 : read.position);
+  }
 
   static FlowValue unknown(boolean wide) {
     return wide ? WIDE_UNKNOWN : UNKNOWN;

@@ -8,9 +8,7 @@ import static org.objectweb.asm.Opcodes.MONITOREXIT;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -57,21 +55,40 @@ public final class Instructions {
   }
 
   /** Marks the instructions that lie between the target of a backward jump and that jump. */
-  public static boolean[] inLoops(AbstractInsnNode[] code) {
-    Map<LabelNode, Integer> earlierLabels = new HashMap<>();
-    boolean[] inLoop = new boolean[code.length];
-    for (int i = 0; i < code.length; i++) {
-      if (code[i] instanceof LabelNode label) {
-        earlierLabels.put(label, i);
-      }
-      for (LabelNode target : JumpTargets.of(code[i])) {
-        Integer head = earlierLabels.get(target);
-        if (head != null) {
-          Arrays.fill(inLoop, head, i, true);
+  public static boolean[] inLoops(InsnList list) {
+    boolean[] inLoop = new boolean[list.size()];
+    int i = 0;
+    for (AbstractInsnNode insn = list.getFirst(); insn != null; insn = insn.getNext(), i++) {
+      if (JumpTargets.hasAny(insn.getOpcode())) {
+        for (LabelNode target : JumpTargets.of(insn)) {
+          Arrays.fill(inLoop, Math.min(list.indexOf(target), i), i, true);
         }
       }
     }
     return inLoop;
+  }
+
+  /** Marks the labels among a method's nodes that are jump targets or handlers. */
+  static boolean[] joins(MethodNode method, AbstractInsnNode[] code) {
+    boolean[] joins = new boolean[code.length];
+    for (AbstractInsnNode insn : code) {
+      if (JumpTargets.hasAny(insn.getOpcode())) {
+        for (LabelNode target : JumpTargets.of(insn)) {
+          joins[method.instructions.indexOf(target)] = true;
+        }
+      }
+    }
+    for (TryCatchBlockNode block : method.tryCatchBlocks) {
+      joins[method.instructions.indexOf(block.handler)] = true;
+    }
+    return joins;
+  }
+
+  /** Whether the next node in code order may run after a node with this opcode. */
+  public static boolean fallsThrough(int opcode) {
+    return opcode != Opcodes.GOTO
+        && opcode != Opcodes.ATHROW
+        && (opcode < Opcodes.TABLESWITCH || opcode > Opcodes.RETURN);
   }
 
   /** Whether an instruction is in the range of an exception handler. */

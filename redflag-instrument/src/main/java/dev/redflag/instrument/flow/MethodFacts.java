@@ -9,7 +9,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * The facts about an uninstrumented method that correct instrumentation depends on. They are
@@ -36,7 +35,9 @@ public final class MethodFacts {
   public final Set<AbstractInsnNode> probes;
 
   private final String owner;
-  private Frame<Symbol> @Nullable [] symbols;
+  private @Nullable OperandStack<Symbol> @Nullable [] symbols;
+  private boolean @Nullable [] inLoops;
+  private boolean @Nullable [] joins;
   private boolean symbolsComputed;
 
   /** Analyzes a method of the class with the internal name {@code owner}. */
@@ -76,15 +77,42 @@ public final class MethodFacts {
    * Returns the symbolic values before each original instruction, or null if the analysis fails.
    * They are computed on the first call, which must precede any change to the method.
    */
-  public Frame<Symbol> @Nullable [] symbols() {
+  public @Nullable OperandStack<Symbol> @Nullable [] symbols() {
     if (!symbolsComputed) {
       symbolsComputed = true;
       try {
-        symbols = Symbol.analyzer().analyze(owner, method);
+        symbols = Symbol.analyze(owner, method, new Symbol.Reader());
       } catch (AnalyzerException | RuntimeException e) {
         symbols = null;
       }
     }
     return symbols;
+  }
+
+  /**
+   * Marks the original nodes that lie in a loop. The first call must precede any change to the
+   * method, and callers must not modify the array.
+   */
+  public boolean[] inLoops() {
+    if (inLoops == null) {
+      inLoops = Instructions.inLoops(method.instructions);
+    }
+    return inLoops;
+  }
+
+  /**
+   * Marks the original nodes that are jump targets or handlers. The first call must precede any
+   * change to the method, and callers must not modify the array.
+   */
+  public boolean[] joins() {
+    if (joins == null) {
+      joins = Instructions.joins(method, original);
+    }
+    return joins;
+  }
+
+  /** Returns the position of a node in {@link #original}, as long as the method is unchanged. */
+  public int indexOf(AbstractInsnNode node) {
+    return method.instructions.indexOf(node);
   }
 }

@@ -11,9 +11,9 @@ import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.Frame;
 import org.objectweb.asm.tree.analysis.Interpreter;
@@ -35,7 +35,20 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
    * @param base the object or array; null for a static field
    * @param index the element; null for a field
    */
-  public record Load(AbstractInsnNode insn, Symbol base, Symbol index) {}
+  public record Load(AbstractInsnNode insn, Symbol base, Symbol index) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Load load
+          && insn == load.insn
+          && Objects.equals(base, load.base)
+          && Objects.equals(index, load.index);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hashCode(insn) * 31 + Objects.hashCode(base);
+    }
+  }
 
   Symbol(int size, int variable, int plus) {
     this(size, variable, plus, null);
@@ -76,34 +89,16 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
     return new Symbol(1, CONSTANT, value);
   }
 
-  /** Follows the values of a method. */
-  static Analyzer<Symbol> analyzer() {
-    return analyzer(new Reader());
-  }
-
-  /** Follows the values of a method, which this makes and joins. */
-  public static Analyzer<Symbol> analyzer(Reader reader) {
-    return new Analyzer<>(reader) {
-      @Override
-      protected Frame<Symbol> newFrame(int locals, int stack) {
-        return new Symbols(locals, stack);
-      }
-
-      @Override
-      protected Frame<Symbol> newFrame(Frame<? extends Symbol> frame) {
-        return new Symbols(frame);
-      }
-    };
+  /** Returns the operand stacks of a method, as {@link StackFlow#analyze} does. */
+  public static OperandStack<Symbol>[] analyze(String owner, MethodNode method, Reader reader)
+      throws AnalyzerException {
+    return StackFlow.analyze(owner, method, reader, new Symbols(method.maxLocals, method.maxStack));
   }
 
   /** A frame in which every variable holds itself, and the stack follows what is stored. */
   static final class Symbols extends Frame<Symbol> {
     Symbols(int locals, int stack) {
       super(locals, stack);
-    }
-
-    Symbols(Frame<? extends Symbol> other) {
-      super(other);
     }
 
     @Override
@@ -230,9 +225,11 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
     }
 
     private static Symbol loaded(FieldInsnNode field, Symbol base) {
-      int size = Type.getType(field.desc).getSize();
-      boolean reference = field.desc.startsWith("L") || field.desc.startsWith("[");
-      return reference ? new Symbol(size, UNKNOWN, 0, new Load(field, base, null)) : unknown(size);
+      return switch (field.desc.charAt(0)) {
+        case 'L', '[' -> new Symbol(1, UNKNOWN, 0, new Load(field, base, null));
+        case 'J', 'D' -> WIDE;
+        default -> NARROW;
+      };
     }
 
     @Override
@@ -310,6 +307,9 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
 
     @Override
     public Symbol merge(Symbol a, Symbol b) {
+      if (a == b) {
+        return a;
+      }
       losesFirst |= (a.variable == 0) != (b.variable == 0);
       return a.equals(b) ? a : unknown(Math.min(a.size, b.size));
     }

@@ -14,6 +14,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -50,9 +51,11 @@ public final class Uninitialized {
     }
     Set<AbstractInsnNode> uses = Collections.newSetFromMap(new IdentityHashMap<>());
     AbstractInsnNode[] code = method.instructions.toArray();
-    Frame<BasicValue>[] frames;
+    OperandStack<BasicValue>[] frames;
     try {
-      frames = new Flow(new Marking(method)).analyze(owner, method);
+      frames =
+          StackFlow.analyze(
+              owner, method, new Marking(method), new State(method.maxLocals, method.maxStack));
     } catch (AnalyzerException | RuntimeException e) {
       // The class will not verify, or is odd beyond our reading: bar all candidates.
       for (AbstractInsnNode insn : code) {
@@ -78,6 +81,13 @@ public final class Uninitialized {
   static Set<AbstractInsnNode> prologue(MethodNode constructor, String owner) {
     Set<AbstractInsnNode> prologue = Collections.newSetFromMap(new IdentityHashMap<>());
     AbstractInsnNode[] code = constructor.instructions.toArray();
+    int end = endOfStraightPrologue(constructor, code);
+    if (end >= 0) {
+      for (int i = 0; i <= end; i++) {
+        prologue.add(code[i]);
+      }
+      return prologue;
+    }
     try {
       Frame<BasicValue>[] frames = new Flow(new Marking(constructor)).analyze(owner, constructor);
       for (int i = 0; i < code.length; i++) {
@@ -89,6 +99,40 @@ public final class Uninitialized {
       Collections.addAll(prologue, code);
     }
     return prologue;
+  }
+
+  /**
+   * Returns the position of the call that initializes {@code this}, if the code before it only
+   * computes the arguments, without a branch, a handler or another new object. Otherwise returns
+   * -1.
+   */
+  private static int endOfStraightPrologue(MethodNode constructor, AbstractInsnNode[] code) {
+    for (int i = 0; i < code.length; i++) {
+      int opcode = code[i].getOpcode();
+      if (opcode == INVOKESPECIAL && ((MethodInsnNode) code[i]).name.equals("<init>")) {
+        return isGuarded(constructor, code[i]) || keepsUninitializedThis(code) ? -1 : i;
+      }
+      if (opcode == NEW || JumpTargets.hasAny(opcode) || !Instructions.fallsThrough(opcode)) {
+        return -1;
+      }
+    }
+    return -1;
+  }
+
+  /** Whether a frame may name the uninitialized {@code this}, as one in dead code can. */
+  private static boolean keepsUninitializedThis(AbstractInsnNode[] code) {
+    boolean first = true;
+    for (AbstractInsnNode insn : code) {
+      if (insn instanceof FrameNode frame) {
+        boolean inheritsLocals = frame.type != Opcodes.F_NEW && frame.type != Opcodes.F_FULL;
+        if ((first && inheritsLocals)
+            || (frame.local != null && frame.local.contains(Opcodes.UNINITIALIZED_THIS))) {
+          return true;
+        }
+        first = false;
+      }
+    }
+    return false;
   }
 
   /** Whether variable 0 may not hold {@code this} everywhere in an instance method. */
@@ -116,9 +160,9 @@ public final class Uninitialized {
     return opcode == PUTFIELD || opcode == MONITORENTER || opcode == MONITOREXIT;
   }
 
-  private static BasicValue operand(AbstractInsnNode insn, Frame<BasicValue> frame) {
+  private static BasicValue operand(AbstractInsnNode insn, OperandStack<BasicValue> frame) {
     int depth = insn.getOpcode() == PUTFIELD ? 2 : 1;
-    return frame.getStack(frame.getStackSize() - depth);
+    return frame.peek(depth);
   }
 
   /** A glance: false where the method surely has no such uses. */

@@ -4,7 +4,6 @@ import dev.redflag.instrument.flow.FlowValue.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,20 +44,18 @@ final class ValueFlow {
       Set.of("nanoTime", "currentTimeMillis", "millis", "now", "uptimeMillis");
 
   private final AccessShapes shapes;
-  private final Map<Integer, FlowValue> locals = new HashMap<>();
+  private final FlowValue[] locals;
   private final Map<LabelNode, List<FlowValue>> stacksAt = new HashMap<>();
   private final Set<LabelNode> handlers = new HashSet<>();
-
-  /** The reads that went into a value by a call, a constructor, or a look into an object. */
-  private final Map<FlowValue, Set<AccessFacts>> origins = new IdentityHashMap<>();
 
   private List<FlowValue> stack = new ArrayList<>();
   private boolean reached = true;
 
   ValueFlow(MethodNode method, AccessShapes shapes) {
     this.shapes = shapes;
+    this.locals = new FlowValue[Math.max(1, method.maxLocals)];
     if ((method.access & Opcodes.ACC_STATIC) == 0) {
-      locals.put(0, FlowValue.THIS);
+      locals[0] = FlowValue.THIS;
     }
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
       handlers.add(block.handler);
@@ -76,14 +73,22 @@ final class ValueFlow {
   }
 
   private void label(LabelNode label) {
-    if (handlers.contains(label)) {
+    if (!handlers.isEmpty() && handlers.contains(label)) {
       stack.clear();
       stack.add(FlowValue.UNKNOWN);
     } else if (!reached) {
       List<FlowValue> before = stacksAt.get(label);
-      stack = before == null ? new ArrayList<>() : before;
+      if (before == null) {
+        stack.clear();
+      } else {
+        stack = before;
+      }
     }
     reached = true;
+  }
+
+  private FlowValue local(int variable, boolean wide) {
+    return locals[variable] == null ? FlowValue.unknown(wide) : locals[variable];
   }
 
   private FlowValue pop() {
@@ -95,11 +100,13 @@ final class ValueFlow {
   }
 
   private void jump(LabelNode to) {
-    stacksAt.putIfAbsent(to, new ArrayList<>(stack));
+    if (!stack.isEmpty()) {
+      stacksAt.putIfAbsent(to, new ArrayList<>(stack));
+    }
   }
 
   private void end() {
-    stack = new ArrayList<>();
+    stack.clear();
     reached = false;
   }
 
@@ -109,23 +116,23 @@ final class ValueFlow {
       constant(insn, op);
     } else if (op <= Opcodes.ALOAD) {
       boolean wide = op == Opcodes.LLOAD || op == Opcodes.DLOAD;
-      push(locals.getOrDefault(((VarInsnNode) insn).var, FlowValue.unknown(wide)));
+      push(local(((VarInsnNode) insn).var, wide));
     } else if (op <= Opcodes.SALOAD) {
       FlowValue index = pop();
       FlowValue array = pop();
       AccessShapes.leaves(index);
       AccessShapes.dereferenced(array);
       boolean wide = op == Opcodes.LALOAD || op == Opcodes.DALOAD;
-      push(of(array, shapes.read(insn, at, AccessShapes.location(array, index), array, wide)));
+      push(of(array, shapes.read(at, AccessShapes.location(array, index), array, wide)));
     } else if (op <= Opcodes.ASTORE) {
-      locals.put(((VarInsnNode) insn).var, pop());
+      locals[((VarInsnNode) insn).var] = pop();
     } else if (op <= Opcodes.SASTORE) {
       FlowValue value = pop();
       FlowValue index = pop();
       FlowValue array = pop();
       AccessShapes.dereferenced(array);
       Object location = AccessShapes.location(array, index);
-      shapes.write(insn, at, location, array, value, isOnStack(value), originsOf(value));
+      shapes.write(at, location, array, value, isOnStack(value), value.origins);
     } else if (op <= Opcodes.SWAP) {
       shuffle(op);
     } else if (op <= Opcodes.DCMPG) {
@@ -206,10 +213,9 @@ final class ValueFlow {
 
   private void compute(AbstractInsnNode insn, int op) {
     if (insn instanceof IincInsnNode inc) {
-      FlowValue before = locals.getOrDefault(inc.var, FlowValue.UNKNOWN);
-      locals.put(
-          inc.var,
-          FlowValue.combined(Opcodes.IADD, before, FlowValue.constant(inc.incr, false), false));
+      FlowValue before = local(inc.var, false);
+      locals[inc.var] =
+          FlowValue.combined(Opcodes.IADD, before, FlowValue.constant(inc.incr, false), false);
     } else if (op >= Opcodes.INEG && op <= Opcodes.DNEG) {
       FlowValue a = pop();
       push(FlowValue.combined(Opcodes.INEG, a, FlowValue.UNKNOWN, a.wide()));
@@ -256,7 +262,7 @@ final class ValueFlow {
           Opcodes.IFNONNULL -> {
         LabelNode to = ((JumpInsnNode) insn).label;
         FlowValue tested = pop();
-        AccessShapes.checked(originsOf(tested));
+        AccessShapes.checked(tested.origins);
         shapes.tested(tested, at, true, to);
         jump(to);
       }
@@ -271,8 +277,8 @@ final class ValueFlow {
         LabelNode to = ((JumpInsnNode) insn).label;
         FlowValue b = pop();
         FlowValue a = pop();
-        AccessShapes.checked(originsOf(a));
-        AccessShapes.checked(originsOf(b));
+        AccessShapes.checked(a.origins);
+        AccessShapes.checked(b.origins);
         shapes.tested(a, at, b.isZero(), to);
         shapes.tested(b, at, a.isZero(), to);
         jump(to);
@@ -323,23 +329,23 @@ final class ValueFlow {
 
   private void field(FieldInsnNode insn, int op, int at) {
     Object location = AccessShapes.location(insn);
-    boolean wide = Type.getType(insn.desc).getSize() == 2;
+    boolean wide = isWide(insn.desc.charAt(0));
     switch (op) {
-      case Opcodes.GETSTATIC -> push(shapes.read(insn, at, location, null, wide));
+      case Opcodes.GETSTATIC -> push(shapes.read(at, location, null, wide));
       case Opcodes.GETFIELD -> {
         FlowValue target = pop();
         AccessShapes.dereferenced(target);
-        push(of(target, shapes.read(insn, at, location, target, wide)));
+        push(of(target, shapes.read(at, location, target, wide)));
       }
       case Opcodes.PUTSTATIC -> {
         FlowValue value = pop();
-        shapes.write(insn, at, location, null, value, isOnStack(value), originsOf(value));
+        shapes.write(at, location, null, value, isOnStack(value), value.origins);
       }
       default -> {
         FlowValue value = pop();
         FlowValue target = pop();
         AccessShapes.dereferenced(target);
-        shapes.write(insn, at, location, target, value, isOnStack(value), originsOf(value));
+        shapes.write(at, location, target, value, isOnStack(value), value.origins);
       }
     }
   }
@@ -383,49 +389,41 @@ final class ValueFlow {
   }
 
   private void call(String descriptor, boolean hasTarget, Kind result, boolean formats) {
-    Set<AccessFacts> from = new HashSet<>();
-    for (int i = Type.getArgumentTypes(descriptor).length; i > 0; i--) {
+    Origins from = Origins.NONE;
+    for (int i = Type.getArgumentCount(descriptor); i > 0; i--) {
       FlowValue argument = pop();
       if (formats) {
         AccessShapes.shown(argument);
       } else {
         AccessShapes.leaves(argument);
       }
-      addTo(from, argument);
+      from = from.with(argument);
     }
     FlowValue target = hasTarget ? pop() : null;
     if (hasTarget) {
       AccessShapes.dereferenced(target);
     }
-    Type returned = Type.getReturnType(descriptor);
-    if (returned.getSort() != Type.VOID) {
+    char returned = descriptor.charAt(descriptor.length() - 1);
+    boolean isPrimitive = descriptor.charAt(descriptor.length() - 2) == ')';
+    if (returned != 'V') {
       if (hasTarget) {
-        addTo(from, target);
+        from = from.with(target);
       }
-      FlowValue made = FlowValue.made(result, returned.getSize() == 2);
-      origins.put(made, from);
+      FlowValue made = FlowValue.made(result, isPrimitive && isWide(returned));
+      made.origins = from;
       push(made);
     } else if (hasTarget && target.kind() == Kind.NEW) { // most likely its constructor
-      origins.computeIfAbsent(target, key -> new HashSet<>()).addAll(from);
+      target.origins = target.origins.union(from);
     }
   }
 
   /** A value that was found in another, which is thus an origin of it. */
-  private FlowValue of(FlowValue holder, FlowValue found) {
-    Set<AccessFacts> from = new HashSet<>();
-    addTo(from, holder);
-    origins.put(found, from);
+  private static FlowValue of(FlowValue holder, FlowValue found) {
+    found.origins = Origins.NONE.with(holder);
     return found;
   }
 
-  private void addTo(Set<AccessFacts> all, FlowValue value) {
-    if (value.read() != null) {
-      all.add(value.read());
-    }
-    all.addAll(originsOf(value));
-  }
-
-  private Set<AccessFacts> originsOf(FlowValue value) {
-    return origins.getOrDefault(value, Set.of());
+  private static boolean isWide(char descriptor) {
+    return descriptor == 'J' || descriptor == 'D';
   }
 }

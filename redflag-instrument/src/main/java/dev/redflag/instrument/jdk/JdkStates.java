@@ -76,6 +76,7 @@ public final class JdkStates implements StateMethods {
       Set.of("java.util.HashMap", "java.util.HashSet", "java.util.Calendar");
 
   private final Map<String, List<StateArgument>> arguments = new HashMap<>();
+  private final Set<String> namesWithArguments = new HashSet<>();
 
   /** The states of these rules, which become known to the hooks. */
   public JdkStates(RuleSet rules) {
@@ -103,6 +104,7 @@ public final class JdkStates implements StateMethods {
       }
     }
     for (StateArgument a : rules.stateArguments()) {
+      namesWithArguments.add(a.method().name());
       arguments.computeIfAbsent(a.method().toString(), m -> new ArrayList<>()).add(a);
     }
   }
@@ -119,7 +121,7 @@ public final class JdkStates implements StateMethods {
     if (descriptor.startsWith("(I") && indexed.contains(name)) {
       number |= INDEXED;
     }
-    int arity = Type.getArgumentTypes(descriptor).length;
+    int arity = Type.getArgumentCount(descriptor);
     for (Outcome outcome : outcomesOf(owner, name, parameters, arity)) {
       number |= flags(outcome, owner, descriptor);
     }
@@ -253,7 +255,7 @@ public final class JdkStates implements StateMethods {
 
   @Override
   public int[] arguments(String owner, String name, String descriptor) {
-    if (descriptor.indexOf('L') < 0) {
+    if (!namesWithArguments.contains(name) || descriptor.indexOf('L') < 0) {
       return null;
     }
     List<StateArgument> found =

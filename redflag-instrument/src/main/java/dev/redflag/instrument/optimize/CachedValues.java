@@ -6,7 +6,6 @@ import dev.redflag.instrument.classfile.FieldKind;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.MethodFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,14 +52,14 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
       FieldArrayPlan fieldArrays,
       boolean required) {
     AbstractInsnNode[] code = facts.original;
-    boolean[] inLoop = Instructions.inLoops(code);
+    boolean[] inLoop = facts.inLoops();
     boolean callsInPlace = pruning.has(Optimization.CALLS_IN_PLACE);
     boolean worthwhile = required || (callsInPlace && facts.isSynchronized());
     List<AbstractInsnNode> arrayShadows = new ArrayList<>();
     int accesses = 0;
     for (int i = 0; i < code.length; i++) {
       AbstractInsnNode insn = code[i];
-      if (withoutHook.contains(insn)) {
+      if (!mayHaveHook(insn.getOpcode()) || withoutHook.contains(insn)) {
         continue;
       }
       boolean usesThread = false;
@@ -88,6 +87,10 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
       }
     }
     return worthwhile || accesses >= MIN_ACCESSES ? new CachedValues(true, arrayShadows) : NONE;
+  }
+
+  private static boolean mayHaveHook(int opcode) {
+    return opcode >= Opcodes.GETSTATIC || Elements.isAccess(opcode);
   }
 
   /** Whether the hook of a field access is likely to need the thread state. */

@@ -7,6 +7,7 @@ import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.JumpTargets;
 import dev.redflag.instrument.flow.MethodFacts;
+import dev.redflag.instrument.flow.OperandStack;
 import dev.redflag.instrument.flow.Symbol;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +24,6 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Finds the loops of a method that count a variable and make accesses at a fixed distance from it
@@ -73,7 +73,7 @@ final class CountedLoops {
   private final QuietCode quiet;
   private final Set<AbstractInsnNode> unchecked;
   private final AbstractInsnNode[] code;
-  private final Map<AbstractInsnNode, Integer> at = new HashMap<>();
+
   private final Map<LabelNode, List<Integer>> jumpsTo = new HashMap<>();
 
   private CountedLoops(
@@ -103,10 +103,13 @@ final class CountedLoops {
     return new CountedLoops(context, facts, quiet, unchecked).find();
   }
 
-  /** A glance: whether a count stands right before a jump. */
+  /** A glance: whether a count stands right before a jump, after an array access. */
   private static boolean mayHave(AbstractInsnNode[] code) {
+    boolean accesses = false;
     for (AbstractInsnNode insn : code) {
-      if (isCount(insn)
+      accesses |= Elements.isAccess(insn.getOpcode());
+      if (accesses
+          && isCount(insn)
           && Instructions.nextReal(insn) instanceof JumpInsnNode jump
           && isGoto(jump)) {
         return true;
@@ -124,12 +127,12 @@ final class CountedLoops {
   }
 
   private List<CountedLoop> find() {
+
     for (int i = 0; i < code.length; i++) {
-      at.put(code[i], i);
-    }
-    for (int i = 0; i < code.length; i++) {
-      for (LabelNode label : JumpTargets.of(code[i])) {
-        jumpsTo.computeIfAbsent(label, l -> new ArrayList<>()).add(i);
+      if (JumpTargets.hasAny(code[i].getOpcode())) {
+        for (LabelNode label : JumpTargets.of(code[i])) {
+          jumpsTo.computeIfAbsent(label, l -> new ArrayList<>()).add(i);
+        }
       }
     }
     List<CountedLoop> loops = new ArrayList<>();
@@ -137,7 +140,7 @@ final class CountedLoops {
       if (isCount(code[i])
           && Instructions.nextReal(code[i]) instanceof JumpInsnNode jump
           && isGoto(jump)
-          && at.get(jump.label) < i) {
+          && facts.indexOf(jump.label) < i) {
         CountedLoop loop = loop((IincInsnNode) code[i], jump);
         if (loop != null) {
           loops.add(loop);
@@ -149,8 +152,8 @@ final class CountedLoops {
 
   /** The loop that ends with a count and a jump back; null where it is not one of ours. */
   private CountedLoop loop(IincInsnNode count, JumpInsnNode back) {
-    int head = at.get(back.label);
-    int end = at.get(back);
+    int head = facts.indexOf(back.label);
+    int end = facts.indexOf(back);
     FrameNode frame = Instructions.frameAt(back.label);
     boolean framed = context.version() >= Opcodes.V1_6;
     if (!isEnteredFromAbove(head)
@@ -216,8 +219,8 @@ final class CountedLoops {
       }
     }
     for (TryCatchBlockNode block : facts.method.tryCatchBlocks) {
-      int from = at.get(block.start);
-      int to = at.get(block.end);
+      int from = facts.indexOf(block.start);
+      int to = facts.indexOf(block.end);
       boolean apart = to <= head || from > end;
       if (!apart && !covers(block, head, end)) {
         return false;
@@ -227,7 +230,7 @@ final class CountedLoops {
   }
 
   private boolean covers(TryCatchBlockNode block, int head, int end) {
-    return at.get(block.start) <= head && at.get(block.end) > end;
+    return facts.indexOf(block.start) <= head && facts.indexOf(block.end) > end;
   }
 
   /** Looks at what is done in the loop, and notes its ways out. */
@@ -250,8 +253,8 @@ final class CountedLoops {
         loop.returns.add(insn);
       }
       for (LabelNode target : JumpTargets.of(insn)) {
-        int to = at.get(target);
-        if (to > at.get(loop.increment) && to <= end) {
+        int to = facts.indexOf(target);
+        if (to > facts.indexOf(loop.increment) && to <= end) {
           return false; // past the count
         }
         if (to < head || to > end) {
@@ -292,8 +295,8 @@ final class CountedLoops {
         loop.readsOfOne.add(code[i]);
       }
       for (LabelNode target : JumpTargets.of(code[i])) {
-        int to = at.get(target);
-        reach = to < at.get(loop.back) ? Math.max(reach, to) : reach;
+        int to = facts.indexOf(target);
+        reach = to < facts.indexOf(loop.back) ? Math.max(reach, to) : reach;
       }
     }
     return !loop.accesses.isEmpty();
@@ -304,8 +307,8 @@ final class CountedLoops {
     if (code[i].getOpcode() != Opcodes.GETFIELD) {
       return false;
     }
-    Frame<Symbol> frame = frameOf(i);
-    return frame != null && isHeld(loop, frame.getStack(frame.getStackSize() - 1));
+    OperandStack<Symbol> frame = frameOf(i);
+    return frame != null && isHeld(loop, frame.peek(1));
   }
 
   /**
@@ -328,24 +331,22 @@ final class CountedLoops {
     if (Elements.isStore(code[i].getOpcode())) {
       return false;
     }
-    Frame<Symbol> frame = frameOf(i);
-    return frame != null
-        && isHeld(loop, frame.getStack(frame.getStackSize() - 2))
-        && isHeld(loop, frame.getStack(frame.getStackSize() - 1));
+    OperandStack<Symbol> frame = frameOf(i);
+    return frame != null && isHeld(loop, frame.peek(2)) && isHeld(loop, frame.peek(1));
   }
 
   private CountedLoop.Access access(Candidate loop, int i, int ordinal) {
     if (unchecked.contains(code[i])) {
       return null;
     }
-    Frame<Symbol> frame = frameOf(i);
+    OperandStack<Symbol> frame = frameOf(i);
     if (frame == null) {
       return null;
     }
     boolean store = Elements.isStore(code[i].getOpcode());
     int depth = store ? 3 : 2;
-    Symbol array = frame.getStack(frame.getStackSize() - depth);
-    Symbol index = frame.getStack(frame.getStackSize() - depth + 1);
+    Symbol array = frame.peek(depth);
+    Symbol index = frame.peek(depth - 1);
     if (index.variable() != loop.counter()
         || Math.abs(index.plus()) > MAX_DISTANCE
         || !stays(loop, array)) {
@@ -366,9 +367,9 @@ final class CountedLoops {
       return value.variable() == Symbol.CONSTANT
           || value.variable() >= 0 && !isChanged(loop, value.variable());
     }
-    int from = at.get(loop.head);
-    int to = at.get(loop.back);
-    int place = at.get(load.insn());
+    int from = facts.indexOf(loop.head);
+    int to = facts.indexOf(loop.back);
+    int place = facts.indexOf(load.insn());
     if (place < from
         || place > to
         || load.base() != null && !stays(loop, load.base())
@@ -393,13 +394,13 @@ final class CountedLoops {
         && write.desc.equals(read.desc);
   }
 
-  private Frame<Symbol> frameOf(int i) {
-    Frame<Symbol>[] frames = facts.symbols();
+  private OperandStack<Symbol> frameOf(int i) {
+    OperandStack<Symbol>[] frames = facts.symbols();
     return frames == null ? null : frames[i];
   }
 
   private boolean isChanged(Candidate loop, int variable) {
-    for (int i = at.get(loop.head); i < at.get(loop.back); i++) {
+    for (int i = facts.indexOf(loop.head); i < facts.indexOf(loop.back); i++) {
       if (changes(code[i], variable)) {
         return true;
       }

@@ -6,18 +6,19 @@ import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.JumpTargets;
 import dev.redflag.instrument.flow.MethodFacts;
+import dev.redflag.instrument.flow.OperandStack;
 import dev.redflag.instrument.flow.Symbol;
 import dev.redflag.runtime.site.FieldRecord;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -27,7 +28,6 @@ import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Finds the accesses of a method that need no check, since the check of another one finds whatever
@@ -58,7 +58,21 @@ final class CoveredAccesses {
    * @param holder the object or array
    * @param index of the element; null for a field
    */
-  private record Place(FieldRecord field, Symbol holder, Symbol index) {}
+  private record Place(FieldRecord field, Symbol holder, Symbol index) {
+    // The generated methods go through method handles, which are slow in code compiled by C1.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Place place
+          && field == place.field
+          && holder.equals(place.holder)
+          && Objects.equals(index, place.index);
+    }
+
+    @Override
+    public int hashCode() {
+      return holder.hashCode() * 31 + (field == null ? index.hashCode() : field.name().hashCode());
+    }
+  }
 
   /** An access to a place that has a number. */
   private record Access(int place, boolean write) {
@@ -72,9 +86,8 @@ final class CoveredAccesses {
   private final QuietCode quiet;
   private final Set<AbstractInsnNode> excluded;
   private final AbstractInsnNode[] code;
-  private final Frame<Symbol>[] frames;
-  private final Map<AbstractInsnNode, Integer> at = new HashMap<>();
-  private final Set<LabelNode> targets = new HashSet<>();
+  private final OperandStack<Symbol>[] frames;
+  private final boolean[] joins;
 
   /** The accesses by instruction; null for all that is none. */
   private final Access[] accesses;
@@ -99,13 +112,14 @@ final class CoveredAccesses {
       MethodFacts facts,
       QuietCode quiet,
       Set<AbstractInsnNode> excluded,
-      Frame<Symbol>[] frames) {
+      OperandStack<Symbol>[] frames) {
     this.context = context;
     this.facts = facts;
     this.quiet = quiet;
     this.excluded = excluded;
     this.code = facts.original;
     this.frames = frames;
+    this.joins = facts.joins();
     this.accesses = new Access[code.length];
   }
 
@@ -118,26 +132,31 @@ final class CoveredAccesses {
       ClassContext context, MethodFacts facts, QuietCode quiet, Set<AbstractInsnNode> excluded) {
     if (facts.isInitializer()
         || facts.original.length > MAX_INSTRUCTIONS
-        || !mayHave(facts.original)) {
+        || !mayHave(context, facts.original, excluded)) {
       return Set.of();
     }
-    Frame<Symbol>[] frames = facts.symbols();
+    OperandStack<Symbol>[] frames = facts.symbols();
     return frames == null
         ? Set.of()
         : new CoveredAccesses(context, facts, quiet, excluded, frames).find();
   }
 
   /** A glance: whether two instructions may access one location. */
-  private static boolean mayHave(AbstractInsnNode[] code) {
+  private static boolean mayHave(
+      ClassContext context, AbstractInsnNode[] code, Set<AbstractInsnNode> excluded) {
     Set<String> names = new HashSet<>();
     int elements = 0;
     for (AbstractInsnNode insn : code) {
-      if (insn instanceof FieldInsnNode field && isOfObject(field) && !names.add(field.name)
-          || Elements.isSureAccess(insn.getOpcode()) && ++elements > 1) {
-        return true;
+      if (insn instanceof FieldInsnNode field && isOfObject(field)) {
+        boolean repeated = !names.add(field.name);
+        if (repeated && context.kind(field.owner, field.name, field.desc) == FieldKind.PLAIN) {
+          return true;
+        }
+      } else if (Elements.isSureAccess(insn.getOpcode()) && !excluded.contains(insn)) {
+        elements++;
       }
     }
-    return false;
+    return elements > 1;
   }
 
   private static boolean isOfObject(FieldInsnNode insn) {
@@ -145,13 +164,6 @@ final class CoveredAccesses {
   }
 
   private Set<AbstractInsnNode> find() {
-    for (int i = 0; i < code.length; i++) {
-      at.put(code[i], i);
-      targets.addAll(JumpTargets.of(code[i]));
-    }
-    for (TryCatchBlockNode block : facts.method.tryCatchBlocks) {
-      targets.add(block.handler);
-    }
     findAccesses();
     if (places.isEmpty()) {
       return Set.of();
@@ -202,7 +214,7 @@ final class CoveredAccesses {
     if (facts.barred.contains(insn)) {
       return null;
     }
-    Frame<Symbol> frame = frames[i];
+    OperandStack<Symbol> frame = frames[i];
     if (insn instanceof FieldInsnNode field && isOfObject(field)) {
       if (context.kind(field.owner, field.name, field.desc) != FieldKind.PLAIN) {
         return null;
@@ -217,7 +229,7 @@ final class CoveredAccesses {
     }
     int depth = Elements.depthOfArray(insn.getOpcode());
     Symbol holder = held(i, depth);
-    Symbol index = frame.getStack(frame.getStackSize() - depth + 1);
+    Symbol index = frame.peek(depth - 1);
     boolean known = index.variable() != Symbol.UNKNOWN;
     return holder == null || !known ? null : new Place(null, holder, index);
   }
@@ -227,7 +239,7 @@ final class CoveredAccesses {
    * is loaded from a final field is named by the field, and all else by the instruction.
    */
   private Symbol held(int i, int depth) {
-    Symbol value = frames[i].getStack(frames[i].getStackSize() - depth);
+    Symbol value = frames[i].peek(depth);
     Symbol.Load load = value.load();
     if (load == null) {
       return value.variable() >= 0 ? value : null;
@@ -249,11 +261,11 @@ final class CoveredAccesses {
         || load.base().variable() < 0) {
       return false;
     }
-    int from = at.get(field);
+    int from = facts.indexOf(field);
     for (int k = from; k < i; k++) {
       AbstractInsnNode insn = code[k];
-      if (insn instanceof LabelNode label && targets.contains(label)
-          || !JumpTargets.of(insn).isEmpty()
+      if (joins[k]
+          || JumpTargets.hasAny(insn.getOpcode())
           || insn instanceof VarInsnNode store && store.getOpcode() >= Opcodes.ISTORE
           || insn.getOpcode() == Opcodes.PUTFIELD) {
         return false;
@@ -292,7 +304,10 @@ final class CoveredAccesses {
 
   /** The places that are others, as far as we know, once an instruction has run. */
   private long changedBy(AbstractInsnNode insn) {
-    long changed = ofLoads.getOrDefault(insn, 0L);
+    int opcode = insn.getOpcode();
+    boolean loads =
+        opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC || opcode == Opcodes.AALOAD;
+    long changed = loads ? ofLoads.getOrDefault(insn, 0L) : 0;
     if (insn instanceof IincInsnNode count) {
       changed |= ofVariables.getOrDefault(count.var, 0L);
     } else if (insn instanceof VarInsnNode store && store.getOpcode() >= Opcodes.ISTORE) {
@@ -314,17 +329,17 @@ final class CoveredAccesses {
     boolean[] reached = new boolean[code.length];
     Arrays.fill(checked, -1);
     Arrays.fill(written, -1);
-    Deque<Integer> next = new ArrayDeque<>();
+    BitSet next = new BitSet(code.length);
     reach(0, 0, 0, checked, written, reached, next);
     for (TryCatchBlockNode block : facts.method.tryCatchBlocks) {
-      reach(at.get(block.handler), 0, 0, checked, written, reached, next);
+      reach(facts.indexOf(block.handler), 0, 0, checked, written, reached, next);
     }
-    while (!next.isEmpty()) {
-      int i = next.remove();
+    for (int i = next.nextSetBit(0); i >= 0; i = next.nextSetBit(0)) {
+      next.clear(i);
       AbstractInsnNode insn = code[i];
       long c = checked[i];
       long w = written[i];
-      if (insn instanceof LabelNode label && targets.contains(label)) {
+      if (joins[i]) {
         c &= ~loaded;
         w &= ~loaded;
       }
@@ -333,14 +348,16 @@ final class CoveredAccesses {
           c |= accesses[i].bit();
           w |= accesses[i].write ? accesses[i].bit() : 0;
         }
-        long left = quiet.has(facts.method, insn) ? ~changedBy(insn) : 0;
+        long left = c != 0 && quiet.has(facts.method, insn) ? ~changedBy(insn) : 0;
         c &= left;
         w &= left;
       }
-      for (LabelNode target : JumpTargets.of(insn)) {
-        reach(at.get(target), c, w, checked, written, reached, next);
+      if (JumpTargets.hasAny(insn.getOpcode())) {
+        for (LabelNode target : JumpTargets.of(insn)) {
+          reach(facts.indexOf(target), c, w, checked, written, reached, next);
+        }
       }
-      if (goesOn(insn) && i + 1 < code.length) {
+      if (Instructions.fallsThrough(insn.getOpcode()) && i + 1 < code.length) {
         reach(i + 1, c, w, checked, written, reached, next);
       }
     }
@@ -355,31 +372,15 @@ final class CoveredAccesses {
   }
 
   private static void reach(
-      int to,
-      long c,
-      long w,
-      long[] checked,
-      long[] written,
-      boolean[] reached,
-      Deque<Integer> next) {
+      int to, long c, long w, long[] checked, long[] written, boolean[] reached, BitSet next) {
     long bothChecked = checked[to] & c;
     long bothWritten = written[to] & w;
     if (!reached[to] || bothChecked != checked[to] || bothWritten != written[to]) {
       reached[to] = true;
       checked[to] = bothChecked;
       written[to] = bothWritten;
-      next.add(to);
+      next.set(to);
     }
-  }
-
-  /** Whether the instruction behind may be the next to run. */
-  private static boolean goesOn(AbstractInsnNode insn) {
-    int opcode = insn.getOpcode();
-    return opcode != Opcodes.GOTO
-        && opcode != Opcodes.ATHROW
-        && opcode != Opcodes.TABLESWITCH
-        && opcode != Opcodes.LOOKUPSWITCH
-        && !(opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN);
   }
 
   // ---- reads that writes follow ----------------------------------------------------------------
@@ -389,25 +390,28 @@ final class CoveredAccesses {
     for (int i = code.length - 1; i >= 0; i--) {
       AbstractInsnNode insn = code[i];
       long after = -1;
-      if (goesOn(insn)) {
+      if (Instructions.fallsThrough(insn.getOpcode())) {
         after = i + 1 < code.length ? follows[i + 1] : 0;
       }
-      List<LabelNode> jumps = JumpTargets.of(insn);
-      for (LabelNode target : jumps) {
-        int to = at.get(target);
-        after &= to > i ? follows[to] & ~loaded : 0; // a loop may go round for ever
+      boolean jumps = JumpTargets.hasAny(insn.getOpcode());
+      if (jumps) {
+        for (LabelNode target : JumpTargets.of(insn)) {
+          int to = facts.indexOf(target);
+          after &= to > i ? follows[to] & ~loaded : 0; // a loop may go round for ever
+        }
       }
-      if (jumps.isEmpty() && !goesOn(insn)) {
+      if (!jumps && !Instructions.fallsThrough(insn.getOpcode())) {
         after = 0;
       }
-      if (insn instanceof LabelNode label && targets.contains(label)) {
+      if (joins[i]) {
         after &= ~loaded;
       }
       Access access = accesses[i];
       if (access != null && !access.write && (after & access.bit()) != 0) {
         covered.add(insn);
       }
-      follows[i] = Instructions.isReal(insn) ? before(i, after & ~changedBy(insn)) : after;
+      boolean matters = Instructions.isReal(insn) && (after != 0 || access != null);
+      follows[i] = matters ? before(i, after & ~changedBy(insn)) : after;
     }
   }
 
@@ -421,7 +425,7 @@ final class CoveredAccesses {
         return 0;
       }
       int depth = field.getOpcode() == Opcodes.PUTFIELD ? 2 : 1;
-      Symbol holder = frames[i].getStack(frames[i].getStackSize() - depth);
+      Symbol holder = frames[i].peek(depth);
       long left = isThis(holder) ? after : after & placesIn(held(i, depth));
       return access != null && access.write ? left | access.bit() : left;
     }

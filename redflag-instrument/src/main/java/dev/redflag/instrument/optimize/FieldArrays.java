@@ -5,15 +5,13 @@ import static org.objectweb.asm.Opcodes.GETFIELD;
 
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.flow.Instructions;
-import dev.redflag.instrument.flow.JumpTargets;
 import dev.redflag.instrument.flow.MethodFacts;
+import dev.redflag.instrument.flow.OperandStack;
 import dev.redflag.instrument.flow.Symbol;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +19,7 @@ import java.util.Set;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
-import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Accesses to arrays that a field has: the array's shadow is looked for in a member beside the
@@ -63,9 +58,9 @@ final class FieldArrays {
     }
     Map<AbstractInsnNode, List<AbstractInsnNode>> straight = new LinkedHashMap<>();
     Map<AbstractInsnNode, List<AbstractInsnNode>> inLoops = new HashMap<>();
-    Set<LabelNode> targets = targets(facts, code);
-    boolean[] inLoop = Instructions.inLoops(code);
-    Frame<Symbol>[] frames = null;
+
+    boolean[] inLoop = facts.inLoops();
+    OperandStack<Symbol>[] frames = null;
     for (int i = 0; i < code.length; i++) {
       if (!Elements.isAccess(code[i].getOpcode()) || excluded.contains(code[i])) {
         continue;
@@ -78,7 +73,7 @@ final class FieldArrays {
       }
       AbstractInsnNode load = loadOf(code, i, frames[i]);
       Integer from = load == null ? null : at.get(load);
-      if (from == null || inLoop[from] || !inLoop[i] && !isStraight(code, from, i, targets)) {
+      if (from == null || inLoop[from] || !inLoop[i] && !isStraight(code, from, i, facts.joins())) {
         continue;
       }
       if (!straight.containsKey(load) && straight.size() < MAX_LOADS) {
@@ -114,28 +109,18 @@ final class FieldArrays {
     return at;
   }
 
-  private static Set<LabelNode> targets(MethodFacts facts, AbstractInsnNode[] code) {
-    Set<LabelNode> targets = new HashSet<>();
-    for (AbstractInsnNode insn : code) {
-      targets.addAll(JumpTargets.of(insn));
-    }
-    for (TryCatchBlockNode block : facts.method.tryCatchBlocks) {
-      targets.add(block.handler);
-    }
-    return targets;
-  }
-
   /**
    * The instruction that loaded the array of an access, or null: where the array is in a variable,
    * the one right before the variable was last set, as the code is written. That may be another one
    * than as the code runs, which whoever is told of it has to find out.
    */
-  private static AbstractInsnNode loadOf(AbstractInsnNode[] code, int at, Frame<Symbol> frame) {
+  private static AbstractInsnNode loadOf(
+      AbstractInsnNode[] code, int at, OperandStack<Symbol> frame) {
     if (frame == null) {
       return null; // is never reached
     }
     int depth = Elements.depthOfArray(code[at].getOpcode());
-    Symbol array = frame.getStack(frame.getStackSize() - depth);
+    Symbol array = frame.peek(depth);
     if (array.load() != null) {
       return array.load().insn();
     }
@@ -149,11 +134,9 @@ final class FieldArrays {
     return null;
   }
 
-  private static boolean isStraight(
-      AbstractInsnNode[] code, int from, int to, Set<LabelNode> targets) {
+  private static boolean isStraight(AbstractInsnNode[] code, int from, int to, boolean[] joins) {
     for (int i = from; i < to; i++) {
-      if (code[i] instanceof FrameNode
-          || code[i] instanceof LabelNode label && targets.contains(label)) {
+      if (code[i] instanceof FrameNode || joins[i]) {
         return false;
       }
     }

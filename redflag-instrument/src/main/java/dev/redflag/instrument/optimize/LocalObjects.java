@@ -1,6 +1,8 @@
 package dev.redflag.instrument.optimize;
 
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.OperandStack;
+import dev.redflag.instrument.flow.StackFlow;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -15,7 +17,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.Frame;
 import org.objectweb.asm.tree.analysis.SourceInterpreter;
@@ -68,9 +69,10 @@ public final class LocalObjects {
       return NONE;
     }
     Origins origins = new Origins();
-    Frame<SourceValue>[] frames;
+    OperandStack<SourceValue>[] frames;
     try {
-      frames = new Analyzer<>(origins).analyze(owner, method);
+      frames =
+          StackFlow.analyze(owner, method, origins, new Frame<>(method.maxLocals, method.maxStack));
     } catch (AnalyzerException | RuntimeException e) {
       return NONE; // odd beyond our reading: all is checked
     }
@@ -84,7 +86,7 @@ public final class LocalObjects {
       }
       int depth = depth(code[i]);
       if (depth > 0 && frames[i] != null) {
-        SourceValue object = frames[i].getStack(frames[i].getStackSize() - depth);
+        SourceValue object = frames[i].peek(depth);
         if (origins.isLocal(object)) {
           found.add(code[i]);
         } else if (LocalCalls.isStep(code[i]) && origins.isLocalIterator(object)) {
@@ -102,9 +104,16 @@ public final class LocalObjects {
     }
     boolean makes = false;
     boolean accesses = false;
-    for (AbstractInsnNode insn : method.instructions) {
-      makes |= makes(insn) || LocalCalls.isStep(insn);
-      accesses |= depth(insn) > 0;
+    for (AbstractInsnNode insn = method.instructions.getFirst();
+        insn != null && !(makes && accesses);
+        insn = insn.getNext()) {
+      int opcode = insn.getOpcode();
+      if (opcode >= Opcodes.INVOKEVIRTUAL) {
+        makes = makes || makes(insn) || LocalCalls.isStep(insn);
+        accesses = accesses || depth(insn) > 0;
+      } else {
+        accesses |= Elements.isAccess(opcode);
+      }
     }
     return makes && accesses;
   }
@@ -126,7 +135,7 @@ public final class LocalObjects {
       return 1;
     }
     return isCall(insn)
-        ? Type.getArgumentTypes(((MethodInsnNode) insn).desc).length + 1
+        ? Type.getArgumentCount(((MethodInsnNode) insn).desc) + 1
         : Elements.depthOfArray(insn.getOpcode());
   }
 
@@ -171,7 +180,9 @@ public final class LocalObjects {
     }
 
     private void leaves(SourceValue value) {
-      left.addAll(value.insns);
+      if (value != ONE_WORD && value != TWO_WORDS) {
+        left.addAll(value.insns);
+      }
     }
 
     private static SourceValue fromElsewhere(int size) {
@@ -243,14 +254,14 @@ public final class LocalObjects {
     public SourceValue naryOperation(AbstractInsnNode insn, List<? extends SourceValue> values) {
       boolean call = isCall(insn) || isInitialization(insn);
       int end = values.size() - (LocalCalls.onlyReadsArray(insn) ? 1 : 0);
-      for (SourceValue value : values.subList(call ? 1 : 0, end)) {
-        leaves(value);
+      for (int i = call ? 1 : 0; i < end; i++) {
+        leaves(values.get(i));
       }
       if (LocalCalls.asksForIterator(insn) && values.get(0).insns.contains(ELSEWHERE)) {
         leaves(values.get(0));
         return new SourceValue(1, insn);
       }
-      return isCall(insn) && LocalCalls.returnsReceiver((MethodInsnNode) insn)
+      return call && isCall(insn) && LocalCalls.returnsReceiver((MethodInsnNode) insn)
           ? values.get(0)
           : madeBy(insn, super.naryOperation(insn, values));
     }

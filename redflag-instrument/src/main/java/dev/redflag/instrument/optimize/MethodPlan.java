@@ -1,5 +1,6 @@
 package dev.redflag.instrument.optimize;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -62,7 +63,7 @@ public record MethodPlan(
   }
 
   public MethodPlan {
-    shapes = Map.copyOf(shapes);
+    shapes = Collections.unmodifiableMap(shapes);
     nonEscaping = Set.copyOf(nonEscaping);
     iteratorSteps = Map.copyOf(iteratorSteps);
     redundant = Set.copyOf(redundant);

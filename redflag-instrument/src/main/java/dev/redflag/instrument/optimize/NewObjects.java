@@ -3,6 +3,7 @@ package dev.redflag.instrument.optimize;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.MethodFacts;
+import dev.redflag.instrument.flow.OperandStack;
 import dev.redflag.instrument.flow.Symbol;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -15,7 +16,6 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Finds the writes by which a constructor sets the fields of the new object, where no other thread
@@ -32,14 +32,15 @@ final class NewObjects {
     AbstractInsnNode[] code = facts.original;
     if (!facts.isConstructor()
         || !context.isSuperclass("java/lang/Object")
+        || !writesField(code)
         || facts.losesThis()
         || code.length > MAX_INSTRUCTIONS) {
       return Set.of();
     }
-    Frame<Symbol>[] frames = analyzed(facts.method, context.internalName());
+    OperandStack<Symbol>[] frames = analyzed(facts.method, context.internalName());
     Set<AbstractInsnNode> writes = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; frames != null && i < code.length; i++) {
-      Frame<Symbol> frame = frames[i];
+      OperandStack<Symbol> frame = frames[i];
       if (frame == null || !Instructions.isReal(code[i])) {
         continue;
       }
@@ -56,8 +57,20 @@ final class NewObjects {
     return writes;
   }
 
+  private static boolean writesField(AbstractInsnNode[] code) {
+    for (AbstractInsnNode insn : code) {
+      if (insn.getOpcode() == Opcodes.PUTFIELD) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The first write in the code, which most often is the first that is made; null for none. */
   static AbstractInsnNode first(Set<AbstractInsnNode> writes, AbstractInsnNode[] code) {
+    if (writes.isEmpty()) {
+      return null;
+    }
     for (AbstractInsnNode insn : code) {
       if (writes.contains(insn)) {
         return insn;
@@ -67,10 +80,10 @@ final class NewObjects {
   }
 
   /** Null too where {@code this} is one of several values, as in {@code use ? this : null}. */
-  private static Frame<Symbol>[] analyzed(MethodNode method, String owner) {
+  private static OperandStack<Symbol>[] analyzed(MethodNode method, String owner) {
     Symbol.Reader reader = new Symbol.Reader();
     try {
-      Frame<Symbol>[] frames = Symbol.analyzer(reader).analyze(owner, method);
+      OperandStack<Symbol>[] frames = Symbol.analyze(owner, method, reader);
       return reader.losesFirst ? null : frames;
     } catch (AnalyzerException | RuntimeException e) {
       return null; // odd beyond our reading
@@ -78,13 +91,12 @@ final class NewObjects {
   }
 
   /** Whether a value on the stack may be {@code this}; its top has depth 1. */
-  private static boolean isThis(Frame<Symbol> frame, int depth) {
-    int size = frame.getStackSize();
-    return depth <= size && frame.getStack(size - depth).variable() == 0;
+  private static boolean isThis(OperandStack<Symbol> frame, int depth) {
+    return depth <= frame.size() && frame.peek(depth).variable() == 0;
   }
 
   /** Whether an instruction may hand {@code this} to anything, or lose sight of it. */
-  private static boolean leaves(AbstractInsnNode insn, Frame<Symbol> frame) {
+  private static boolean leaves(AbstractInsnNode insn, OperandStack<Symbol> frame) {
     int opcode = insn.getOpcode();
     switch (opcode) {
       case Opcodes.PUTFIELD, Opcodes.PUTSTATIC, Opcodes.ATHROW, Opcodes.MONITORENTER -> {
@@ -98,14 +110,14 @@ final class NewObjects {
           Opcodes.INVOKESTATIC,
           Opcodes.INVOKEINTERFACE -> {
         MethodInsnNode call = (MethodInsnNode) insn;
-        int arguments = Type.getArgumentTypes(call.desc).length;
+        int arguments = Type.getArgumentCount(call.desc);
         boolean ofObject = call.owner.equals("java/lang/Object") && call.name.equals("<init>");
         int operands = opcode == Opcodes.INVOKESTATIC || ofObject ? arguments : arguments + 1;
         return isAnyThis(frame, operands);
       }
       case Opcodes.INVOKEDYNAMIC -> {
         String descriptor = ((InvokeDynamicInsnNode) insn).desc;
-        return isAnyThis(frame, Type.getArgumentTypes(descriptor).length);
+        return isAnyThis(frame, Type.getArgumentCount(descriptor));
       }
       default -> {
         return false;
@@ -113,7 +125,7 @@ final class NewObjects {
     }
   }
 
-  private static boolean isAnyThis(Frame<Symbol> frame, int operands) {
+  private static boolean isAnyThis(OperandStack<Symbol> frame, int operands) {
     for (int depth = 1; depth <= operands; depth++) {
       if (isThis(frame, depth)) {
         return true;

@@ -164,7 +164,7 @@ final class QuietCode {
   }
 
   private static boolean hasLoop(MethodNode method) {
-    for (boolean inLoop : Instructions.inLoops(method.instructions.toArray())) {
+    for (boolean inLoop : Instructions.inLoops(method.instructions)) {
       if (inLoop) {
         return true;
       }

@@ -31,7 +31,7 @@ final class QuietMethods {
         || !brief.hasPlainHandlers(facts.method)) {
       return false;
     }
-    boolean[] inLoop = Instructions.inLoops(code);
+    boolean[] inLoop = facts.inLoops();
     boolean accesses = false;
     for (int i = 0; i < code.length && !accesses; i++) {
       accesses =

@@ -201,7 +201,8 @@ public final class ClassWeaver extends ClassVisitor {
       node = inlined;
       indices = null;
     }
-    sized(node, indices).accept(output.apply(to));
+    boolean compresses = expanded && plan.context().version() >= Opcodes.V1_6;
+    sized(node, indices).accept(output.apply(compresses ? new FrameCompressor(to) : to));
   }
 
   /** Weaves a method as much as its size allows. */
