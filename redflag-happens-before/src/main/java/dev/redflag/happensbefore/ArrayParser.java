@@ -4,8 +4,10 @@ import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Reads the file of the methods that access elements of arrays.
@@ -44,6 +46,7 @@ final class ArrayParser {
   private final String text;
   private final List<ArrayRow> rows = new ArrayList<>();
   private final List<ArrayRow> lockedRows = new ArrayList<>();
+  private final Map<String, Kind> kinds = new HashMap<>();
   private String className;
   private boolean ofObjects;
   private boolean locked;
@@ -52,6 +55,9 @@ final class ArrayParser {
   ArrayParser(String file, String text) {
     this.file = file;
     this.text = text;
+    for (Kind kind : Kind.values()) {
+      kinds.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind);
+    }
   }
 
   List<ArrayRow> parse() {
@@ -104,11 +110,16 @@ final class ArrayParser {
 
   private static boolean has(String[] types, String variable) {
     for (String type : types) {
-      if (type.equals(variable) || type.equals(variable + "[]")) {
+      if (isVariable(type, variable)) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean isVariable(String type, String variable) {
+    return type.startsWith(variable)
+        && (type.length() == 1 || (type.length() == 3 && type.endsWith("[]")));
   }
 
   private void expand(
@@ -117,7 +128,7 @@ final class ArrayParser {
       StringBuilder parameters = new StringBuilder();
       for (String type : types) {
         parameters.append(parameters.length() == 0 ? "" : ",");
-        boolean is = type.equals(variable) || type.equals(variable + "[]");
+        boolean is = isVariable(type, variable);
         parameters.append(is ? value + type.substring(variable.length()) : type);
       }
       add(name, parameters.toString(), effects);
@@ -133,12 +144,7 @@ final class ArrayParser {
     boolean before = words.take("before");
     boolean lent = words.take("lent");
     String word = words.next("what the method does");
-    Kind kind = null;
-    for (Kind k : Kind.values()) {
-      if (k.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(word)) {
-        kind = k;
-      }
-    }
+    Kind kind = kinds.get(word);
     if (kind == null) {
       throw error("Unknown word " + word + ".");
     }
@@ -194,7 +200,7 @@ final class ArrayParser {
     private int next;
 
     Words(String effect) {
-      words = effect.trim().split(" +");
+      words = Parts.words(effect);
     }
 
     boolean more() {

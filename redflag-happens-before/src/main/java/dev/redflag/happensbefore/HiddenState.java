@@ -29,6 +29,9 @@ public final class HiddenState {
 
   private final List<Rule> rules;
 
+  /** The rules that are not about fields. Each method of each class is tested against them. */
+  private final Rule[] codeRules;
+
   /** Subclasses of the classes that rules name: class and superclass, between a blank. */
   private final Set<String> extending;
 
@@ -48,7 +51,7 @@ public final class HiddenState {
     private int uses; // racy: a count for people
 
     private Rule(String kind, String name, String of, String what) {
-      this.kind = kind.intern(); // so that comparisons with the literals are quick
+      this.kind = kind;
 
       this.name = name;
       this.prefix = name.endsWith("*") ? name.substring(0, name.length() - 1) : null;
@@ -77,10 +80,22 @@ public final class HiddenState {
   }
 
   private HiddenState(List<Rule> rules) {
-    this(rules, new HashSet<>(), null);
+    this(rules, ofCode(rules), new HashSet<>(), null);
   }
 
-  private HiddenState(List<Rule> rules, Set<String> extending, List<Integer> log) {
+  private static Rule[] ofCode(List<Rule> rules) {
+    List<Rule> found = new ArrayList<>();
+    for (Rule rule : rules) {
+      if (!rule.kind.equals("field")) {
+        found.add(rule);
+      }
+    }
+    return found.toArray(new Rule[0]);
+  }
+
+  private HiddenState(
+      List<Rule> rules, Rule[] codeRules, Set<String> extending, List<Integer> log) {
+    this.codeRules = codeRules;
     this.rules = rules;
     this.extending = extending;
     this.log = log;
@@ -90,7 +105,7 @@ public final class HiddenState {
    * Returns a view for one thread, which logs the rules that hide code instead of counting them.
    */
   public HiddenState loggingTo(List<Integer> uses) {
-    return new HiddenState(rules, extending, uses);
+    return new HiddenState(rules, codeRules, extending, uses);
   }
 
   /** Counts the uses that a view has logged. */
@@ -172,7 +187,7 @@ public final class HiddenState {
   }
 
   private boolean hides(String kind, String name) {
-    for (Rule rule : rules) {
+    for (Rule rule : codeRules) {
       if (rule.names(kind, name)) {
         if (log == null) {
           rule.uses++;

@@ -36,7 +36,7 @@ public final class QuietClasses {
       if (s.isEmpty()) {
         continue;
       }
-      String[] words = s.split(" +");
+      String[] words = Parts.words(s);
       Set<String> rest = new HashSet<>();
       for (int i = 1; i < words.length; i++) {
         rest.add(words[i]);

@@ -8,8 +8,10 @@ import dev.redflag.text.Plural;
 import dev.redflag.text.Quotes;
 import dev.redflag.text.Spelling;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Reads a rule file.
@@ -34,6 +36,10 @@ final class RuleParser {
   private final boolean numbered;
 
   private final List<Row> rows = new ArrayList<>();
+
+  /** The actions so far by their text. Many rows repeat them. */
+  private final Map<String, Action> parsed = new HashMap<>();
+
   private String className;
   private int line;
 
@@ -68,7 +74,7 @@ final class RuleParser {
     if (s.isEmpty()) {
       return;
     }
-    if (Quotes.hasTypographic(s)) {
+    if (!numbered && Quotes.hasTypographic(s)) {
       throw error("The line is not valid: " + Quotes.TYPOGRAPHIC + ".");
     }
     if (s.regionMatches(true, 0, "class ", 0, 6)) {
@@ -94,18 +100,24 @@ final class RuleParser {
     return !name.isEmpty();
   }
 
-  /** Removes the spaces that Java allows around the parentheses and commas of a method list. */
-  private static String withoutOptionalSpaces(String head) {
-    StringBuilder out = new StringBuilder();
+  /**
+   * Splits at spaces, except those that Java allows around the parentheses and commas of a list.
+   */
+  private static List<String> wordsOfHead(String head) {
+    List<String> out = new ArrayList<>();
+    String last = null;
     for (String word : words(head)) {
-      if (out.length() > 0
-          && "(,".indexOf(out.charAt(out.length() - 1)) < 0
-          && "(),[".indexOf(word.charAt(0)) < 0) {
-        out.append(' ');
+      if (last == null
+          || ("(,".indexOf(last.charAt(last.length() - 1)) < 0
+              && "(),[".indexOf(word.charAt(0)) < 0)) {
+        last = word;
+        out.add(last);
+      } else {
+        last += word;
+        out.set(out.size() - 1, last);
       }
-      out.append(word);
     }
-    return out.toString();
+    return out;
   }
 
   private void row(String s) {
@@ -113,7 +125,7 @@ final class RuleParser {
     if (colon < 0) {
       throw error("A rule needs a colon between its methods and its actions.");
     }
-    List<String> head = words(withoutOptionalSpaces(s.substring(0, colon)));
+    List<String> head = wordsOfHead(s.substring(0, colon));
     if (!numbered && !head.isEmpty() && !Character.isDigit(head.get(0).charAt(0))) {
       head.add(0, "0");
     }
@@ -130,14 +142,19 @@ final class RuleParser {
       throw error(
           "A rule begins with its number in the table, not " + Excerpt.of(head.get(0)) + ".");
     }
+    String text = s.substring(colon + 1).strip();
     List<Action> actions = new ArrayList<>();
-    for (String action : split(s.substring(colon + 1), ';')) {
-      actions.add(action(words(action)));
+    for (String written : Parts.of(text, ';')) {
+      Action action = parsed.get(written);
+      if (action == null) {
+        action = action(words(written));
+        parsed.put(written, action);
+      }
+      actions.add(action);
     }
     if (actions.isEmpty()) {
       throw error("A rule needs an action after its colon.");
     }
-    String text = s.substring(colon + 1).strip();
     List<MethodPattern> methods = methods(head.get(1));
     if (!numbered) {
       checkArguments(methods, actions);
@@ -172,7 +189,7 @@ final class RuleParser {
       return parameters;
     }
     List<String> types = new ArrayList<>();
-    for (String type : split(parameters.replace("...", "[]"), ',')) {
+    for (String type : Parts.of(parameters.replace("...", "[]"), ',')) {
       types.add(type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1));
     }
     return String.join(",", types);
@@ -256,7 +273,7 @@ final class RuleParser {
             case "as" -> kind = kind(lower(value));
             case "if" -> condition = condition(lower(value));
             case "unless" -> unless = test(value);
-            default -> exceptions.addAll(split(value, ','));
+            default -> exceptions.addAll(Parts.of(value, ','));
           }
           i += 2;
         }
@@ -350,22 +367,7 @@ final class RuleParser {
   }
 
   private static List<String> words(String s) {
-    return split(s, ' ');
-  }
-
-  private static List<String> split(String s, char separator) {
-    List<String> parts = new ArrayList<>();
-    int from = 0;
-    for (int i = 0; i <= s.length(); i++) {
-      if (i == s.length() || s.charAt(i) == separator) {
-        String part = s.substring(from, i).strip();
-        if (!part.isEmpty()) {
-          parts.add(part);
-        }
-        from = i + 1;
-      }
-    }
-    return parts;
+    return Parts.of(s, ' ');
   }
 
   private RuleSyntaxException error(String sentence) {

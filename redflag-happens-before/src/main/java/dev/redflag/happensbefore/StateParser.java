@@ -139,7 +139,7 @@ final class StateParser {
       String raw = text.substring(from, end);
       from = end + 1;
       int comment = raw.indexOf('#');
-      List<String> words = words(comment < 0 ? raw : raw.substring(0, comment));
+      List<String> words = Parts.of(comment < 0 ? raw : raw.substring(0, comment), ' ');
       if (!words.isEmpty()) {
         line(words);
       }
@@ -328,21 +328,6 @@ final class StateParser {
     if (words.size() < least) {
       throw error("Too few words after " + words.get(0) + ".");
     }
-  }
-
-  private static List<String> words(String s) {
-    List<String> words = new ArrayList<>();
-    int from = -1;
-    for (int i = 0; i <= s.length(); i++) {
-      boolean blank = i == s.length() || s.charAt(i) == ' ';
-      if (blank && from >= 0) {
-        words.add(s.substring(from, i));
-        from = -1;
-      } else if (!blank && from < 0) {
-        from = i;
-      }
-    }
-    return words;
   }
 
   private RuleSyntaxException error(String sentence) {

@@ -1,5 +1,6 @@
 package dev.redflag.happensbefore;
 
+import dev.redflag.runtime.jdk.objects.StateClass;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -34,7 +35,9 @@ public final class UnmodelledMethods {
   /** Those that are known, and those that the rules do not know. */
   public static UnmodelledMethods of(RuleSet rules) {
     Set<String> withRules = new HashSet<>(rules.byClass().keySet());
-    rules.states().forEach(state -> withRules.add(state.name()));
+    for (StateClass state : rules.states()) {
+      withRules.add(state.name());
+    }
     return parse(RuleSet.resource("/dev/redflag/rules/" + FILE), withRules);
   }
 
@@ -43,12 +46,12 @@ public final class UnmodelledMethods {
     UnmodelledMethods all = new UnmodelledMethods(withRules);
     for (String line : text.split("\n", -1)) {
       if (line.startsWith(ORDERLESS)) {
-        String[] words = line.substring(ORDERLESS.length()).strip().split(" +");
+        String[] words = Parts.words(line.substring(ORDERLESS.length()));
         for (int i = 1; i < words.length; i++) {
           all.known.add((words[0] + "." + words[i]).replace('.', '/'));
         }
       } else if (!line.isBlank() && !line.startsWith("#")) {
-        String[] words = line.strip().split(" +");
+        String[] words = Parts.words(line);
         Set<String> names = new HashSet<>();
         for (int i = 1; i < words.length; i++) {
           names.add(words[i]);

@@ -40,7 +40,9 @@ public final class FindingContexts {
     classes =
         new ProgramClasses(
             instrumentation,
-            projectCode.stream().map(path -> CodeLocation.canonical(path.toFile())).toList());
+            projectCode.isEmpty()
+                ? List.of()
+                : projectCode.stream().map(path -> CodeLocation.canonical(path.toFile())).toList());
     misuse = new LibraryMisuse(classes);
     jdkMisuse = new JdkMisuse(classes);
   }

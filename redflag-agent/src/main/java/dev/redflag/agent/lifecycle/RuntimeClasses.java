@@ -37,7 +37,7 @@ public final class RuntimeClasses {
       for (Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
         String name = entries.nextElement().getName();
         boolean wanted = isRuntime(name) || isOf(name, more);
-        if (wanted && name.endsWith(".class")) {
+        if (wanted && name.endsWith(".class") && !name.endsWith("/package-info.class")) {
           initializeClass(name.substring(0, name.length() - ".class".length()).replace('/', '.'));
         }
       }

@@ -61,6 +61,9 @@ public final class JvmFindings {
     }
     List<Finding> findings = new ArrayList<>();
     synchronized (this) {
+      if (seen.isEmpty()) {
+        return findings; // Ranking would link many lambdas, which delays the exit of a clean run.
+      }
       seen.forEach((id, finding) -> findings.add(finding.withCount(counts.getOrDefault(id, 1L))));
     }
     return Findings.merge(findings);

@@ -9,6 +9,7 @@ import dev.redflag.instrument.cache.EntryFiles;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Opens the class cache of a run. */
 @NullMarked
 public final class ClassCaches {
+  private static final int END_RECORD_SIZE = 22;
+  private static final int END_RECORD_SIGNATURE = 0x06054b50;
+
   private ClassCaches() {}
 
   /**
@@ -48,12 +52,27 @@ public final class ClassCaches {
     StringBuilder text = new StringBuilder(settings);
     text.append('\n').append(System.getProperty("java.runtime.version"));
     if (ClassCaches.class.getClassLoader() instanceof AgentLoader loader) {
-      text.append('\n').append(checksum(loader.file()));
+      text.append('\n').append(checksumOfJar(loader.file()));
     }
     for (Path rules : options.rules()) {
       text.append('\n').append(checksum(rules.toFile()));
     }
     return Checksums.of(text.toString());
+  }
+
+  /** The central directory of a jar holds the CRC and size of each entry, so it is sufficient. */
+  private static String checksumOfJar(File jar) throws IOException {
+    try (RandomAccessFile in = new RandomAccessFile(jar, "r")) {
+      in.seek(in.length() - END_RECORD_SIZE);
+      if (Integer.reverseBytes(in.readInt()) != END_RECORD_SIGNATURE) {
+        return checksum(jar); // The jar ends with a comment.
+      }
+      in.skipBytes(8);
+      byte[] directory = new byte[Integer.reverseBytes(in.readInt())];
+      in.seek(in.length() - END_RECORD_SIZE - directory.length);
+      in.readFully(directory);
+      return Checksums.of(directory);
+    }
   }
 
   private static String checksum(File file) throws IOException {

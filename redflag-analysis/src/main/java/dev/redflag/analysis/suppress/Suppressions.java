@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The suppressions of a run: those of the user's files, those of a baseline, those by annotations
@@ -24,9 +23,11 @@ public final class Suppressions {
 
   /** Annotations that always cover races. */
   private static final List<Suppression> ANNOTATED =
-      Stream.of("RacyByDesign", "RacyButBenign", "BenignRace", "LazyInit")
-          .map(Suppressions::annotated)
-          .toList();
+      List.of(
+          annotated("RacyByDesign"),
+          annotated("RacyButBenign"),
+          annotated("BenignRace"),
+          annotated("LazyInit"));
 
   private final List<Suppression> lines = new ArrayList<>();
   private final List<Suppression> expired = new ArrayList<>();
@@ -186,10 +187,15 @@ public final class Suppressions {
 
   /** The simple names of the annotations that cover races. */
   public List<String> annotations() {
-    return Stream.concat(lines.stream(), ANNOTATED.stream())
-        .filter(line -> line.kind() == Kind.ANNOTATION)
-        .map(Suppression::name)
-        .toList();
+    List<String> names = new ArrayList<>();
+    for (List<Suppression> part : List.of(lines, ANNOTATED)) {
+      for (Suppression line : part) {
+        if (line.kind() == Kind.ANNOTATION) {
+          names.add(line.name());
+        }
+      }
+    }
+    return names;
   }
 
   /** These, with what is known of the annotations of the code that runs. */

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.jdk;
 
+import java.util.Set;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -15,8 +16,20 @@ final class CoveredParking extends ClassVisitor {
 
   private boolean woven;
 
-  CoveredParking(ClassVisitor next) {
+  /** The methods that may make such a call, by name and descriptor. */
+  private final Set<String> callers;
+
+  CoveredParking(ClassVisitor next, Set<String> callers) {
     super(Opcodes.ASM9, next);
+    this.callers = callers;
+  }
+
+  /** Finds the methods that may park or unpark a thread. */
+  static final class Search extends CallSearch {
+    @Override
+    boolean matches(String owner, String name) {
+      return owner.equals(WaitPoints.PARKING) && WaitPoints.parks(name);
+    }
   }
 
   boolean isWoven() {
@@ -27,6 +40,9 @@ final class CoveredParking extends ClassVisitor {
   public MethodVisitor visitMethod(
       int access, String name, String descriptor, String signature, String[] exceptions) {
     MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
+    if (!callers.contains(name + descriptor)) {
+      return next;
+    }
     return new MethodVisitor(Opcodes.ASM9, next) {
       @Override
       public void visitMethodInsn(

@@ -78,13 +78,25 @@ public final class JdkStates implements StateMethods {
   private final Map<String, List<StateArgument>> arguments = new HashMap<>();
   private final Set<String> namesWithArguments = new HashSet<>();
 
+  private record Numbered(String owner, String name, String descriptor, int number) {}
+
+  /** A direct-mapped cache of {@link #number}. Races are benign, because entries are immutable. */
+  private final Numbered[] recent = new Numbered[1024];
+
   /** The states of these rules, which become known to the hooks. */
   public JdkStates(RuleSet rules) {
+    StateClass previous = null;
     for (StateClass row : rules.states()) {
       StateTable.add(row);
       boolean owner = row.kind() == StateKind.OWNER || row.kind() == StateKind.BUFFER;
       if (owner && !EXTENDED.contains(row.name())) {
         owners.put(row.name().replace('.', '/'), row);
+      }
+      boolean repeats =
+          previous != null && previous.kind() == row.kind() && previous.methods() == row.methods();
+      previous = row;
+      if (repeats) {
+        continue; // The classes of one line share their methods.
       }
       for (Map.Entry<String, StateAccess> e : row.methods().entrySet()) {
         int slash = e.getKey().indexOf('/');
@@ -116,6 +128,21 @@ public final class JdkStates implements StateMethods {
     if (!ofEntry && !(names.contains(name) && (ofText || mayHaveState(owner)))) {
       return 0;
     }
+    int slot =
+        (31 * (31 * owner.hashCode() + name.hashCode()) + descriptor.hashCode())
+            & (recent.length - 1);
+    Numbered known = recent[slot];
+    if (known == null
+        || !known.name.equals(name)
+        || !known.owner.equals(owner)
+        || !known.descriptor.equals(descriptor)) {
+      known = new Numbered(owner, name, descriptor, computeNumber(owner, name, descriptor));
+      recent[slot] = known;
+    }
+    return known.number;
+  }
+
+  private int computeNumber(String owner, String name, String descriptor) {
     String parameters = descriptor.substring(1, descriptor.lastIndexOf(')'));
     int number = StateTable.number(name, parameters);
     if (descriptor.startsWith("(I") && indexed.contains(name)) {

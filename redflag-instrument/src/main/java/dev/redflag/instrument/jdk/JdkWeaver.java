@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 
@@ -145,12 +146,14 @@ public final class JdkWeaver {
     }
     ClassReader reader = new ClassReader(bytes);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-    CoveredParking parking = new CoveredParking(writer);
+
     boolean covered =
         internalName.startsWith("java/util/concurrent/")
             && JdkWaits.covers(internalName.replace('/', '.'));
-    RuleClassVisitor visitor =
-        new RuleClassVisitor(covered ? parking : writer, rules, internalName, relocating);
+    CoveredParking parking =
+        new CoveredParking(
+            writer, covered ? new CoveredParking.Search().callers(reader, bytes) : Set.of());
+    RuleClassVisitor visitor = new RuleClassVisitor(parking, rules, internalName, relocating);
     reader.accept(visitor, 0);
     return visitor.isWoven() || parking.isWoven() ? writer.toByteArray() : null;
   }

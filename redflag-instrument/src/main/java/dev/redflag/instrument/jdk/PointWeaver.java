@@ -76,6 +76,9 @@ final class PointWeaver extends MethodVisitor {
   /** The rules at a call: several where they are about several of its arguments. */
   private List<ClassRules.PointRule> calls(
       Point.Kind kind, String owner, String name, String descriptor) {
+    if (points.isEmpty()) {
+      return points;
+    }
     List<ClassRules.PointRule> found = new ArrayList<>();
     for (ClassRules.PointRule p : points) {
       if (p.point().kind() == kind

@@ -46,42 +46,29 @@ final class QuietWeaver {
   /** Weaves a class; null where it makes no such calls. */
   static byte[] weave(QuietClasses quiet, String internalName, byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
-    Search search = new Search(quiet, internalName);
-    reader.accept(search, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-    if (search.methods.isEmpty()) {
+    Set<String> callers = new Search(quiet, internalName).callers(reader, bytes);
+    if (callers.isEmpty()) {
       return null;
     }
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     reader.accept(
-        new QuietClassVisitor(writer, quiet, internalName, search.methods),
-        ClassReader.EXPAND_FRAMES);
+        new QuietClassVisitor(writer, quiet, internalName, callers), ClassReader.EXPAND_FRAMES);
     return writer.toByteArray();
   }
 
   /** Finds the methods with such calls: the others are copied as they are. */
-  private static final class Search extends ClassVisitor {
+  private static final class Search extends CallSearch {
     private final QuietClasses quiet;
     private final String className;
-    private final Set<String> methods = new HashSet<>();
 
     Search(QuietClasses quiet, String className) {
-      super(Opcodes.ASM9);
       this.quiet = quiet;
       this.className = className;
     }
 
     @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] exceptions) {
-      return new MethodVisitor(Opcodes.ASM9) {
-        @Override
-        public void visitMethodInsn(
-            int opcode, String owner, String called, String type, boolean isInterface) {
-          if (!called.equals("<init>") && quiet.mutes(className, owner)) {
-            methods.add(name + descriptor);
-          }
-        }
-      };
+    boolean matches(String owner, String name) {
+      return !name.equals("<init>") && quiet.mutes(className, owner);
     }
   }
 

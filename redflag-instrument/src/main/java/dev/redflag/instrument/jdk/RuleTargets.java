@@ -8,11 +8,14 @@ import dev.redflag.happensbefore.Verb;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.Spelling;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -53,20 +56,27 @@ public final class RuleTargets {
    * @param classFile null if the class does not exist
    */
   public static List<Missing> missing(List<Row> rows, byte @Nullable [] classFile) {
+    return missing(rows, classFile, true);
+  }
+
+  /**
+   * Checks the rules of one class.
+   *
+   * @param classFile null if the class does not exist
+   * @param suggests whether to search for a method that a misspelt rule may have meant
+   */
+  public static List<Missing> missing(
+      List<Row> rows, byte @Nullable [] classFile, boolean suggests) {
     if (classFile == null) {
       Row first = rows.get(0);
       return List.of(new Missing(first, null, "there is no class " + first.className()));
     }
-    int skipped = ClassReader.SKIP_CODE;
-    for (Row row : rows) {
-      skipped = row.point() == null ? skipped : ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES;
-    }
-    ClassNode node = new ClassNode();
-    new ClassReader(classFile).accept(node, skipped);
+    ClassNode node = new Declarations(rows);
+    new ClassReader(classFile).accept(node, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     List<Missing> missing = new ArrayList<>();
     for (Row row : rows) {
       for (MethodPattern method : row.methods()) {
-        String cause = row.has(Verb.CALLBACK) ? null : cause(row, method, node.methods);
+        String cause = row.has(Verb.CALLBACK) ? null : cause(row, method, node.methods, suggests);
         if (cause != null) {
           missing.add(new Missing(row, method, cause));
         }
@@ -75,7 +85,33 @@ public final class RuleTargets {
     return missing;
   }
 
-  private static @Nullable String cause(Row row, MethodPattern pattern, List<MethodNode> methods) {
+  /** Reads the code only of those methods in which a rule names a point. */
+  private static final class Declarations extends ClassNode {
+    private final Set<String> withPoints = new HashSet<>();
+    private boolean readsAll;
+
+    Declarations(List<Row> rows) {
+      super(Opcodes.ASM9);
+      for (Row row : rows) {
+        if (row.point() != null) {
+          for (MethodPattern method : row.methods()) {
+            withPoints.add(method.name());
+            readsAll |= method.isRest();
+          }
+        }
+      }
+    }
+
+    @Override
+    public @Nullable MethodVisitor visitMethod(
+        int access, String name, String descriptor, String signature, String[] exceptions) {
+      MethodVisitor method = super.visitMethod(access, name, descriptor, signature, exceptions);
+      return readsAll || withPoints.contains(name) ? method : null;
+    }
+  }
+
+  private static @Nullable String cause(
+      Row row, MethodPattern pattern, List<MethodNode> methods, boolean suggests) {
     if (pattern.isRest() && row.point() == null) {
       return null;
     }
@@ -101,7 +137,7 @@ public final class RuleTargets {
     }
     String shown = Excerpt.of(pattern.toString());
     if (!declared) {
-      return row.className() + " has no method " + shown + hint(pattern, methods);
+      return row.className() + " has no method " + shown + (suggests ? hint(pattern, methods) : "");
     }
     return row.className()
         + "."

@@ -1,11 +1,11 @@
 package dev.redflag.agent.mode.full;
 
+import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,15 +83,18 @@ final class CompilerDirectives {
   /** The JVM reads directives from a file alone. */
   private static String add() throws IOException, ReflectiveOperationException {
     // Not by createTempFile, which would set up the program's providers of security.
-    Path file = Path.of(System.getProperty("java.io.tmpdir"), "redflag-" + System.nanoTime());
-    var out = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW);
+    // Not by Files either, whose channels take long to load.
+    File file = new File(System.getProperty("java.io.tmpdir"), "redflag-" + System.nanoTime());
+    if (!file.createNewFile()) {
+      throw new IOException(file + " exists already");
+    }
     try {
-      try (out) {
-        out.write(DIRECTIVES);
+      try (FileOutputStream out = new FileOutputStream(file)) {
+        out.write(DIRECTIVES.getBytes(StandardCharsets.UTF_8));
       }
       return execute("Compiler.directives_add \"" + file + "\"");
     } finally {
-      Files.deleteIfExists(file);
+      file.delete();
     }
   }
 

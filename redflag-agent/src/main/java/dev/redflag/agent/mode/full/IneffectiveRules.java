@@ -116,7 +116,7 @@ final class IneffectiveRules implements Runnable {
       if (in != null && !isLoaded && !isCustom) {
         return List.of(); // The methods of a class that never loaded did not affect this run.
       }
-      return RuleTargets.missing(rows, in == null ? null : in.readAllBytes());
+      return RuleTargets.missing(rows, in == null ? null : in.readAllBytes(), isCustom);
     } catch (IOException | IllegalArgumentException e) {
       return List.of(); // The coverage lists a class that cannot be read.
     }
