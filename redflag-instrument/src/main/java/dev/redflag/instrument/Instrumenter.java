@@ -5,6 +5,7 @@ import dev.redflag.instrument.cache.WovenClass;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.Members;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.classfile.SkippedAccesses;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
@@ -167,7 +168,7 @@ public final class Instrumenter {
     String className = host.getName();
     Scope.Verdict verdict = scope.of(className);
     ClassRecord record = ClassRecords.classRecord(className, host.getClassLoader());
-    ClassReader reader = new ClassReader(bytes);
+    RecordedMethod.Reader reader = new RecordedMethod.Reader(bytes);
     if (verdict == Scope.Verdict.UNTOUCHED || record == null || !isReference(reader, className)) {
       return null;
     }
@@ -208,7 +209,7 @@ public final class Instrumenter {
 
   private byte[] weave(
       ClassLoader loader, Class<?> redefined, boolean addMembers, byte[] bytes, boolean checked) {
-    ClassReader reader;
+    RecordedMethod.Reader reader;
     ClassShape shape;
     try {
       reader = reader(bytes);
@@ -227,13 +228,13 @@ public final class Instrumenter {
     boolean checks = selected == null ? checked : !selected.isEmpty();
     ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks);
     boolean members = redefined == null ? addMembers : hasMembers(redefined, record);
-    String key = null;
+    ClassCache.Lookup lookup = null;
     if (cache != null && selected == null) {
       ClassContext context = new ClassContext(shape, loader, record);
-      key = cache.key(context.internalName(), bytes, settings(context, checks, members));
-      WovenClass cached = cache.find(key, context, tables.arrays());
-      if (cached != null) {
-        return link(cached, record);
+      String key = cache.key(context.internalName(), bytes, settings(context, checks, members));
+      lookup = cache.find(key, context, tables.arrays());
+      if (lookup.woven() != null) {
+        return link(lookup.woven(), record);
       }
     }
     List<Integer> hiddenUses = new ArrayList<>();
@@ -241,18 +242,18 @@ public final class Instrumenter {
         new ClassPlan(reader, shape, loader, record, checks, loggingScope(hiddenUses), pruning);
     WovenClass woven =
         weave(bytes, selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
-    if (key != null) {
-      cache.store(key, plan.context(), woven);
+    if (lookup != null) {
+      cache.store(lookup, plan.context(), woven);
     }
     return link(woven, record);
   }
 
-  private static ClassReader reader(byte[] bytes) {
+  private static RecordedMethod.Reader reader(byte[] bytes) {
     int version = (bytes[6] & 0xff) << 8 | bytes[7] & 0xff;
     if (version > NEWEST_VERSION) {
       throw new IllegalArgumentException("version " + version + " is newer than " + NEWEST_VERSION);
     }
-    return new ClassReader(bytes);
+    return new RecordedMethod.Reader(bytes);
   }
 
   private static ClassPlan.Accesses among(Set<AccessSite> selected) {

@@ -53,20 +53,29 @@ public final class ClassCache {
     return misses.get();
   }
 
-  /** Returns the instrumented form of an application class, if it is cached. */
-  public @Nullable WovenClass find(String key, ClassContext context, ArrayMethods arrays) {
-    for (int variant = 0; variant < VARIANTS; variant++) {
+  /**
+   * The result of a search for an application class.
+   *
+   * @param woven null on a miss
+   * @param variant the variant that was found, or the one to write after a miss
+   */
+  public record Lookup(String key, int variant, @Nullable WovenClass woven) {}
+
+  /** Searches for the instrumented form of an application class. */
+  public Lookup find(String key, ClassContext context, ArrayMethods arrays) {
+    int variant = 0;
+    for (; variant < VARIANTS; variant++) {
       EntryReader in = open(key, variant);
       if (in == null) {
         break;
       }
       if (Dependencies.areUnchanged(in, context)) {
         hits.incrementAndGet();
-        return read(in, context, arrays);
+        return new Lookup(key, variant, read(in, context, arrays));
       }
     }
     misses.incrementAndGet();
-    return null;
+    return new Lookup(key, Math.min(variant, VARIANTS - 1), null);
   }
 
   private static WovenClass read(EntryReader in, ClassContext context, ArrayMethods arrays) {
@@ -83,9 +92,9 @@ public final class ClassCache {
         RelocatableFormat.read(in, context, arrays), unchecked, lightened, hiddenUses);
   }
 
-  /** Stores an application class. It must not be linked yet. */
-  public void store(String key, ClassContext context, WovenClass woven) {
-    EntryWriter out = new EntryWriter().string(key);
+  /** Stores an application class after a miss. It must not be linked yet. */
+  public void store(Lookup miss, ClassContext context, WovenClass woven) {
+    EntryWriter out = new EntryWriter().string(miss.key());
     Dependencies.write(out, context);
     out.string(woven.unchecked()).number(woven.lightened().size());
     for (Coverage.Lightened method : woven.lightened()) {
@@ -96,11 +105,7 @@ public final class ClassCache {
       out.number(rule);
     }
     RelocatableFormat.write(out, woven.code());
-    int variant = 0;
-    while (variant < VARIANTS - 1 && open(key, variant) != null) {
-      variant++;
-    }
-    files.write(fileName(key, variant), out.toByteArray());
+    files.write(fileName(miss.key(), miss.variant()), out.toByteArray());
   }
 
   /** Returns the instrumented form of a JDK class that has rules, if it is cached. */

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.cache;
 
+import dev.redflag.instrument.link.SharedStrings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +40,7 @@ final class EntryReader {
     return Objects.requireNonNull(nullableString());
   }
 
-  /** Returns an interned string, because the sites of many classes share their names. */
+  /** Returns a shared string, because the sites of many classes share their names. */
   @Nullable String nullableString() {
     int code = number();
     if (code != EntryWriter.NEW_STRING) {
@@ -51,7 +52,7 @@ final class EntryReader {
     for (int i = 0; i < chars.length; i++) {
       chars[i] = (char) longNumber();
     }
-    String text = new String(chars).intern();
+    String text = SharedStrings.of(new String(chars));
     strings.add(text);
     return text;
   }

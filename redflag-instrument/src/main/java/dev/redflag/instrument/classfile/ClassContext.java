@@ -20,7 +20,7 @@ public final class ClassContext {
   private final ClassRecord record;
 
   /** The key is the name, followed by the descriptor if an earlier field has the same name. */
-  private final Map<String, FieldRecord> ownFields = new HashMap<>();
+  private @Nullable Map<String, FieldRecord> ownFields;
 
   private final Map<String, @Nullable ClassRecord> otherClasses = new HashMap<>();
 
@@ -29,6 +29,13 @@ public final class ClassContext {
     this.shape = shape;
     this.loader = loader;
     this.record = record;
+  }
+
+  private Map<String, FieldRecord> ownFields() {
+    if (ownFields != null) {
+      return ownFields;
+    }
+    ownFields = new HashMap<>();
     for (ClassShape.Field declared : shape.fields) {
       FieldRecord field = record.field(declared.name(), declared.descriptor());
       if (field != null && field.access() == declared.access()) {
@@ -37,6 +44,7 @@ public final class ClassContext {
             overloaded ? declared.name() + ';' + declared.descriptor() : declared.name(), field);
       }
     }
+    return ownFields;
   }
 
   public String internalName() {
@@ -88,10 +96,12 @@ public final class ClassContext {
    * certain that the JVM resolves the name to that class.
    */
   public @Nullable ClassRecord recordOfOther(String owner) {
-    if (!otherClasses.containsKey(owner)) {
-      otherClasses.put(owner, ClassRecords.classRecord(owner.replace('/', '.'), loader));
+    ClassRecord known = otherClasses.get(owner);
+    if (known == null && !otherClasses.containsKey(owner)) {
+      known = ClassRecords.classRecord(owner.replace('/', '.'), loader);
+      otherClasses.put(owner, known);
     }
-    return otherClasses.get(owner);
+    return known;
   }
 
   /** Returns the names that were passed to {@link #recordOfOther} so far. */
@@ -102,10 +112,10 @@ public final class ClassContext {
   /** Returns the field that an instruction names, if its owner is known to declare it. */
   public @Nullable FieldRecord declared(String owner, String name, String descriptor) {
     if (isOwn(owner)) {
-      FieldRecord first = ownFields.get(name);
+      FieldRecord first = ownFields().get(name);
       return first == null || first.descriptor().equals(descriptor)
           ? first
-          : ownFields.get(name + ';' + descriptor);
+          : ownFields().get(name + ';' + descriptor);
     }
     ClassRecord declaring = recordOfOther(owner);
     return declaring == null ? null : declaring.field(name, descriptor);

@@ -82,11 +82,15 @@ final class ComparedFields {
         },
         ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     ComparedFields fields = new ComparedFields(shape);
-    if (methods.size() != 2
-        || !methods.stream().allMatch(fields::compares)
-        || (shape.access & Opcodes.ACC_FINAL) == 0
-            && !methods.stream().allMatch(m -> (m.access & Opcodes.ACC_FINAL) != 0)
-            && !methods.stream().anyMatch(fields::comparesClasses)) {
+    if (methods.size() != 2) {
+      return null;
+    }
+    MethodNode first = methods.get(0);
+    MethodNode second = methods.get(1);
+    boolean isFinal = ((shape.access | (first.access & second.access)) & Opcodes.ACC_FINAL) != 0;
+    if (!fields.compares(first)
+        || !fields.compares(second)
+        || !(isFinal || fields.comparesClasses(first) || fields.comparesClasses(second))) {
       return null;
     }
     return fields.found.toArray(new String[0]);

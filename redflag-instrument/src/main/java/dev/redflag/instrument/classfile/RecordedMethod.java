@@ -26,7 +26,7 @@ public class RecordedMethod extends MethodNode {
   private int[] indices = new int[64];
   private boolean subroutines;
 
-  protected RecordedMethod(
+  public RecordedMethod(
       Reader reader,
       int access,
       String name,

@@ -64,10 +64,15 @@ public record MethodPlan(
 
   public MethodPlan {
     shapes = Collections.unmodifiableMap(shapes);
-    nonEscaping = Set.copyOf(nonEscaping);
-    iteratorSteps = Map.copyOf(iteratorSteps);
-    redundant = Set.copyOf(redundant);
-    firstWrites = Set.copyOf(firstWrites);
-    allocations = Set.copyOf(allocations);
+    nonEscaping = view(nonEscaping);
+    iteratorSteps = iteratorSteps.isEmpty() ? Map.of() : Collections.unmodifiableMap(iteratorSteps);
+    redundant = view(redundant);
+    firstWrites = view(firstWrites);
+    allocations = view(allocations);
+  }
+
+  /** The analyses hand their sets over, so copies are not needed. */
+  private static Set<AbstractInsnNode> view(Set<AbstractInsnNode> set) {
+    return set.isEmpty() ? Set.of() : Collections.unmodifiableSet(set);
   }
 }

@@ -28,6 +28,7 @@ final class QuietMethods {
         || facts.isConstructor()
         || facts.isSynchronized()
         || code.length > MAX_INSTRUCTIONS
+        || !mayBeOne(code)
         || !brief.hasPlainHandlers(facts.method)) {
       return false;
     }
@@ -49,5 +50,18 @@ final class QuietMethods {
       }
     }
     return true;
+  }
+
+  /** A glance: whether the method makes calls, and has nothing that is never quiet. */
+  private static boolean mayBeOne(AbstractInsnNode[] code) {
+    boolean calls = false;
+    for (AbstractInsnNode insn : code) {
+      int opcode = insn.getOpcode();
+      if (opcode >= Opcodes.INVOKEINTERFACE && opcode <= Opcodes.NEW) {
+        return false;
+      }
+      calls |= opcode >= Opcodes.INVOKEVIRTUAL && opcode <= Opcodes.INVOKESTATIC;
+    }
+    return calls;
   }
 }

@@ -11,6 +11,7 @@ import dev.redflag.instrument.optimize.MethodPlan;
 import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.ClassPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
@@ -20,6 +21,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.CodeSizeEvaluator;
 import org.objectweb.asm.commons.JSRInlinerAdapter;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -37,6 +39,9 @@ public final class ClassWeaver extends ClassVisitor {
    * Bytes for each instruction, label or line of a method that is woven: more than any program has.
    */
   private static final int BYTES_A_WOVEN_INSTRUCTION = 32;
+
+  /** The longest instruction other than a switch is a conditional jump that had to be widened. */
+  private static final int MAX_INSTRUCTION_SIZE = 8;
 
   private final RecordedMethod.Reader reader;
   private final ClassPlan plan;
@@ -129,7 +134,7 @@ public final class ClassWeaver extends ClassVisitor {
       CallTables tables,
       List<Coverage.Lightened> lightened,
       int flags) {
-    RecordedMethod.Reader reader = new RecordedMethod.Reader(bytes);
+    RecordedMethod.Reader reader = plan.reader();
     plan.code(bytes);
     ClassWriter writer = new FrameKeepingWriter(reader);
     ClassWeaver weaver =
@@ -186,23 +191,26 @@ public final class ClassWeaver extends ClassVisitor {
   }
 
   private void finish(RecordedMethod method, MethodVisitor to) {
-    MethodNode node = method;
-    int[] indices = method.indices();
-    if (method.hasSubroutines()) {
-      JSRInlinerAdapter inlined =
-          new JSRInlinerAdapter(
-              null,
-              method.access,
-              method.name,
-              method.desc,
-              method.signature,
-              method.exceptions.toArray(new String[0]));
-      method.accept(inlined);
-      node = inlined;
-      indices = null;
-    }
+    MethodNode node = withoutSubroutines(method);
+    int[] indices = method.hasSubroutines() ? null : method.indices();
     boolean compresses = expanded && plan.context().version() >= Opcodes.V1_6;
     sized(node, indices).accept(output.apply(compresses ? new FrameCompressor(to) : to));
+  }
+
+  private static MethodNode withoutSubroutines(RecordedMethod method) {
+    if (!method.hasSubroutines()) {
+      return method;
+    }
+    JSRInlinerAdapter inlined =
+        new JSRInlinerAdapter(
+            null,
+            method.access,
+            method.name,
+            method.desc,
+            method.signature,
+            method.exceptions.toArray(new String[0]));
+    method.accept(inlined);
+    return inlined;
   }
 
   /** Weaves a method as much as its size allows. */
@@ -212,27 +220,26 @@ public final class ClassWeaver extends ClassVisitor {
       weave(method, indices, checked, plan.isReference() || plan.isSelective());
       return method;
     }
-    int size = sizeOf(method);
-    boolean compiled = size <= COMPILED_SIZE && !method.name.equals("<clinit>"); // that runs once
+    boolean compiled = fits(method, COMPILED_SIZE) && !method.name.equals("<clinit>"); // runs once
     int limit = compiled ? COMPILED_SIZE : MAX_SIZE;
-    MethodNode plain = copy(method);
     weave(method, indices, checked, plan.isSelective());
-    if (sizeOf(method) <= limit) {
+    if (fits(method, limit)) {
       return method;
     }
+    MethodNode plain = readAgain(method);
     if (checked) {
       MethodNode compact = copy(plain);
       weave(compact, indices, true, true);
-      if (sizeOf(compact) <= limit) {
+      if (fits(compact, limit)) {
         return compact;
       }
       MethodNode light = copy(plain);
       weave(light, indices, false, true);
-      if (sizeOf(light) <= MAX_SIZE) {
+      if (fits(light, MAX_SIZE)) {
         lightened(method, "with checks of its accesses the method would be too large");
         return light;
       }
-    } else if (sizeOf(method) <= MAX_SIZE) {
+    } else if (fits(method, MAX_SIZE)) {
       return method;
     }
     lightened(method, "with hooks at its synchronization the method would be too large");
@@ -254,6 +261,25 @@ public final class ClassWeaver extends ClassVisitor {
     wantsFrames |= body.needsExpandedFrames();
   }
 
+  /** Returns a method without its hooks. That is so rarely needed that no copy is kept for it. */
+  private MethodNode readAgain(MethodNode woven) {
+    List<RecordedMethod> found = new ArrayList<>();
+    reader.accept(
+        new ClassVisitor(Opcodes.ASM9) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            if (!name.equals(woven.name) || !descriptor.equals(woven.desc)) {
+              return null;
+            }
+            found.add(new RecordedMethod(reader, access, name, descriptor, signature, exceptions));
+            return found.get(found.size() - 1);
+          }
+        },
+        expanded ? ClassReader.EXPAND_FRAMES : 0);
+    return withoutSubroutines(found.get(0));
+  }
+
   private static MethodNode copy(MethodNode method) {
     MethodNode copy =
         new MethodNode(
@@ -265,6 +291,20 @@ public final class ClassWeaver extends ClassVisitor {
             method.exceptions.toArray(new String[0]));
     method.accept(copy);
     return copy;
+  }
+
+  private static boolean fits(MethodNode method, int limit) {
+    int bound = 0;
+    for (AbstractInsnNode insn = method.instructions.getFirst();
+        insn != null;
+        insn = insn.getNext()) {
+      int opcode = insn.getOpcode();
+      if (opcode == Opcodes.TABLESWITCH || opcode == Opcodes.LOOKUPSWITCH) {
+        return sizeOf(method) <= limit;
+      }
+      bound += opcode < 0 ? 0 : MAX_INSTRUCTION_SIZE;
+    }
+    return bound <= limit || sizeOf(method) <= limit;
   }
 
   private static int sizeOf(MethodNode method) {

@@ -2,7 +2,6 @@ package dev.redflag.instrument.weave;
 
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.weave.calls.CallDispatcher;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
@@ -44,10 +43,10 @@ final class MethodWeaver {
       AbstractInsnNode insn = original[i];
       if (insn instanceof LineNumberNode number) {
         body.moveToLine(number.line);
-      } else if (Instructions.isReal(insn)) {
+      } else if (mayHaveHook(insn.getOpcode())) {
         body.moveTo(insn, indices == null ? -1 : indices[i]);
         weaveInstruction(insn);
-        if (body.plan.allocations().contains(insn)) {
+        if (insn.getOpcode() >= Opcodes.INVOKEVIRTUAL && body.plan.allocations().contains(insn)) {
           Emitter.after(body.code, insn).op(Opcodes.DUP).call(Hooks.ALLOCATED); // object
         }
       }
@@ -70,6 +69,10 @@ final class MethodWeaver {
     MonitorWeaver.guardExits(body);
     stamps.guard();
     return body.code.size() != original.length;
+  }
+
+  private static boolean mayHaveHook(int opcode) {
+    return opcode >= Opcodes.RETURN || Elements.isAccess(opcode);
   }
 
   private boolean isFinalizer() {

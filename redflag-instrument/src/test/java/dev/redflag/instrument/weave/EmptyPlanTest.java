@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Pruning;
@@ -86,7 +87,8 @@ class EmptyPlanTest {
     ClassRecord record = ClassRecords.classRecord(name, loader);
     ClassShape shape = ClassShape.read(new ClassReader(original), new AnnotatedCode(List.of()));
     ClassPlan plan =
-        new ClassPlan(new ClassReader(original), shape, loader, record, true, scope, Pruning.ON);
+        new ClassPlan(
+            new RecordedMethod.Reader(original), shape, loader, record, true, scope, Pruning.ON);
     byte[] woven =
         ClassWeaver.weave(
             original,

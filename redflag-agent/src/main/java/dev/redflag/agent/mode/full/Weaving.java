@@ -23,6 +23,7 @@ import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Optimization;
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
 import dev.redflag.instrument.jdk.JdkArrays;
@@ -36,6 +37,7 @@ import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.thread.SingleThread;
 import dev.redflag.runtime.thread.YoungObjects;
 import java.lang.instrument.Instrumentation;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +63,14 @@ record Weaving(
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(RunContext context, Instrumentation instrumentation) {
-    OwnRules appliedRules = new OwnRules(StandardError::say);
+    Consumer<String> warnings = StandardError::say;
+    OwnRules appliedRules = new OwnRules(warnings);
     appliedRules.add(customRules);
     JdkStates states = new JdkStates(rules);
     CallTables tables = new CallTables(states, new JdkArrays(rules));
     IndirectCalls.table(new IndirectEffects(tables));
     String unwatched = String.join(":", suppressions.unwatchedMethods());
-    ClassCache cache = ClassCaches.open(options, unwatched, StandardError::say);
+    ClassCache cache = ClassCaches.open(options, unwatched, warnings);
     Scope scope =
         Scope.of(options.includes(), options.excludes())
             .withoutMethods(unwatched)
@@ -75,7 +78,11 @@ record Weaving(
     JvmEnd.beforeReport(
         new IneffectiveRules(rules, customRules, appliedRules, instrumentation, cache));
 
-    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, cache);
+    Pruning pruning =
+        scope.isNarrowed()
+            ? options.pruning().without(Optimization.YOUNG_OBJECTS)
+            : options.pruning();
+    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, pruning, cache);
     if (candidates != null) {
       instrumenter = instrumenter.selecting(candidates);
     }
@@ -87,15 +94,15 @@ record Weaving(
                 scope,
                 jdkWeaver,
                 context.coverage(),
-                StandardError::say,
-                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
+                warnings,
+                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, pruning, cache));
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
             jdkWeaver,
             libraries,
             appliedRules,
-            StandardError::say,
+            warnings,
             context.coverage(),
             options.classDump(),
             cache);
@@ -140,11 +147,13 @@ record Weaving(
   }
 
   private Instrumenter instrumenter(
-      Scope scope, Coverage coverage, CallTables tables, @Nullable ClassCache cache) {
+      Scope scope,
+      Coverage coverage,
+      CallTables tables,
+      Pruning pruning,
+      @Nullable ClassCache cache) {
     Instrumenter instrumenter =
-        new Instrumenter(scope, layout, coverage, tables, options.pruning())
-            .noting(annotated)
-            .caching(cache);
+        new Instrumenter(scope, layout, coverage, tables, pruning).noting(annotated).caching(cache);
     if (pair != null) {
       instrumenter = instrumenter.selecting(pair);
     }

@@ -45,7 +45,7 @@ public final class Body {
   // The current position.
   private int line;
   private int index;
-  private long shape;
+  private @Nullable AbstractInsnNode current;
   private boolean checked;
 
   /**
@@ -73,7 +73,7 @@ public final class Body {
   public void moveToEntry() {
     line = firstLine(facts.original);
     index = 0;
-    shape = 0;
+    current = null;
     checked = methodChecked;
   }
 
@@ -94,7 +94,7 @@ public final class Body {
   /** Moves to an instruction, whose original bytecode index is {@code index}, or -1 if unknown. */
   public void moveTo(AbstractInsnNode insn, int index) {
     this.index = index;
-    shape = plan.shapes().getOrDefault(insn, 0L);
+    current = insn;
     checked = methodChecked && classPlan.checks(method, index);
   }
 
@@ -120,12 +120,16 @@ public final class Body {
 
   /** Registers an array access at the current position, and returns its site. */
   public int elementSite(@Nullable String arrayType) {
-    return register(arrayType, null, null, false, shape);
+    return register(arrayType, null, null, false, shape());
   }
 
   /** Registers a field access at the current position, and returns its site. */
   public int fieldSite(String owner, String name, String descriptor, boolean isStatic) {
-    return register(owner, name, descriptor, isStatic, shape);
+    return register(owner, name, descriptor, isStatic, shape());
+  }
+
+  private long shape() {
+    return current == null ? 0 : plan.shapes().getOrDefault(current, 0L);
   }
 
   private int register(

@@ -2,16 +2,17 @@ package dev.redflag.instrument.weave.emit;
 
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.link.Placeholders;
 import dev.redflag.runtime.site.ClassRecord;
 import java.nio.charset.StandardCharsets;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.MethodNode;
 
 /** What is to be checked in the class that is being woven. */
 public final class ClassPlan {
+  private final RecordedMethod.Reader reader;
   private final ClassContext context;
   private final Placeholders placeholders;
   private final ClassSites sites;
@@ -39,7 +40,7 @@ public final class ClassPlan {
 
   /** A plan for a class, in which accesses are checked or not. */
   public ClassPlan(
-      ClassReader reader,
+      RecordedMethod.Reader reader,
       ClassShape shape,
       ClassLoader loader,
       ClassRecord record,
@@ -57,7 +58,7 @@ public final class ClassPlan {
    * @param reference where it stands
    */
   public static ClassPlan ofReference(
-      ClassReader reader,
+      RecordedMethod.Reader reader,
       ClassShape shape,
       ClassLoader loader,
       ClassRecord host,
@@ -68,7 +69,7 @@ public final class ClassPlan {
   }
 
   private ClassPlan(
-      ClassReader reader,
+      RecordedMethod.Reader reader,
       ClassShape shape,
       ClassLoader loader,
       ClassRecord record,
@@ -76,6 +77,7 @@ public final class ClassPlan {
       Scope scope,
       Pruning pruning,
       StackTraceElement reference) {
+    this.reader = reader;
     this.reference = reference;
     this.scope = scope;
     this.pruning = pruning;
@@ -83,6 +85,11 @@ public final class ClassPlan {
     this.context = new ClassContext(shape, loader, record);
     this.placeholders = new Placeholders(reader);
     this.sites = new ClassSites(record, placeholders, reference);
+  }
+
+  /** Returns the reader of the class, which keeps the strings that earlier passes have decoded. */
+  public RecordedMethod.Reader reader() {
+    return reader;
   }
 
   /** What is known about the class and about the classes that it names. */

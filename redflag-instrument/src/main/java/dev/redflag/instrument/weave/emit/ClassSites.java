@@ -1,6 +1,7 @@
 package dev.redflag.instrument.weave.emit;
 
 import dev.redflag.instrument.link.Placeholders;
+import dev.redflag.instrument.link.SharedStrings;
 import dev.redflag.instrument.link.Target;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.ClassRecord;
@@ -21,7 +22,7 @@ public final class ClassSites {
   private final @Nullable StackTraceElement reference;
 
   private final Map<String, String> binaryNames = new HashMap<>();
-  private final Map<String, String> interned = new HashMap<>();
+
   private @Nullable String sourceFile;
 
   ClassSites(ClassRecord record, Placeholders placeholders, @Nullable StackTraceElement reference) {
@@ -69,9 +70,7 @@ public final class ClassSites {
             reference != null ? Math.max(reference.getLineNumber(), -1) : line,
             reference != null ? -1 : index,
             record,
-            owner == null
-                ? null
-                : binaryNames.computeIfAbsent(owner, o -> o.replace('/', '.').intern()),
+            owner == null ? null : binaryName(owner),
             intern(name),
             intern(descriptor),
             isStatic,
@@ -81,7 +80,16 @@ public final class ClassSites {
   }
 
   /** Sites share their strings across classes, because they are many and outlive their code. */
-  private @Nullable String intern(@Nullable String text) {
-    return text == null ? null : interned.computeIfAbsent(text, String::intern);
+  private static @Nullable String intern(@Nullable String text) {
+    return text == null ? null : SharedStrings.of(text);
+  }
+
+  private String binaryName(String internalName) {
+    String name = binaryNames.get(internalName);
+    if (name == null) {
+      name = SharedStrings.of(internalName.replace('/', '.'));
+      binaryNames.put(internalName, name);
+    }
+    return name;
   }
 }
