@@ -183,7 +183,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <jar destfile="${project.build.directory}/redflag.jar" update="false" filesetmanifest="skip">
+                <!-- Uncompressed, because every JVM would inflate several hundred classes at its start. -->
+                <jar destfile="${project.build.directory}/redflag.jar" update="false" filesetmanifest="skip" compress="false">
                   <manifest>
                     <attribute name="Implementation-Title" value="Redflag"/>
                     <attribute name="Implementation-Version" value="${project.version}"/>
