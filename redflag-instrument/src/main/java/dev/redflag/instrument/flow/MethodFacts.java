@@ -115,4 +115,14 @@ public final class MethodFacts {
   public int indexOf(AbstractInsnNode node) {
     return method.instructions.indexOf(node);
   }
+
+  /** Whether the method has a backward jump. The first call must precede any change to it. */
+  public boolean hasLoop() {
+    for (boolean inLoop : inLoops()) {
+      if (inLoop) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

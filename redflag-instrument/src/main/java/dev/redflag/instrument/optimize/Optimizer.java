@@ -18,6 +18,9 @@ import org.objectweb.asm.tree.FrameNode;
  */
 @NullMarked
 public final class Optimizer implements MethodPlanner {
+  /** The most nodes of a method without a loop that is searched for redundant checks. */
+  private static final int MAX_WITHOUT_LOOP = 150;
+
   private final ClassContext context;
   private final Pruning pruning;
   private final boolean selective;
@@ -59,7 +62,7 @@ public final class Optimizer implements MethodPlanner {
 
     handled = union(handled, loops.deferredAccesses());
     Set<AbstractInsnNode> redundant =
-        pruning.has(Optimization.COVERED_ACCESSES) && !selective
+        pruning.has(Optimization.COVERED_ACCESSES) && !selective && mayBeHot(facts)
             ? CoveredAccesses.of(context, facts, synchronizationFree, handled)
             : Set.of();
 
@@ -104,6 +107,11 @@ public final class Optimizer implements MethodPlanner {
         cached,
         defersCallees,
         needsExpandedFrames);
+  }
+
+  /** Most hot code is in loops, or in short methods that the JIT compiler inlines into loops. */
+  private static boolean mayBeHot(MethodFacts facts) {
+    return facts.original.length <= MAX_WITHOUT_LOOP || facts.hasLoop();
   }
 
   private static boolean hasFrames(MethodFacts facts) {
