@@ -43,7 +43,8 @@ public final class LoadedClasses {
     for (int round = 0; round < ROUNDS; round++) {
       List<Class<?>> wanted = new ArrayList<>();
       for (Class<?> c : instrumentation.getAllLoadedClasses()) {
-        if (isWanted(c) && done.add(c)) {
+        boolean isNew = done.add(c);
+        if (isNew && isWanted(c)) {
           wanted.add(c);
         }
       }

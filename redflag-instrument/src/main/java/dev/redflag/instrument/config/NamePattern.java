@@ -11,12 +11,28 @@ import java.util.List;
 final class NamePattern {
   private final List<String> patterns;
 
+  /** For each pattern, a text that all its matches contain, which is quicker to look for. */
+  private final String[] literals;
+
   /** Which patterns {@link #selects} has seen a class for. Guarded by itself. */
   private final boolean[] matched;
 
   private NamePattern(List<String> patterns) {
     this.patterns = patterns;
     this.matched = new boolean[patterns.size()];
+    this.literals = new String[patterns.size()];
+    for (int i = 0; i < literals.length; i++) {
+      literals[i] = firstLiteral(patterns.get(i));
+    }
+  }
+
+  private static String firstLiteral(String pattern) {
+    int from = pattern.startsWith("*") ? 1 : 0;
+    int to = from;
+    while (to < pattern.length() && pattern.charAt(to) != '*' && pattern.charAt(to) != '?') {
+      to++;
+    }
+    return pattern.substring(from, to);
   }
 
   /** Parses patterns separated by colons; empty ones are dropped. */
@@ -61,7 +77,7 @@ final class NamePattern {
   /** Whether one of the patterns matches the whole name. */
   boolean matches(String name) {
     for (int i = 0; i < patterns.size(); i++) {
-      if (Glob.matches(patterns.get(i), name)) {
+      if (name.contains(literals[i]) && Glob.matches(patterns.get(i), name)) {
         return true;
       }
     }

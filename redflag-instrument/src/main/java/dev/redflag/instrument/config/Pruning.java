@@ -1,5 +1,6 @@
 package dev.redflag.instrument.config;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -16,7 +17,9 @@ public record Pruning(Set<Optimization> optimizations) {
   public static final Pruning OFF = new Pruning(Set.of());
 
   public Pruning {
-    optimizations = Set.copyOf(optimizations);
+    Set<Optimization> copy = EnumSet.noneOf(Optimization.class);
+    copy.addAll(optimizations);
+    optimizations = Collections.unmodifiableSet(copy);
   }
 
   /** Whether an optimization is on. */

@@ -141,7 +141,7 @@ public final class Instructions {
    */
   public static boolean losesThis(MethodNode method) {
     InsnList code = method.instructions;
-    int localCount = Type.getArgumentTypes(method.desc).length + 1; // in the current frame
+    int localCount = Type.getArgumentCount(method.desc) + 1; // in the current frame
     for (AbstractInsnNode insn = code.getFirst(); insn != null; insn = insn.getNext()) {
       if (insn instanceof VarInsnNode store
           && store.var == 0

@@ -100,6 +100,7 @@ public final class StackFlow<V extends Value> {
   private void sweep(int from, boolean startsLive) throws AnalyzerException {
     firstChanged = code.length;
     boolean live = startsLive;
+    boolean hasHandlers = !method.tryCatchBlocks.isEmpty();
     boolean handlersAreStale = true;
     for (int i = from; i < code.length; i++) {
       if (joins[i]) {
@@ -114,14 +115,17 @@ public final class StackFlow<V extends Value> {
         handlersAreStale = true; // A label may start the range of a handler.
         continue;
       }
-      if (handlersAreStale && !method.tryCatchBlocks.isEmpty()) {
+      if (handlersAreStale && hasHandlers) {
         mergeIntoHandlers(i);
       }
-      handlersAreStale = mayChangeLocals(opcode);
+      handlersAreStale = false;
       if (opcode > Opcodes.ALOAD) {
         stacks[i] = new OperandStack<>(current);
       }
       current.execute(insn, interpreter);
+      if (hasHandlers && mayChangeLocals(opcode)) {
+        mergeIntoHandlers(i);
+      }
       if (opcode >= Opcodes.IFEQ) {
         mergeIntoTargets(insn, i);
         live = Instructions.fallsThrough(opcode);

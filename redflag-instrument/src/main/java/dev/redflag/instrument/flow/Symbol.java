@@ -104,6 +104,10 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
     @Override
     public void execute(AbstractInsnNode insn, Interpreter<Symbol> interpreter)
         throws AnalyzerException {
+      if (insn instanceof MethodInsnNode call) {
+        call(call);
+        return;
+      }
       super.execute(insn, interpreter);
       if (insn instanceof IincInsnNode increment) {
         shift(increment.var, increment.incr);
@@ -116,6 +120,17 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
           forget(store.var + 1);
         }
         setLocal(store.var, new Symbol(size, store.var, 0));
+      }
+    }
+
+    /** The result is unknown, so the arguments need not be collected as ASM would do. */
+    private void call(MethodInsnNode call) {
+      int receivers = call.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1;
+      for (int i = Type.getArgumentCount(call.desc) + receivers; i > 0; i--) {
+        pop();
+      }
+      if (!call.desc.endsWith(")V")) {
+        push(call.desc.endsWith(")J") || call.desc.endsWith(")D") ? WIDE : NARROW);
       }
     }
 

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.optimize;
 
 import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.FieldKind;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
@@ -126,7 +127,8 @@ final class QuietCode {
   }
 
   private boolean isArithmetic(MethodInsnNode call) {
-    return ARITHMETIC.contains(call.owner)
+    return ClassShape.isJdk(call.owner)
+        && ARITHMETIC.contains(call.owner)
         && isAtHand()
         && call.desc.indexOf('L') < 0
         && call.desc.indexOf('[') < 0;

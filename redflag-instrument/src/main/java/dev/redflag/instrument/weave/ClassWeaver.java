@@ -145,7 +145,7 @@ public final class ClassWeaver extends ClassVisitor {
       return WANTS_FRAMES;
     }
     if (members) {
-      weaver.woven |= !Members.names(plan.context().record()).isEmpty();
+      weaver.woven = weaver.woven || !Members.names(plan.context().record()).isEmpty();
       Members.declare(plan.context().record(), writer);
     }
     return weaver.woven ? writer.toByteArray() : null;
@@ -194,7 +194,9 @@ public final class ClassWeaver extends ClassVisitor {
     MethodNode node = withoutSubroutines(method);
     int[] indices = method.hasSubroutines() ? null : method.indices();
     boolean compresses = expanded && plan.context().version() >= Opcodes.V1_6;
-    sized(node, indices).accept(output.apply(compresses ? new FrameCompressor(to) : to));
+    MethodVisitor next =
+        compresses ? new FrameCompressor(to, plan.context().internalName(), node) : to;
+    sized(node, indices).accept(output.apply(next));
   }
 
   private static MethodNode withoutSubroutines(RecordedMethod method) {

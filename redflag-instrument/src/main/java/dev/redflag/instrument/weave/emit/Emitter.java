@@ -19,6 +19,17 @@ import org.objectweb.asm.tree.VarInsnNode;
  * that is there. Its callers show the operand stack beside each line, top to the right.
  */
 public final class Emitter {
+  /**
+   * The descriptor of each hook's twin, by ordinal. ASM hashes each new string that it is given.
+   */
+  private static final String[] TWINS = new String[Hooks.values().length];
+
+  static {
+    for (Hooks hook : Hooks.values()) {
+      TWINS[hook.ordinal()] = hook.descriptorWithThread();
+    }
+  }
+
   private final InsnList code;
 
   /** The next instruction goes right before this one, if it is not null. */
@@ -132,7 +143,7 @@ public final class Emitter {
    * is one.
    */
   public Emitter call(Body body, Hooks hook) {
-    String twin = body.locals.thread() < 0 ? null : hook.descriptorWithThread();
+    String twin = body.locals.thread() < 0 ? null : TWINS[hook.ordinal()];
     return twin == null
         ? call(hook)
         : local(Opcodes.ALOAD, body.locals.thread())
