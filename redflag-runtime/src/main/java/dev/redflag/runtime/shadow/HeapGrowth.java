@@ -1,5 +1,6 @@
 package dev.redflag.runtime.shadow;
 
+import dev.redflag.runtime.memory.Memory;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -9,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * are promoted before that, and the collector prefers growing the heap to collecting the old
  * generation. Once the heap has outgrown its allowance, a full collection gives that memory back.
  * Each one sets a new allowance from what is still alive, so a program that needs a large heap gets
- * it. Only one thread calls this class.
+ * it.
  */
 @NullMarked
 public final class HeapGrowth {
@@ -21,6 +22,11 @@ public final class HeapGrowth {
   /** Full collections may take one part in this many of the elapsed time. */
   private static final int TIME_SHARE = 20;
 
+  /** The same share for a heap of at least twice its allowance. */
+  private static final int URGENT_TIME_SHARE = 4;
+
+  private static final long CHECKING = Memory.offset(HeapGrowth.class, "checking");
+
   /** The heap of the JVM. */
   public interface Heap extends ShadowRoom.Heap {
     /** Returns the number of bytes that the heap has obtained from the operating system. */
@@ -30,35 +36,53 @@ public final class HeapGrowth {
   private final Heap heap;
   private long allowance;
   private long shadowsAtCollection;
-  private long earliestNanos;
+  private long lastEndNanos;
+  private long lastDurationNanos;
+
+  /** A lock for the fields above that nobody waits for. */
+  @SuppressWarnings("unused") // through CHECKING
+  private volatile int checking;
 
   /** Starts watching a heap, which may always keep its initial size. */
   public HeapGrowth(Heap heap) {
     this.heap = heap;
     this.allowance = Math.max(MIN_ALLOWANCE, heap.committed() + heap.committed() / 4);
-    this.earliestNanos = heap.nanos();
+    this.lastEndNanos = heap.nanos();
   }
 
   /**
-   * Collects the heap if shadows have inflated it. Called after each collection.
+   * Collects the heap if shadows have inflated it. Does nothing while another thread checks.
    *
    * @param shadowsCreated the bytes of all table entries that were ever created
    */
   public void check(long shadowsCreated) {
+    if (Memory.U.compareAndSetInt(this, CHECKING, 0, 1)) {
+      try {
+        checkAlone(shadowsCreated);
+      } finally {
+        checking = 0;
+      }
+    }
+  }
+
+  private void checkAlone(long shadowsCreated) {
     long start = heap.nanos();
+    int share = heap.committed() / 2 >= allowance ? URGENT_TIME_SHARE : TIME_SHARE;
+    boolean isDue = start - lastEndNanos >= (share - 1) * lastDurationNanos;
     boolean causedByShadows = shadowsCreated - shadowsAtCollection >= heap.committed() / 16;
-    if (heap.committed() <= allowance || !causedByShadows || start - earliestNanos < 0) {
+    if (heap.committed() <= allowance || !causedByShadows || !isDue) {
       return;
     }
     if (!heap.collect()) {
       allowance = Long.MAX_VALUE; // Explicit collections are disabled.
       return;
     }
-    Sweeper.sweep();
-    heap.collect(); // The first collection found the dead objects, and this one frees their
-    // shadows.
-    long end = heap.nanos();
-    earliestNanos = end + (TIME_SHARE - 1) * (end - start);
+    // The first collection found the dead objects, and the second one frees their shadows.
+    ShadowTable.sweepAll();
+    ShadowRoom.sweepOrdering();
+    heap.collect();
+    lastEndNanos = heap.nanos();
+    lastDurationNanos = lastEndNanos - start;
     shadowsAtCollection = shadowsCreated;
     allowance = Math.max(MIN_ALLOWANCE, Math.max(HEADROOM * heap.used(), heap.committed()));
   }

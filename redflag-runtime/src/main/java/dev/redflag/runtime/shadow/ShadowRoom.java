@@ -30,6 +30,9 @@ public final class ShadowRoom {
   /** The part of the heap that shadows may grow by until it is looked at. */
   private static final int GROWTH = 64;
 
+  /** The bytes that shadows may grow by until a large heap is looked at. */
+  private static final long MAX_GROWTH = 4 << 20;
+
   /** How often a collection of all may take its time again: once in so many times that time. */
   private static final int REST = 20;
 
@@ -98,13 +101,16 @@ public final class ShadowRoom {
 
     /** A clock. */
     long nanos();
+
+    /** Called when shadows have grown by several megabytes, by a thread of the program. */
+    default void shadowsGrew() {}
   }
 
   /** From now on a heap is looked at where shadows grow. */
   public static void watch(Heap heap) {
     grown = 0;
     watched = heap;
-    lookAt = heap.max() / GROWTH;
+    lookAt = Math.min(heap.max() / GROWTH, MAX_GROWTH);
   }
 
   /** A table of what orders threads: its entries cannot be given up without an order being lost. */
@@ -140,6 +146,7 @@ public final class ShadowRoom {
       if (!blind && heap.used() >= part(heap, FULL)) {
         look(heap);
       }
+      heap.shadowsGrew();
     }
   }
 
@@ -240,7 +247,7 @@ public final class ShadowRoom {
   /**
    * Drops the entries of collected objects in the tables that order; the weight of what is left.
    */
-  private static long sweepOrdering() {
+  static long sweepOrdering() {
     long weight = 0;
     for (IdentityTable<?> table : ordering) {
       table.sweep();

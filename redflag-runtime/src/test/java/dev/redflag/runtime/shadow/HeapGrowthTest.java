@@ -82,9 +82,17 @@ class HeapGrowthTest {
   @Test
   void collectionsTakeAtMostFivePercentOfTheTime() {
     for (int i = 0; i < 1900; i++) {
-      grow(1000, 500, 1);
+      grow(400, 500, 1);
     }
     assertThat(heap.collections).isBetween(90, (int) heap.now / 20 + 2);
+  }
+
+  @Test
+  void aHeapOfTwiceItsAllowanceIsCollectedInAQuarterOfTheTime() {
+    for (int i = 0; i < 300; i++) {
+      grow(1000, 500, 1);
+    }
+    assertThat(heap.collections).isBetween(90, (int) heap.now / 4 + 2);
   }
 
   @Test

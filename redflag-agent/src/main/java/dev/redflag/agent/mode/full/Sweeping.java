@@ -55,6 +55,15 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
     enter();
   }
 
+  /**
+   * A collector that promotes the registered object stops notifying the cleaner, just when the heap
+   * grows fastest. The program's threads therefore check too.
+   */
+  @Override
+  public void shadowsGrew() {
+    growth.check(ShadowRoom.created());
+  }
+
   @Override
   public long committed() {
     return Runtime.getRuntime().totalMemory();
