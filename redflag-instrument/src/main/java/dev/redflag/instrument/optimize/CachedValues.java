@@ -28,9 +28,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) {
   static final CachedValues NONE = new CachedValues(false, List.of());
 
-  /** The most accesses per method that get a local for their array's shadow. */
-  private static final int MAX_ARRAY_SHADOWS = 48;
-
   /** The number of accesses outside loops at which the thread state is worth a local. */
   private static final int MIN_ACCESSES = 2;
 
@@ -55,7 +52,7 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
     boolean[] inLoop = facts.inLoops();
     boolean callsInPlace = pruning.has(Optimization.CALLS_IN_PLACE);
     boolean worthwhile = required || (callsInPlace && facts.isSynchronized());
-    List<AbstractInsnNode> arrayShadows = new ArrayList<>();
+    List<Integer> elementsInLoops = new ArrayList<>();
     int accesses = 0;
     for (int i = 0; i < code.length; i++) {
       AbstractInsnNode insn = code[i];
@@ -73,10 +70,8 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
                 && call.getOpcode() != Opcodes.INVOKESTATIC;
       } else if (Elements.isAccess(insn.getOpcode())) {
         usesThread = true;
-        if (inLoop[i]
-            && fieldArrays.loadFor(insn) == null
-            && arrayShadows.size() < MAX_ARRAY_SHADOWS) {
-          arrayShadows.add(insn);
+        if (inLoop[i] && fieldArrays.loadFor(insn) == null) {
+          elementsInLoops.add(i);
         }
       } else if (insn.getOpcode() == Opcodes.MONITORENTER) {
         worthwhile |= callsInPlace;
@@ -86,7 +81,9 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
         worthwhile |= inLoop[i];
       }
     }
-    return worthwhile || accesses >= MIN_ACCESSES ? new CachedValues(true, arrayShadows) : NONE;
+    return worthwhile || accesses >= MIN_ACCESSES
+        ? new CachedValues(true, ArrayShadows.choose(code, elementsInLoops))
+        : NONE;
   }
 
   private static boolean mayHaveHook(int opcode) {
