@@ -11,7 +11,16 @@ public final class ClockMap {
   /** The most entries that a map holds. */
   public static final int BOUND = 8192;
 
+  /** A copy of a map with more entries than this shares them, and holds only its own changes. */
+  private static final int SHARED_FROM = 32;
+
   private final int bound;
+
+  /** A published map without a base, whose entries count unless this map has them too; or null. */
+  private ClockMap base;
+
+  /** The number of threads that have an entry in the base only. */
+  private int onlyInBase;
 
   /** Open addressing: ids (zero where free), clocks, and when each was updated last. */
   private int[] ids;
@@ -36,11 +45,19 @@ public final class ClockMap {
 
   private ClockMap(ClockMap other) {
     bound = other.bound;
+    stamp = other.stamp;
+    if (other.base == null && other.size > SHARED_FROM) {
+      base = other;
+      onlyInBase = other.size;
+      allocate(4);
+      return;
+    }
+    base = other.base;
+    onlyInBase = other.onlyInBase;
     ids = other.ids.clone();
     clocks = other.clocks.clone();
     stamps = other.stamps.clone();
     size = other.size;
-    stamp = other.stamp;
   }
 
   /**
@@ -60,7 +77,7 @@ public final class ClockMap {
     size = 0;
   }
 
-  /** A copy that changes on its own. */
+  /** Returns a copy that changes on its own. This map must not change afterwards. */
   public ClockMap copy() {
     return new ClockMap(this);
   }
@@ -82,12 +99,12 @@ public final class ClockMap {
   /** The clock of a thread; zero where it has no entry. */
   public int get(int id) {
     int i = index(id);
-    return ids[i] == id ? clocks[i] : 0;
+    return ids[i] == id ? clocks[i] : base == null ? 0 : base.get(id);
   }
 
   /** The number of threads with an entry. */
   public int size() {
-    return size;
+    return size + onlyInBase;
   }
 
   /** How many entries were dropped since the map was made or copied. */
@@ -105,6 +122,18 @@ public final class ClockMap {
       }
       return;
     }
+    if (base != null) {
+      int shared = base.get(id);
+      if (shared != 0 && clock <= shared) {
+        return;
+      }
+      if (size >= SHARED_FROM || size() == bound) {
+        unshare();
+        raise(id, clock, own);
+        return;
+      }
+      onlyInBase -= shared == 0 ? 0 : 1;
+    }
     if (size == bound) {
       dropOldest(own);
       i = index(id);
@@ -113,6 +142,26 @@ public final class ClockMap {
       i = index(id);
     }
     put(i, id, clock, ++stamp);
+  }
+
+  /** Copies the entries of the base into this map. */
+  private void unshare() {
+    int[] changedIds = ids;
+    int[] changedClocks = clocks;
+    int[] changedStamps = stamps;
+    ids = base.ids;
+    clocks = base.clocks;
+    stamps = base.stamps;
+    rebuild(Integer.highestOneBit(size()) << 2, Integer.MIN_VALUE, 0);
+    base = null;
+    onlyInBase = 0;
+    for (int k = 0; k < changedIds.length; k++) {
+      if (changedIds[k] != 0) {
+        int i = index(changedIds[k]);
+        size -= ids[i] == 0 ? 0 : 1;
+        put(i, changedIds[k], changedClocks[k], changedStamps[k]);
+      }
+    }
   }
 
   private void put(int i, int id, int clock, int at) {
@@ -124,6 +173,9 @@ public final class ClockMap {
 
   /** Takes in the larger clocks of another map (Merge of section 2.1). */
   public void merge(ClockMap other, int own) {
+    if (other.base != null && other.base != base) {
+      merge(other.base, own);
+    }
     for (int i = 0; i < other.ids.length; i++) {
       if (other.ids[i] != 0) {
         raise(other.ids[i], other.clocks[i], own);
@@ -132,9 +184,12 @@ public final class ClockMap {
   }
 
   /** Whether merging another map in would change nothing. */
-  boolean covers(ClockMap other) {
-    if (other == this) {
+  public boolean covers(ClockMap other) {
+    if (other == this || other == base) {
       return true;
+    }
+    if (other.base != null && !covers(other.base)) {
+      return false;
     }
     for (int i = 0; i < other.ids.length; i++) {
       if (other.ids[i] != 0 && get(other.ids[i]) < other.clocks[i]) {
@@ -146,6 +201,11 @@ public final class ClockMap {
 
   /** A map with the entry of {@code own} and those of the last {@code updates} updates. */
   ClockMap recent(int updates, int own) {
+    if (base != null) {
+      ClockMap whole = copy();
+      whole.unshare();
+      return whole.recent(updates, own);
+    }
     ClockMap recent = new ClockMap(bound);
     for (int i = 0; i < ids.length; i++) {
       if (ids[i] != 0 && (stamps[i] > stamp - updates || ids[i] == own)) {

@@ -2,7 +2,9 @@ package dev.redflag.detectors.racetrack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,40 @@ class ClockMapTest {
     a.merge(b, 0);
 
     assertThat(new int[] {a.get(1), a.get(2), a.get(3)}).containsExactly(5, 3, 7);
+  }
+
+  @Test
+  void copiesThatShareEntriesBehaveAsSeparateMaps() {
+    Random random = new Random(2);
+    List<ClockMap> maps = new ArrayList<>(List.of(new ClockMap()));
+    List<Map<Integer, Integer>> models = new ArrayList<>(List.of(Map.of()));
+    for (int step = 0; step < 1_000; step++) {
+      int from = Math.max(0, step - random.nextInt(4));
+      int other = random.nextInt(step + 1);
+      ClockMap map = maps.get(from).copy();
+      Map<Integer, Integer> model = new HashMap<>(models.get(from));
+      int id = 1 + random.nextInt(200);
+      int clock = 1 + random.nextInt(step + 1);
+      map.raise(id, clock, 0);
+      model.merge(id, clock, Math::max);
+      Map<Integer, Integer> joined = new HashMap<>(model);
+      models.get(other).forEach((key, value) -> joined.merge(key, value, Math::max));
+      assertThat(map.covers(maps.get(other))).isEqualTo(joined.equals(model));
+      boolean merges = random.nextInt(3) == 0;
+      if (merges) {
+        map.merge(maps.get(other), 0);
+      }
+      maps.add(map);
+      models.add(merges ? joined : model);
+    }
+    for (int i = 0; i < maps.size(); i++) {
+      Map<Integer, Integer> actual = new HashMap<>();
+      for (int id = 1; id <= 200; id++) {
+        actual.put(id, maps.get(i).get(id));
+      }
+      actual.values().removeIf(clock -> clock == 0);
+      assertThat(actual).isEqualTo(models.get(i)).hasSize(maps.get(i).size());
+    }
   }
 
   @Test
