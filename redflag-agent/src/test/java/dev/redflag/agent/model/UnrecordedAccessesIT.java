@@ -58,6 +58,22 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
+    "thread, ignores, prune=on, 1",
+    "thread, uses, prune=on, 0",
+    "finalizer, uses, prune=on, 0",
+    "finalizer, ignores, prune=on, 0",
+    "finalizer, ignores, prune=no-settled-classes, 1",
+  })
+  @Tag("full")
+  void aHotClassIsSettledOnlyIfEveryStartedThreadKnowsIt(
+      String reader, String use, String options, int findings) {
+    Outcome outcome = run(options, "HotClassUse", reader, use);
+    assertThat(outcome.stdout()).as(outcome.stderr()).isEqualToIgnoringNewLines("2");
+    assertThat(Findings.read(directory.resolve("found.json")).findings()).hasSize(findings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "alone, prune=no-young-objects, false",
     "threads, prune=on, false",
     "threads, prune=no-young-objects, true",

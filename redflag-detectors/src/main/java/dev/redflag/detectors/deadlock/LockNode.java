@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** A lock in the lock-order graph. */
 @NullMarked
 public final class LockNode {
+  /** Accessed racily, because two nodes may have the same hash. */
+  private static int created;
+
   final SyncObject sync;
   final int hash;
 
@@ -20,7 +23,18 @@ public final class LockNode {
 
   public LockNode(SyncObject sync) {
     this.sync = sync;
-    this.hash = System.identityHashCode(this);
+    this.hash = ++created * 0x9E3779B9 >>> 8;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
+  }
+
+  /** Avoids the first identity hash of each node, which is a call into the JVM. */
+  @Override
+  public int hashCode() {
+    return hash;
   }
 
   /** Returns whether the lock was collected and leads nowhere, so that no cycle can contain it. */

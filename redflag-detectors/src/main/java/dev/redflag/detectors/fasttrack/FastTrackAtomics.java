@@ -12,6 +12,7 @@ import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
@@ -123,6 +124,13 @@ final class FastTrackAtomics {
       all = sets == null ? null : sets.atomics();
     }
     return all == null ? null : all.find(Slot.ordinal(slot));
+  }
+
+  /** Returns false if no field of an object has been accessed atomically. */
+  @ForceInline
+  static boolean mayExist(Object target, int site) {
+    ReadSets sets = ofFields ? SideAccess.find(target, site) : null;
+    return sets != null && sets.atomics() != null;
   }
 
   /** Whether a plain access, which is entered, races with an atomic one. */

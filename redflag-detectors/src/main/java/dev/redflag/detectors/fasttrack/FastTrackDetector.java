@@ -1,5 +1,6 @@
 package dev.redflag.detectors.fasttrack;
 
+import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capabilities;
@@ -82,20 +83,49 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   @ForceInline
+  public boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    return counts(t) == null && OwnerAccesses.tryRecordField(t, target, slot, site, write);
+  }
+
+  @Override
+  @ForceInline
+  public boolean tryRecordOwnElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    return counts(t) == null && OwnerAccesses.tryRecordElement(t, shadow, index, site, write);
+  }
+
+  @Override
+  @ForceInline
   public boolean isRedundantAcquire(ThreadState t, SyncObject variable) {
-    return !observesEvents() && !variable.isLocked() && t.covers(variable.clock);
+    return !variable.isLocked() && t.covers(variable.clock) && ignoresAcquire(t, variable);
   }
 
   @Override
   @ForceInline
   public boolean isRedundantRelease(ThreadState t, SyncObject variable) {
-    return !observesEvents() && t.hasPublished(variable.clock) && !variable.retractable;
+    return t.hasPublished(variable.clock) && !variable.retractable && ignoresRelease(t, variable);
   }
 
-  /** Subclasses count or analyze synchronization, and so need every event. */
+  @Override
+  public boolean hasAcquired(ThreadState t, SyncObject object) {
+    VectorClock released = object.clock;
+    return getClass() == FastTrackDetector.class && (released == null || released.atMost(t.clock));
+  }
+
+  /**
+   * Returns whether an acquire that leaves the vector clock unchanged can be skipped. By default, a
+   * subclass gets every event.
+   */
   @ForceInline
-  private boolean observesEvents() {
-    return getClass() != FastTrackDetector.class;
+  protected boolean ignoresAcquire(ThreadState t, SyncObject variable) {
+    return getClass() == FastTrackDetector.class;
+  }
+
+  /** Returns whether a release that publishes no new vector clock can be skipped. */
+  @ForceInline
+  protected boolean ignoresRelease(ThreadState t, SyncObject variable) {
+    return getClass() == FastTrackDetector.class;
   }
 
   @Override

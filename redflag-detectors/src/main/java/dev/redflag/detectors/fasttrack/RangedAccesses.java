@@ -8,6 +8,7 @@ import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.SitePatterns;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,9 @@ final class RangedAccesses {
     return side instanceof TableShadow shadow ? state(shadow, Slot.ordinal(slot)) : 0;
   }
 
-  private static int state(TableShadow shadow, int element) {
+  /** Returns the state of the ranges of an element's chunk. */
+  @ForceInline
+  static int state(TableShadow shadow, int element) {
     ElementRuns ranges = shadow.runs(element);
     return ranges == null ? 0 : ranges.state();
   }

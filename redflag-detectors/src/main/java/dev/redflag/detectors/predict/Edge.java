@@ -15,6 +15,18 @@ public final class Edge {
     return clock;
   }
 
+  /** Adds the current clock of a thread, which covers all clocks of the same maker. */
+  @SuppressWarnings("ReferenceEquality")
+  void publish(VectorClock released, int maker) {
+    VectorClock before = clock;
+    boolean replaces = before == VectorClock.EMPTY || before.maker() == maker;
+    if (before == released
+        || (replaces && Memory.U.compareAndSetReference(this, CLOCK, before, released))) {
+      return;
+    }
+    publish(released);
+  }
+
   @SuppressWarnings("ReferenceEquality") // a join that adds nothing returns its receiver
   void publish(VectorClock released) {
     VectorClock before;

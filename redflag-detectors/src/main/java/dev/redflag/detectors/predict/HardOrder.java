@@ -14,6 +14,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class HardOrder {
   private final Ids ids;
+
+  /** Marks the clocks that were this thread's own, which it therefore need not join. Never 0. */
+  private final int maker;
+
   private int id = -1;
   private int time = 1;
   private boolean stamped;
@@ -25,9 +29,17 @@ public final class HardOrder {
   /** Hands out the thread ids of one run. */
   public static final class Ids {
     private static final long NEXT = Memory.offset(Ids.class, "next");
+    private static final long MAKERS = Memory.offset(Ids.class, "makers");
 
     @SuppressWarnings("unused") // through NEXT
     private volatile int next;
+
+    @SuppressWarnings("unused") // through MAKERS
+    private volatile int makers;
+
+    int takeMaker() {
+      return (Memory.U.getAndAddInt(this, MAKERS, 1) << 1) | 1;
+    }
 
     int take() {
       return Memory.U.getAndAddInt(this, NEXT, 1);
@@ -36,6 +48,7 @@ public final class HardOrder {
 
   public HardOrder(Ids ids) {
     this.ids = ids;
+    this.maker = ids.takeMaker();
   }
 
   /** Returns the thread's id in the clocks. */
@@ -66,11 +79,11 @@ public final class HardOrder {
   /** Publishes the thread's past. */
   public void release(Edge edge) {
     if (stamped) {
-      clock = clock.with(id(), time);
+      clock = clock.with(id(), time, maker);
       time += time < Integer.MAX_VALUE ? 1 : 0;
       stamped = false;
     }
-    edge.publish(clock);
+    edge.publish(clock, maker);
   }
 
   /** Publishes the thread's past, and what it does until its next release. */
@@ -79,12 +92,32 @@ public final class HardOrder {
   }
 
   /** Learns what was published. */
-  @SuppressWarnings("ReferenceEquality") // only saves a join
   public void acquire(Edge edge) {
     VectorClock published = edge.clock();
-    if (published != clock && published != lastLearned) {
-      clock = clock.join(published);
+    if (!hasSeen(published)) {
+      clock = clock.join(published, maker);
       lastLearned = published;
     }
+  }
+
+  /** Returns true if acquiring an edge is known, without a join, to change nothing. */
+  public boolean hasSeen(Edge edge) {
+    return hasSeen(edge.clock());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // only saves a join
+  private boolean hasSeen(VectorClock published) {
+    return published == clock || published == lastLearned || published.maker() == maker;
+  }
+
+  /** Returns true if a release would leave the thread and the edge unchanged. */
+  @SuppressWarnings("ReferenceEquality") // only saves a join
+  public boolean hasPublished(Edge edge) {
+    return !stamped && edge.clock() == clock;
+  }
+
+  /** Returns whether the thread knows all that an edge has published. */
+  public boolean covers(Edge edge) {
+    return edge.clock().atMost(clock);
   }
 }

@@ -16,7 +16,7 @@ abstract class ConcurrencyDetector extends Detector {
    * The head of the list of living threads, for the counters. It is no thread itself: it holds the
    * sums of those that have ended. Guarded by this object's monitor.
    */
-  private final RaceTrackThread threads = new RaceTrackThread(-1);
+  private final RaceTrackThread threads = new RaceTrackThread(-1, null);
 
   private final EndedClocks endedClocks = new EndedClocks();
 
@@ -30,7 +30,7 @@ abstract class ConcurrencyDetector extends Detector {
   }
 
   private synchronized RaceTrackThread make(ThreadState t) {
-    RaceTrackThread made = new RaceTrackThread(++lastId);
+    RaceTrackThread made = new RaceTrackThread(++lastId, t);
     made.next = threads.next;
     made.previous = threads;
     if (made.next != null) {
@@ -50,11 +50,14 @@ abstract class ConcurrencyDetector extends Detector {
 
   @Override
   public Capabilities capabilities() {
-    return super.capabilities().withSignals(true);
+    return super.capabilities().withSignals(true).withVolatileEdges(false);
   }
 
   @Override
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {
+    if (kind == EdgeKind.VOLATILE) {
+      return;
+    }
     RaceTrackThread me = of(t);
     if (!orders(kind)) {
       me.locksChanged();
@@ -65,6 +68,9 @@ abstract class ConcurrencyDetector extends Detector {
 
   @Override
   public void release(ThreadState t, SyncObject object, EdgeKind kind) {
+    if (kind == EdgeKind.VOLATILE) {
+      return;
+    }
     RaceTrackThread me = of(t);
     if (!orders(kind)) {
       me.locksChanged();

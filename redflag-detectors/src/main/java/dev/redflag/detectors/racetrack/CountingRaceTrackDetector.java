@@ -44,8 +44,8 @@ public final class CountingRaceTrackDetector extends RaceTrackDetector {
   }
 
   @Override
-  public boolean isRedundantPart(
-      ThreadState t, Object target, long written, int site, boolean write) {
+  public boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
     return false; // so that the accesses are counted
   }
 

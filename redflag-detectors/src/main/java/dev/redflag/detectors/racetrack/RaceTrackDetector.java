@@ -11,7 +11,6 @@ import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import dev.redflag.runtime.site.SideAccess;
-import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -111,41 +110,50 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   }
 
   @Override
-  public boolean isRedundantRead(ThreadState t, long written, long read) {
-    RaceTrackThread me = (RaceTrackThread) t.detectorState;
-    return me != null && me.isSettledRead(written);
-  }
-
-  @Override
-  public boolean isRedundantWrite(ThreadState t, long written) {
-    RaceTrackThread me = (RaceTrackThread) t.detectorState;
-    return me != null && written == me.exclusive0;
-  }
-
-  @Override
-  public boolean isRedundantWrite(ThreadState t, long written, long read) {
-    RaceTrackThread me = (RaceTrackThread) t.detectorState;
-    return me != null && me.isSettledWrite(t, written, read, siteKinds);
-  }
-
-  @Override
-  public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
-    return isRedundant(t, shadow, location, false);
-  }
-
-  @Override
-  public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
-    return isRedundant(t, shadow, location, true);
-  }
-
   @ForceInline
+  public boolean isRedundantRead(ThreadState t, long written, long read) {
+    return written == t.creatorState
+        || written == RaceTrackThread.READ_WITHOUT_LOCK
+        || written == t.ownerState;
+  }
+
+  @Override
+  @ForceInline
+  public boolean isRedundantWrite(ThreadState t, long written) {
+    return written == t.creatorState;
+  }
+
+  @Override
+  @ForceInline
+  public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
+    long[] words = shadow.words(0);
+    return words != null
+        && (isRedundantRead(t, words[0], 0) || isRedundant(t, shadow, location, false));
+  }
+
+  @Override
+  @ForceInline
+  public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
+    long[] words = shadow.words(0);
+    return words != null && (words[0] == t.creatorState || isRedundant(t, shadow, location, true));
+  }
+
+  /** Tests the states that are too rare to be inlined into the program. */
+  @ForceInline
+  private boolean isSettled(ThreadState t, long state, long last, boolean write) {
+    RaceTrackThread me = (RaceTrackThread) t.detectorState;
+    return me != null
+        && (write ? me.isSettledWrite(t, state, last, siteKinds) : me.isSettledRead(state));
+  }
+
+  @DontInline
   private boolean isRedundant(ThreadState t, TableShadow shadow, int ordinal, boolean write) {
     long[] words = shadow.words(0);
     if (words == null) {
       return false;
     }
     long state = words[0];
-    if (write ? isRedundantWrite(t, state, words[1]) : isRedundantRead(t, state, words[1])) {
+    if (isSettled(t, state, words[1], write)) {
       return true;
     }
     if (!isRefined(state, shadow)) {
@@ -157,15 +165,15 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   }
 
   @Override
-  public boolean isRedundantPart(
-      ThreadState t, Object target, long written, int site, boolean write) {
-    if (!isRefined(written, target)) {
-      return false;
-    }
-    long slot = SiteBindings.slot(site);
+  @ForceInline
+  public boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
     long offset = Slot.writeOffset(slot);
-    int location = Slot.ordinal(slot);
-    return slot > 0 && isSettledWithin(t, target, offset, target, site, location, written, write);
+    long state = Memory.U.getLong(target, offset);
+    if (isRefined(state, target)) {
+      return isSettledWithin(t, target, offset, target, site, Slot.ordinal(slot), state, write);
+    }
+    return isSettled(t, state, Memory.U.getLong(target, Slot.readOffset(slot)), write);
   }
 
   @Override

@@ -69,8 +69,12 @@ final class RaceTrackThread {
   /** The previous one in that list; null once the thread has ended. */
   RaceTrackThread previous;
 
-  RaceTrackThread(int id) {
+  /** Receives copies of the states that the inlined checks test; null for a list head. */
+  private final ThreadState thread;
+
+  RaceTrackThread(int id, ThreadState thread) {
     this.id = id;
+    this.thread = thread;
     exclusive0 = RaceTrackEncoding.of(RaceTrackEncoding.EXCLUSIVE0, id, 0);
     clock.raise(id, 1, id);
     begin();
@@ -91,6 +95,10 @@ final class RaceTrackThread {
   private void begin() {
     exclusive1 = RaceTrackEncoding.of(RaceTrackEncoding.EXCLUSIVE1, id, now());
     exclusive2 = RaceTrackEncoding.of(RaceTrackEncoding.EXCLUSIVE2, id, now());
+    if (thread != null) {
+      thread.creatorState = exclusive0;
+      thread.ownerState = exclusive1;
+    }
   }
 
   /** Whether a read leaves a state as it is, and is no race. */

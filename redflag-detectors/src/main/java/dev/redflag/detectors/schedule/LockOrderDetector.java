@@ -1,10 +1,12 @@
 package dev.redflag.detectors.schedule;
 
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
+import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 
 /** FastTrack, which also passes synchronization to the lock-order graph. Accesses cost no more. */
@@ -19,6 +21,24 @@ public final class LockOrderDetector extends FastTrackDetector {
   @Override
   public Capabilities capabilities() {
     return super.capabilities().withSignals(true);
+  }
+
+  @Override
+  @ForceInline
+  protected boolean ignoresAcquire(ThreadState t, SyncObject variable) {
+    return ScheduleTracker.isRepeatedAcquire(t, variable);
+  }
+
+  @Override
+  @ForceInline
+  protected boolean ignoresRelease(ThreadState t, SyncObject variable) {
+    return ScheduleTracker.isRepeatedRelease(t, variable);
+  }
+
+  @Override
+  public boolean hasAcquired(ThreadState t, SyncObject object) {
+    VectorClock released = object.clock;
+    return (released == null || released.atMost(t.clock)) && ScheduleTracker.hasAcquired(t, object);
   }
 
   @Override

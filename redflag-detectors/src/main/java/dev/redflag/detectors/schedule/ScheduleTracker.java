@@ -18,6 +18,7 @@ import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,32 @@ public final class ScheduleTracker {
 
   private static boolean isLock(EdgeKind kind) {
     return kind == EdgeKind.EXCLUSIVE_LOCK || kind == EdgeKind.SHARED_LOCK;
+  }
+
+  /** Returns true if acquiring a volatile variable is known to leave the hard order unchanged. */
+  @ForceInline
+  static boolean isRepeatedAcquire(ThreadState t, SyncObject variable) {
+    ScheduleSync state = ScheduleSync.find(variable);
+    return state == null
+        || (t.detectorState instanceof ScheduleThread thread
+            && thread.hardOrder.hasSeen(state.hardEdge));
+  }
+
+  /** Returns true if releasing a volatile variable is known to leave the hard order unchanged. */
+  @ForceInline
+  static boolean isRepeatedRelease(ThreadState t, SyncObject variable) {
+    ScheduleSync state = ScheduleSync.find(variable);
+    return state != null
+        && t.detectorState instanceof ScheduleThread thread
+        && thread.hardOrder.hasPublished(state.hardEdge);
+  }
+
+  /** Returns whether hard edges order a thread after all releases of an object. */
+  static boolean hasAcquired(ThreadState t, SyncObject object) {
+    ScheduleSync state = ScheduleSync.find(object);
+    return state == null
+        || (t.detectorState instanceof ScheduleThread thread
+            && thread.hardOrder.covers(state.hardEdge));
   }
 
   void acquire(ThreadState t, SyncObject sync, EdgeKind kind) {

@@ -24,6 +24,8 @@ public enum Optimization {
   YOUNG_OBJECTS,
   /** Nothing is recorded while the program has one thread: unrecorded-accesses.md. */
   SINGLE_THREAD,
+  /** Uses of a hot class lose their hook once all threads know it: unrecorded-accesses.md. */
+  SETTLED_CLASSES,
   /** Calls on collections, and monitors, have the thread's state at hand: calls-in-place.md. */
   CALLS_IN_PLACE,
   /** The clock of a release is made by who needs it: put-off-releases.md. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param historySize how many accesses per thread keep their stack traces
  * @param lazyReleases whether a monitor release may leave the creation of its clock to the next
  *     thread that acquires the monitor
+ * @param settlesClasses whether the uses of a class may lose their hook once all threads are
+ *     ordered after its initializer
  * @param aims the places whose accesses always keep their stack traces
  * @param fieldFilter selects the fields that are checked; all are if it is null
  * @param retireAfter in fast mode, how many executions of a site are checked per thread; otherwise
@@ -21,6 +23,7 @@ public record RuntimeConfig(
     ShadowLayout layout,
     int historySize,
     boolean lazyReleases,
+    boolean settlesClasses,
     @Nullable Aims aims,
     @Nullable FieldFilter fieldFilter,
     int retireAfter) {
@@ -57,7 +60,8 @@ public record RuntimeConfig(
 
   private static synchronized RuntimeConfig installDefaults() {
     if (installed == null) {
-      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, true, null, null, 0);
+      installed =
+          new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, true, false, null, null, 0);
     }
     return installed;
   }

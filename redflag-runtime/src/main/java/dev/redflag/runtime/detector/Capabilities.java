@@ -18,6 +18,8 @@ import org.jspecify.annotations.NullMarked;
  *     that value goes to the read word and {@link FastPath#firstState} to the write word.
  * @param canUndoAcquire whether restoring a thread's earlier clock undoes an acquire. The JDK model
  *     uses this for internal locks that order just one access.
+ * @param needsVolatileEdges whether it needs the acquires and releases of volatile fields and
+ *     atomics. If not, hooks may skip them.
  */
 @NullMarked
 public record Capabilities(
@@ -27,10 +29,11 @@ public record Capabilities(
     boolean separatesAtomics,
     boolean checksVolatiles,
     boolean inlinesFirstWrites,
-    boolean canUndoAcquire) {
+    boolean canUndoAcquire,
+    boolean needsVolatileEdges) {
   /** Accesses and synchronization, with no shortcuts. */
   public static final Capabilities DEFAULT =
-      new Capabilities(true, false, false, false, false, false, false);
+      new Capabilities(true, false, false, false, false, false, false, true);
 
   /** Returns a copy with another value of {@link #needsSynchronization}. */
   public Capabilities withSynchronization(boolean value) {
@@ -41,7 +44,8 @@ public record Capabilities(
         separatesAtomics,
         checksVolatiles,
         inlinesFirstWrites,
-        canUndoAcquire);
+        canUndoAcquire,
+        needsVolatileEdges);
   }
 
   /** Returns a copy with another value of {@link #needsSignals}. */
@@ -53,7 +57,8 @@ public record Capabilities(
         separatesAtomics,
         checksVolatiles,
         inlinesFirstWrites,
-        canUndoAcquire);
+        canUndoAcquire,
+        needsVolatileEdges);
   }
 
   /** Returns a copy with another value of {@link #needsNames}. */
@@ -65,7 +70,8 @@ public record Capabilities(
         separatesAtomics,
         checksVolatiles,
         inlinesFirstWrites,
-        canUndoAcquire);
+        canUndoAcquire,
+        needsVolatileEdges);
   }
 
   /** Returns a copy with another value of {@link #separatesAtomics}. */
@@ -77,7 +83,8 @@ public record Capabilities(
         value,
         checksVolatiles,
         inlinesFirstWrites,
-        canUndoAcquire);
+        canUndoAcquire,
+        needsVolatileEdges);
   }
 
   /** Returns a copy with another value of {@link #checksVolatiles}. */
@@ -89,7 +96,8 @@ public record Capabilities(
         separatesAtomics,
         value,
         inlinesFirstWrites,
-        canUndoAcquire);
+        canUndoAcquire,
+        needsVolatileEdges);
   }
 
   /** Returns a copy with another value of {@link #inlinesFirstWrites}. */
@@ -101,7 +109,8 @@ public record Capabilities(
         separatesAtomics,
         checksVolatiles,
         value,
-        canUndoAcquire);
+        canUndoAcquire,
+        needsVolatileEdges);
   }
 
   /** Returns a copy with another value of {@link #canUndoAcquire}. */
@@ -113,6 +122,20 @@ public record Capabilities(
         separatesAtomics,
         checksVolatiles,
         inlinesFirstWrites,
+        value,
+        needsVolatileEdges);
+  }
+
+  /** Returns a copy with another value of {@link #needsVolatileEdges}. */
+  public Capabilities withVolatileEdges(boolean value) {
+    return new Capabilities(
+        needsSynchronization,
+        needsSignals,
+        needsNames,
+        separatesAtomics,
+        checksVolatiles,
+        inlinesFirstWrites,
+        canUndoAcquire,
         value);
   }
 }

@@ -66,14 +66,23 @@ public interface FastPath {
   }
 
   /**
-   * Returns whether an access to one field is redundant in the object layout, when the object's own
-   * words do not show it.
+   * Completes an access to a field that the inlined check did not recognize, if it cannot race.
    *
-   * @param written the object's write word
-   * @param site the site, which may not be bound yet
+   * @param slot the slot of a bound field whose words are in the object
+   * @return false if the access must be passed to the detector
    */
-  default boolean isRedundantPart(
-      ThreadState t, Object target, long written, int site, boolean write) {
+  default boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    return false;
+  }
+
+  /**
+   * Completes an access to an element that the inlined check did not recognize, if it cannot race.
+   *
+   * @return false if the access must be passed to the detector
+   */
+  default boolean tryRecordOwnElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
     return false;
   }
 
@@ -84,6 +93,14 @@ public interface FastPath {
 
   /** Returns whether the release of a volatile variable would change nothing. */
   default boolean isRedundantRelease(ThreadState t, SyncObject variable) {
+    return false;
+  }
+
+  /**
+   * Returns whether a thread has already learned all that an object's releases have published. Any
+   * thread may ask, and then gets an estimate.
+   */
+  default boolean hasAcquired(ThreadState t, SyncObject object) {
     return false;
   }
 

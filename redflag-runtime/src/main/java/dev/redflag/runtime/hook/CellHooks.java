@@ -1,5 +1,7 @@
 package dev.redflag.runtime.hook;
 
+import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
+
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.BoundHandles;
@@ -14,6 +16,7 @@ import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Reads and writes of atomic variables: {@code AtomicInteger} and its kin, elements of atomic
@@ -27,7 +30,9 @@ import jdk.internal.vm.annotation.DontInline;
 public final class CellHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+      DETECTOR != null
+          && DETECTOR.capabilities().needsSynchronization()
+          && DETECTOR.capabilities().needsVolatileEdges();
 
   private CellHooks() {}
 
@@ -69,15 +74,19 @@ public final class CellHooks {
   }
 
   /** After a read. */
+  @ForceInline
   public static void read(Object self, int index, int number) {
     if (ON) {
-      acquired(self, index, number);
+      ThreadState t = Threads.current();
+      boolean repeats = index < 0 && t.objects.isLast(self);
+      if (!repeats || !FAST_PATH.isRedundantAcquire(t, t.objects.last())) {
+        acquired(t, self, index, number);
+      }
     }
   }
 
   @DontInline
-  private static void acquired(Object self, int index, int number) {
-    ThreadState t = Threads.current();
+  private static void acquired(ThreadState t, Object self, int index, int number) {
     if (passes(t, number, self)) {
       return;
     }

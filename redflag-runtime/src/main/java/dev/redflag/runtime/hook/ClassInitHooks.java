@@ -1,6 +1,7 @@
 package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
@@ -24,6 +25,10 @@ public final class ClassInitHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
       DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+
+  private static final boolean SETTLES = RuntimeConfig.get().settlesClasses();
+
+  private static final int MAX_SETTLING_INTERVAL = 1 << 16;
 
   private ClassInitHooks() {}
 
@@ -55,8 +60,40 @@ public final class ClassInitHooks {
   /** Runs when a thread uses a class, in a method that has the thread's state. */
   @ForceInline
   public static void classUsed(int classNumber, ThreadState t) {
-    if (!hasUsed(t, classNumber)) {
+    if (ON && !UnorderedUses.has(classNumber) && !isRepeatedUse(t, classNumber)) {
+      recordUse(t, classNumber);
+    }
+  }
+
+  /** Counts a use of a class. Returns true if the use needs nothing else. */
+  @ForceInline
+  private static boolean isRepeatedUse(ThreadState t, int classNumber) {
+    return isMarked(t, classNumber) && (!SETTLES || --t.usesUntilSettling > 0);
+  }
+
+  @DontInline
+  private static void recordUse(ThreadState t, int classNumber) {
+    if (!isMarked(t, classNumber)) {
       recordFirstUse(t, classNumber);
+    } else if (!t.inRuntime) {
+      settle(t, classNumber);
+    }
+  }
+
+  /** Uses are sampled, so the class is probably hot. */
+  @DontInline
+  private static void settle(ThreadState t, int classNumber) {
+    boolean outer = t.enterRuntime();
+    try {
+      t.settlingInterval = Math.min(2 * t.settlingInterval, MAX_SETTLING_INTERVAL);
+      if (SettledClasses.trySettle(recordOf(classNumber))) {
+        t.settlingInterval = ThreadState.USES_BETWEEN_SETTLING;
+      }
+    } catch (Throwable error) {
+      Faults.caught("class use", error);
+    } finally {
+      t.usesUntilSettling = t.settlingInterval;
+      t.inRuntime = outer;
     }
   }
 
@@ -100,9 +137,11 @@ public final class ClassInitHooks {
   /** Returns true if the thread has nothing left to acquire when it uses the class. */
   @ForceInline
   static boolean hasUsed(ThreadState t, int classNumber) {
-    if (!ON || UnorderedUses.has(classNumber)) {
-      return true;
-    }
+    return !ON || UnorderedUses.has(classNumber) || isMarked(t, classNumber);
+  }
+
+  @ForceInline
+  private static boolean isMarked(ThreadState t, int classNumber) {
     long[] used = t.initialised;
     int word = classNumber >> 6;
     return word < used.length && ((used[word] >>> classNumber) & 1) != 0;

@@ -298,8 +298,16 @@ public final class ElementHooks {
     }
   }
 
-  @DontInline
+  @ForceInline
   private static void checkNow(
+      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
+    if (!t.inRuntime && !FAST_PATH.tryRecordOwnElement(t, found, index, site, moment.writes())) {
+      checkInFull(array, found, index, t, site, moment);
+    }
+  }
+
+  @DontInline
+  private static void checkInFull(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     TableShadow shadow = found.isStale() ? t.arrays.shadowOf(array) : found;
     boolean within = index >= 0 && index < shadow.length(); // else the access is about to fail

@@ -5,7 +5,6 @@ import static dev.redflag.runtime.hook.AccessChecks.DETECTOR;
 import static dev.redflag.runtime.hook.AccessChecks.EPOCHS;
 import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.ORDER;
-import static dev.redflag.runtime.hook.AccessChecks.PARTS;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 import static dev.redflag.runtime.hook.AccessChecks.thread;
@@ -42,13 +41,11 @@ public final class FieldHooks {
     ThreadState t = Threads.current();
     long slot = WORDS ? SiteBindings.slot(site) : Slot.UNBOUND;
     if (slot <= 0
-        || !isRedundantRead(
-            target,
-            Memory.U.getLong(target, Slot.writeOffset(slot)),
-            Memory.U.getLong(target, Slot.readOffset(slot)),
+        || !FAST_PATH.isRedundantRead(
             t,
-            site)) {
-      checkRead(target, t, site);
+            Memory.U.getLong(target, Slot.writeOffset(slot)),
+            Memory.U.getLong(target, Slot.readOffset(slot)))) {
+      firstRead(target, slot, t, site);
     }
   }
 
@@ -57,8 +54,8 @@ public final class FieldHooks {
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
     if (EPOCHS
         ? !t.hasRead(written, read)
-        : ON && !(WORDS && isRedundantRead(target, written, read, t, site))) {
-      checkRead(target, t, site);
+        : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
+      firstRead(target, SiteBindings.slot(site), t, site);
     }
   }
 
@@ -71,28 +68,24 @@ public final class FieldHooks {
     ThreadState t = Threads.current();
     long slot = WORDS ? SiteBindings.slot(site) : Slot.UNBOUND;
     if (slot <= 0
-        || !isRedundantWrite(target, Memory.U.getLong(target, Slot.writeOffset(slot)), t, site)) {
-      checkWrite(target, t, site, Moment.BEFORE_WRITE);
+        || !FAST_PATH.isRedundantWrite(t, Memory.U.getLong(target, Slot.writeOffset(slot)))) {
+      firstWrite(target, slot, t, site, Moment.BEFORE_WRITE);
     }
   }
 
   /** Checks a write of a field whose write word the caller has loaded. */
   @ForceInline
   public static void writeField(Object target, long written, ThreadState t, int site) {
-    if (EPOCHS
-        ? !t.isPresent(written)
-        : ON && !(WORDS && isRedundantWrite(target, written, t, site))) {
-      checkWrite(target, t, site, Moment.AFTER_WRITE);
+    if (EPOCHS ? !t.isPresent(written) : ON && !(WORDS && FAST_PATH.isRedundantWrite(t, written))) {
+      firstWrite(target, SiteBindings.slot(site), t, site, Moment.AFTER_WRITE);
     }
   }
 
   /** Checks a write of a field that shares the words of its object, which the caller has loaded. */
   @ForceInline
   public static void writeField(Object target, long written, long read, ThreadState t, int site) {
-    if (ON
-        && !(WORDS && FAST_PATH.isRedundantWrite(t, written, read))
-        && !(PARTS && FAST_PATH.isRedundantPart(t, target, written, site, true))) {
-      checkWrite(target, t, site, Moment.AFTER_WRITE);
+    if (ON && !(WORDS && FAST_PATH.isRedundantWrite(t, written, read))) {
+      firstWrite(target, SiteBindings.slot(site), t, site, Moment.AFTER_WRITE);
     }
   }
 
@@ -142,23 +135,25 @@ public final class FieldHooks {
       }
     } else if (ON
         && !(WORDS
-            && isRedundantWrite(
-                target, Memory.U.getLong(target, Slot.writeOffset(slot)), t, site))) {
-      checkWrite(target, t, site, Moment.BEFORE_WRITE);
+            && FAST_PATH.isRedundantWrite(t, Memory.U.getLong(target, Slot.writeOffset(slot))))) {
+      firstWrite(target, slot, t, site, Moment.BEFORE_WRITE);
     }
   }
 
-  @ForceInline
-  private static boolean isRedundantRead(
-      Object target, long written, long read, ThreadState t, int site) {
-    return FAST_PATH.isRedundantRead(t, written, read)
-        || (PARTS && FAST_PATH.isRedundantPart(t, target, written, site, false));
+  /** Checks a read that is not redundant. The slot is a constant in the caller's compiled code. */
+  @DontInline
+  private static void firstRead(Object target, long slot, ThreadState t, int site) {
+    if (slot <= 0 || !FAST_PATH.tryRecordOwnField(t, target, slot, site, false)) {
+      checkRead(target, t, site);
+    }
   }
 
-  @ForceInline
-  private static boolean isRedundantWrite(Object target, long written, ThreadState t, int site) {
-    return FAST_PATH.isRedundantWrite(t, written)
-        || (PARTS && FAST_PATH.isRedundantPart(t, target, written, site, true));
+  /** Checks a write that is not redundant. */
+  @DontInline
+  private static void firstWrite(Object target, long slot, ThreadState t, int site, Moment moment) {
+    if (slot <= 0 || !FAST_PATH.tryRecordOwnField(t, target, slot, site, true)) {
+      checkWrite(target, t, site, moment);
+    }
   }
 
   @DontInline

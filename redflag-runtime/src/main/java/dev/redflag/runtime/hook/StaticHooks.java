@@ -93,17 +93,20 @@ public final class StaticHooks {
    */
   @ForceInline
   public static void afterReadStatic(int site, @Nullable ThreadState t) {
-    if ((ON || ORDER) && t != null && !isRedundantStatic(t, site)) {
+    if ((ON || ORDER) && t != null && !tryCompleteRead(t, site)) {
       VolatileHooks.afterStatic(site, false);
     }
   }
 
-  /** Returns whether a read neither synchronizes nor changes a shadow. */
+  /** Acquires the class's initializer, and returns true if the read needs nothing else. */
   @ForceInline
-  private static boolean isRedundantStatic(ThreadState t, int site) {
+  private static boolean tryCompleteRead(ThreadState t, int site) {
     int used = SiteBindings.usedClass(site);
-    if (used == 0 || (used != SiteBindings.NO_CLASS && !ClassInitHooks.hasUsed(t, used))) {
+    if (used == 0) {
       return false;
+    }
+    if (used != SiteBindings.NO_CLASS) {
+      ClassInitHooks.classUsed(used, t);
     }
     long slot = SiteBindings.slot(site);
     if (slot <= 0) {

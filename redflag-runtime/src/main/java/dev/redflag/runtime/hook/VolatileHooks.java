@@ -37,6 +37,8 @@ public final class VolatileHooks {
   private static final boolean ON =
       DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
 
+  static final boolean EDGES = DETECTOR != null && DETECTOR.capabilities().needsVolatileEdges();
+
   private VolatileHooks() {}
 
   /**
@@ -67,6 +69,9 @@ public final class VolatileHooks {
   /** Returns true if an access to a volatile field has nothing to acquire, release or check. */
   @ForceInline
   static boolean isRedundant(ThreadState t, Object target, int site, boolean write) {
+    if (!EDGES) {
+      return true;
+    }
     long offset = SiteBindings.syncOffset(site);
     Binding b = SiteBindings.bound(site);
     if (offset <= 0 || b == null || VolatileChecks.isChecked(b)) {
@@ -108,7 +113,7 @@ public final class VolatileHooks {
   public static void releaseField(Object target, long syncOffset) {
     try {
       ThreadState t = Threads.current();
-      if (!t.inRuntime) {
+      if (EDGES && !t.inRuntime) {
         DETECTOR.release(t, get(target, syncOffset), EdgeKind.VOLATILE);
       }
     } catch (Throwable error) {

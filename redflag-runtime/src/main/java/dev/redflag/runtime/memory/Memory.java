@@ -45,6 +45,9 @@ public final class Memory {
   /** The class that all virtual threads are of; null on a JVM without them. */
   private static final Class<?> VIRTUAL = jdkClassOrNull("java.lang.BaseVirtualThread");
 
+  /** The position of the identity hash in the mark word, which differs between JDK versions. */
+  private static final int HASH_SHIFT = findHashShift();
+
   private static volatile int stolen;
 
   private Memory() {}
@@ -161,5 +164,20 @@ public final class Memory {
   @ForceInline
   public static boolean seemsUnhashed(Object object) {
     return (U.getInt(object, 0L) >>> 11) == 0;
+  }
+
+  /**
+   * Returns the low bits of an object's identity hash from its mark word, without giving it a hash.
+   * They are arbitrary if it has none or is locked, so they can only select the slot of a cache.
+   */
+  @ForceInline
+  public static int peekHash(Object object) {
+    return U.getInt(object, 0L) >>> HASH_SHIFT;
+  }
+
+  private static int findHashShift() {
+    Object probe = new Object();
+    int hash = System.identityHashCode(probe);
+    return (U.getInt(probe, 0L) >>> 8) == (hash & 0xFFFFFF) ? 8 : 11;
   }
 }

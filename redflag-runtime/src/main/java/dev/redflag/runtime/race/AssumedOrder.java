@@ -2,6 +2,8 @@ package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.site.ClassRecord;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,9 +16,14 @@ public final class AssumedOrder {
 
   private AssumedOrder() {}
 
-  /** Assumes from now on that every thread has acquired a clock. */
-  public static synchronized void add(VectorClock clock) {
-    assumed = assumed.join(clock);
+  /** Assumes from now on that every thread is ordered after the initializers of some classes. */
+  public static synchronized void addInitializers(List<ClassRecord> classes) {
+    for (ClassRecord initialized : classes) {
+      VectorClock clock = initialized.initialization.clock;
+      if (clock != null) {
+        assumed = assumed.join(clock);
+      }
+    }
   }
 
   /** Returns whether the access of a shadow word is assumed to be ordered before the present. */

@@ -60,6 +60,12 @@ public final class Stacks {
     }
   }
 
+  /** Counts an access if its stack trace is certainly not wanted, and returns whether it did. */
+  @ForceInline
+  public static boolean trySkip(ThreadState t, int site) {
+    return !(watching && mayBeWatched(site)) && t.history.sampler.trySkip(site);
+  }
+
   /** Remembers the access that was just entered, which the history has said it wants. */
   public static void rememberNow(ThreadState t, int site) {
     take(t, site, watching && isWatched(site));

@@ -35,7 +35,9 @@ public final class ArrayCache {
   /** The shadow of an array, or null where it is not at hand. */
   @ForceInline
   public TableShadow cached(Object array) {
-    return Memory.seemsUnhashed(array) ? null : hashed(array); // a first hash is a call into the VM
+    TableShadow[] r = recent;
+    TableShadow cached = r[Memory.peekHash(array) & r.length - 1];
+    return cached != null && cached.isFor(array) ? cached : null;
   }
 
   @ForceInline

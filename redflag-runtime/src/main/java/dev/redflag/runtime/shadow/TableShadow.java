@@ -232,7 +232,7 @@ public final class TableShadow extends IdentityEntry {
   @ForceInline
   public long[] words(int location) {
     Object[] c = chunks;
-    if (c == null) {
+    if (OBJECTS || c == null) {
       return (long[]) first;
     }
     int chunk = location >>> CHUNK_BITS;

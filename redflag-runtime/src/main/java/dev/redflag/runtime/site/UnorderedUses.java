@@ -79,7 +79,8 @@ public final class UnorderedUses {
     return c.getName().startsWith("java.");
   }
 
-  private static void note(int classNumber) {
+  /** Notes a class whose further uses need no hook. */
+  public static void note(int classNumber) {
     int page = classNumber >> PAGE_BITS;
     if (page < PAGES) {
       page(page)[classNumber & PAGE - 1] = true;

@@ -61,14 +61,20 @@ public final class StackSampler {
    */
   @ForceInline
   public boolean wants(int site) {
+    return !trySkip(site) && wantsSlow(site);
+  }
+
+  /** Counts an execution of a site if it is certainly not sampled, and returns whether it did. */
+  @ForceInline
+  public boolean trySkip(int site) {
     long[] slots = countdowns;
     int i = site & (slots.length - 1);
     long slot = slots[i];
     if ((slot >>> 32) == site && (int) slot != 0) {
       slots[i] = slot - 1;
-      return false;
+      return true;
     }
-    return wantsSlow(site);
+    return false;
   }
 
   /** Handles a site whose countdown has ended, or that is new or was evicted. */

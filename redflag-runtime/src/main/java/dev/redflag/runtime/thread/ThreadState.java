@@ -110,6 +110,18 @@ public final class ThreadState {
   /** Class initialisations whose end this thread has acquired, a bit a class number. */
   public long[] initialised = NONE_INITIALISED;
 
+  /** How many more class uses pass before the thread tries to settle a class. */
+  public int usesUntilSettling = USES_BETWEEN_SETTLING;
+
+  /** The value at which {@link #usesUntilSettling} restarts. It grows after each failure. */
+  public int settlingInterval = USES_BETWEEN_SETTLING;
+
+  /** The smallest {@link #settlingInterval}. */
+  public static final int USES_BETWEEN_SETTLING = 1 << 10;
+
+  /** Whether Redflag saw the thread's start. Written before the thread runs. */
+  boolean forked;
+
   private static final long[] NONE_INITIALISED = new long[0];
 
   /** Shadows of the arrays used last. */
@@ -188,6 +200,15 @@ public final class ThreadState {
   /** Where a detector keeps what it needs of this thread; its own class. */
   public Object detectorState;
 
+  /**
+   * In the object layout, the state word of an object that only this thread has accessed. The
+   * detector sets it, so that its fast path need not load {@link #detectorState}.
+   */
+  public long creatorState = -1;
+
+  /** The state word of an object that this thread has taken over since its last release. */
+  public long ownerState = -1;
+
   /** The thread's id as the JVM numbers it (the field, not the method, which can be overridden). */
   final long id;
 
@@ -260,6 +281,14 @@ public final class ThreadState {
   void setAlone(boolean value) {
     alone = value;
     span = value ? Long.MAX_VALUE : 1;
+  }
+
+  /**
+   * Returns true for a daemon that the program did not start and that has used none of its classes,
+   * such as the JVM's finalizer. Any thread may ask, and then gets an estimate.
+   */
+  public boolean isIdleService() {
+    return !forked && thread != null && thread.isDaemon() && initialised.length == 0;
   }
 
   /** Returns true during the {@link SingleThread} phase. */

@@ -209,6 +209,7 @@ public final class Threads {
         return null;
       }
       s = insert(child, id, inherited);
+      s.forked = true;
     } finally {
       unlock();
     }

@@ -64,6 +64,7 @@ public record FullMode(Options options) implements AgentMode {
             detector.layout(),
             options.history(),
             options.pruning().has(Optimization.PUT_OFF_RELEASES),
+            options.pruning().has(Optimization.SETTLED_CLASSES),
             aims,
             (owner, field) ->
                 !hidden.hidesField(owner, field) && suppressions.watches(owner, field),

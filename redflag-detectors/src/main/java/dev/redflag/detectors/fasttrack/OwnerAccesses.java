@@ -1,0 +1,102 @@
+package dev.redflag.detectors.fasttrack;
+
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.Stacks;
+import dev.redflag.runtime.shadow.ElementRuns;
+import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The exclusive rules for the most common access that changes a shadow: the first of an epoch, by
+ * the only thread that the location's words name. It needs no vector clock and cannot race.
+ *
+ * <p>The protocol is that of {@link LockFreeRules}. A thread that finds a concurrent change puts
+ * its old word back and leaves the access to the general path. If its new word is gone by then, the
+ * thread that replaced it has checked it.
+ */
+@NullMarked
+final class OwnerAccesses {
+  private OwnerAccesses() {}
+
+  /** Records an access to a field of an object. Returns false if the general path must do so. */
+  @ForceInline
+  static boolean tryRecordField(ThreadState t, Object target, long slot, int site, boolean write) {
+    if (FastTrackAtomics.mayExist(target, site)) {
+      return false;
+    }
+    long changed = write ? Slot.writeOffset(slot) : Slot.readOffset(slot);
+    long other = write ? Slot.readOffset(slot) : Slot.writeOffset(slot);
+    long previous = Memory.U.getLong(target, changed);
+    long otherWord = Memory.U.getLong(target, other);
+    if (!tryReplace(t, target, changed, previous, otherWord, site)) {
+      return false;
+    }
+    if (Memory.U.getLongVolatile(target, other) == otherWord
+        && !FastTrackAtomics.mayExist(target, site)) {
+      return true;
+    }
+    undo(t, target, changed, previous, site);
+    return false;
+  }
+
+  /** Records an access to an array element. Returns false if the general path must do so. */
+  @ForceInline
+  static boolean tryRecordElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    long[] words = shadow.words(index);
+    if (words == null || index < 0 || index >= shadow.length()) {
+      return false;
+    }
+    int ranges = RangedAccesses.state(shadow, index);
+    if (ElementRuns.isOpen(ranges) || shadow.atomics() != null || shadow.isStale()) {
+      return false;
+    }
+    int i = TableShadow.wordIndex(index);
+    int changed = write ? i : i + 1;
+    int other = write ? i + 1 : i;
+    long previous = words[changed];
+    long otherWord = words[other];
+    if (!tryReplace(t, words, offset(changed), previous, otherWord, site)) {
+      return false;
+    }
+    if (Memory.U.getLongVolatile(words, offset(other)) == otherWord
+        && RangedAccesses.state(shadow, index) == ranges
+        && shadow.atomics() == null) {
+      return true;
+    }
+    undo(t, words, offset(changed), previous, site);
+    return false;
+  }
+
+  @ForceInline
+  private static boolean tryReplace(
+      ThreadState t, Object base, long offset, long previous, long otherWord, int site) {
+    if (!isOwn(t, previous) || !isOwn(t, otherWord) || t.heldReads != null) {
+      return false;
+    }
+    if (!Stacks.trySkip(t, site)) {
+      return false;
+    }
+    t.epochUsed = true;
+    return Memory.U.compareAndSetLong(base, offset, previous, Epoch.at(t.epoch, site));
+  }
+
+  private static void undo(ThreadState t, Object base, long offset, long previous, int site) {
+    Memory.U.compareAndSetLong(base, offset, Epoch.at(t.epoch, site), previous);
+  }
+
+  /** Locked and read-shared words have thread ids that no thread has. */
+  @ForceInline
+  private static boolean isOwn(ThreadState t, long word) {
+    return Epoch.thread(word) == t.number || word == Epoch.NONE;
+  }
+
+  @ForceInline
+  private static long offset(int index) {
+    return Memory.LONGS + ((long) index << 3);
+  }
+}
