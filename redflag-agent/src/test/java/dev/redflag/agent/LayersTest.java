@@ -98,6 +98,8 @@ class LayersTest {
           .orShould()
           .haveSimpleName("ScheduleHook")
           .orShould()
+          .haveSimpleName("AllocationSiteHook")
+          .orShould()
           .haveSimpleName("TestHook");
 
   @ArchTest

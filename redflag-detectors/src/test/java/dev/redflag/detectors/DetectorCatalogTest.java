@@ -37,6 +37,10 @@ class DetectorCatalogTest {
         "multirace:blocks | has no setting 'blocks', but objects, array=N, array=whole",
         "multirace:array=0 | needs a number of elements in 'array=0'",
         "multirace:array=x | needs a number of elements in 'array=x'",
+        "multirace:objects@new= | needs an allocation site such as",
+        "multirace:objects@new=Pool#x | needs an allocation site such as",
+        "multirace:objects@new=Pool#0 | needs an allocation site such as",
+        "multirace:objects@new=Pool.create() | needs an allocation site such as",
       })
   void saysWhatIsWrong(String selection, String problem) {
     assertThat(DetectorCatalog.problem(selection)).startsWith(problem);

@@ -33,6 +33,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import programs.model.AllocationSites;
 
 /**
  * The features of RaceTrack, MultiRace and DataCollider that concern what is checked and how it is
@@ -66,6 +67,28 @@ class PapersIT {
     ModelRun run = run("detector=multirace:all:objects@programs.model.Papers$Point");
     assertThat(run.variables("proved")).containsExactlyInAnyOrder("n", "ticketCount", "once");
     assertThat(run.variables("suspected")).containsExactly("programs.model.Papers$Point.y");
+  }
+
+  @Test
+  void multiRaceChoosesTheGranularityByAllocationSite() {
+    String site = "@new=programs.model.AllocationSites";
+    ModelRun run =
+        ModelRun.of(
+            Jdk.running(),
+            directory,
+            "AllocationSites",
+            String.join(
+                ":",
+                "detector=multirace:all",
+                "objects" + site + ".coarsePoint",
+                "array=whole" + site + "#" + AllocationSites.GRID_LINE,
+                "objects" + site + ".missing"));
+    assertThat(run.findings())
+        .extracting(finding -> finding.accesses().get(0).site().replaceAll(".*lambda\\$|\\$.*", ""))
+        .containsOnly("shareCoarsePoint", "shareCoarseRow");
+    assertThat(run.outcome().stderr())
+        .contains("allocationsites.missing' matched no allocation")
+        .containsOnlyOnce("matched no allocation");
   }
 
   @Test

@@ -137,6 +137,9 @@ public final class TraceReplay {
     if (problem != null && problem.startsWith("must be one of")) {
       problem += ", " + String.join(", ", ClockAnalysis.NAMES);
     }
+    if (problem == null && settings.detector().contains("@new=")) {
+      problem = "a trace has no allocation sites";
+    }
     if (problem != null) {
       throw wrongUse("option '--detector' is '" + settings.detector() + "', but " + problem);
     }

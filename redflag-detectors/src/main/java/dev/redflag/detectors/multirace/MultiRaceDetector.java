@@ -3,6 +3,7 @@ package dev.redflag.detectors.multirace;
 import dev.redflag.detectors.multirace.MultiRaceVarState.State;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.AllocationListener;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
@@ -11,6 +12,7 @@ import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.List;
 
 /**
  * MultiRace (Pozniansky and Schuster): DJIT+ and a refined LockSet at once. Of the accesses to a
@@ -40,6 +42,9 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
 
   private final boolean dependsOnType;
 
+  /** Null unless a setting names an allocation site. */
+  private final SelectedObjects selected;
+
   /** Whether the program has ever set a mode. */
   private volatile boolean hasModes;
 
@@ -65,7 +70,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   }
 
   public MultiRaceDetector(MultiRaceSettings settings) {
-    this(settings.granularityOf(""), settings);
+    this(settings.granularityOf("", 0), settings);
   }
 
   private MultiRaceDetector(Granularity granularity, MultiRaceSettings settings) {
@@ -73,6 +78,17 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
     this.settings = settings;
     this.dependsOnType = settings.dependsOnType();
     this.finest = granularity.isFinest() && !dependsOnType;
+    this.selected = settings.allocationSelectors().isEmpty() ? null : new SelectedObjects();
+  }
+
+  /** Returns the allocation sites that the settings name. The index of each is its bit. */
+  public List<AllocationSelector> allocationSelectors() {
+    return settings.allocationSelectors();
+  }
+
+  /** Returns the receiver of the allocations at those sites, or null if there are none. */
+  public AllocationListener allocationListener() {
+    return selected;
   }
 
   /** Returns the granularity of the object or array that a side belongs to. */
@@ -81,7 +97,11 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
       return granularity;
     }
     Object object = side instanceof TableShadow shadow ? shadow.get() : SideAccess.owner(side);
-    return object == null ? granularity : settings.granularityOf(object.getClass().getTypeName());
+    if (object == null) {
+      return granularity;
+    }
+    int selectors = selected == null ? 0 : selected.selectorsOf(object);
+    return settings.granularityOf(object.getClass().getTypeName(), selectors);
   }
 
   /**

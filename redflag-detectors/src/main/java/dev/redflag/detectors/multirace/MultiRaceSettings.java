@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
  * The settings of a selection such as {@code multirace:all:objects@com.acme:array=16@int[]}.
  *
  * @param reportsAll whether every access is checked by happens-before, whatever its lockset is
- * @param granularities the settings that choose a granularity, each with an optional type
+ * @param granularities the settings that choose a granularity, each with an optional type or
+ *     allocation site
  */
 @NullMarked
 public record MultiRaceSettings(boolean reportsAll, List<String> granularities) {
@@ -33,10 +34,32 @@ public record MultiRaceSettings(boolean reportsAll, List<String> granularities) 
         granularities.add(setting);
       }
     }
-    return new MultiRaceSettings(all, List.copyOf(granularities));
+    MultiRaceSettings parsed = new MultiRaceSettings(all, List.copyOf(granularities));
+    if (parsed.allocationSelectors().size() > Integer.SIZE) {
+      throw new IllegalArgumentException("can have at most " + Integer.SIZE + " allocation sites");
+    }
+    return parsed;
   }
 
-  /** Returns true if some setting names a type. */
+  /** Returns the allocation sites that the settings name. The index of each is its bit. */
+  List<AllocationSelector> allocationSelectors() {
+    List<AllocationSelector> selectors = new ArrayList<>();
+    for (String setting : granularities) {
+      int at = setting.indexOf('@');
+      if (namesSite(setting, at)) {
+        selectors.add(
+            AllocationSelector.parse(
+                setting.substring(at + 1 + AllocationSelector.PREFIX.length())));
+      }
+    }
+    return selectors;
+  }
+
+  private static boolean namesSite(String setting, int at) {
+    return at >= 0 && setting.startsWith(AllocationSelector.PREFIX, at + 1);
+  }
+
+  /** Returns true if some setting names a type or an allocation site. */
   boolean dependsOnType() {
     for (String setting : granularities) {
       if (setting.indexOf('@') >= 0) {
@@ -46,12 +69,22 @@ public record MultiRaceSettings(boolean reportsAll, List<String> granularities) 
     return false;
   }
 
-  /** Returns the granularity for objects of a type. A later setting overrides an earlier one. */
-  Granularity granularityOf(String type) {
+  /**
+   * Returns the granularity for an object. A later setting overrides an earlier one.
+   *
+   * @param selectors one bit for each allocation selector that matches the object's site
+   */
+  Granularity granularityOf(String type, int selectors) {
     List<String> chosen = new ArrayList<>();
+    int bit = 1;
     for (String setting : granularities) {
       int at = setting.indexOf('@');
-      if (at < 0 || isNamed(type, setting.substring(at + 1))) {
+      if (namesSite(setting, at)) {
+        if ((selectors & bit) != 0) {
+          chosen.add(withoutType(setting));
+        }
+        bit <<= 1;
+      } else if (at < 0 || isNamed(type, setting.substring(at + 1))) {
         chosen.add(withoutType(setting));
       }
     }
@@ -59,7 +92,7 @@ public record MultiRaceSettings(boolean reportsAll, List<String> granularities) 
   }
 
   /** Case is ignored, because the whole selection is. */
-  private static boolean isNamed(String type, String name) {
+  static boolean isNamed(String type, String name) {
     return type.regionMatches(true, 0, name, 0, name.length())
         && (type.length() == name.length() || type.charAt(name.length()) == '.');
   }

@@ -27,6 +27,12 @@ final class MultiRaceThread {
   /** Sides of the objects that this thread checks otherwise, and how; null where there are none. */
   ObjectModes objectModes;
 
+  /** The class that a selected allocation site is about to construct, or null. */
+  String announcedClass;
+
+  /** The selectors that match that site. */
+  int announcedSelectors;
+
   static MultiRaceThread of(ThreadState t) {
     MultiRaceThread mark = (MultiRaceThread) t.detectorState;
     if (mark == null) {

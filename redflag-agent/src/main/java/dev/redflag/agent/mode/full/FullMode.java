@@ -15,6 +15,7 @@ import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.litehb.LiteHbDetector;
+import dev.redflag.detectors.multirace.MultiRaceDetector;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.instrument.config.AnnotatedCode;
@@ -86,7 +87,9 @@ public record FullMode(Options options) implements AgentMode {
             candidates,
             analyses);
     return new Installed(
-        suppressions, recording, context -> start(weaving, recording, context, instrumentation));
+        suppressions,
+        recording,
+        context -> start(weaving, chosen, recording, context, instrumentation));
   }
 
   private Detector createDetector(@Nullable PairSelection pair) {
@@ -111,10 +114,14 @@ public record FullMode(Options options) implements AgentMode {
 
   private static Runnable start(
       Weaving weaving,
+      Detector chosen,
       @Nullable Recording recording,
       RunContext context,
       Instrumentation instrumentation) {
     weaving.start(context, instrumentation);
+    if (chosen instanceof MultiRaceDetector multiRace) {
+      AllocationSiteTransformer.register(multiRace, instrumentation);
+    }
     if (recording != null) {
       new Flushing(recording.flusher()).start();
     }

@@ -1,0 +1,94 @@
+package dev.redflag.agent.mode.full;
+
+import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.detectors.multirace.AllocationSelector;
+import dev.redflag.detectors.multirace.MultiRaceDetector;
+import dev.redflag.instrument.allocation.AllocationSiteWeaver;
+import dev.redflag.runtime.hook.AllocationSiteHooks;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.security.ProtectionDomain;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Instruments the allocation sites that MultiRace's settings name, after the main transformer. */
+@NullMarked
+final class AllocationSiteTransformer implements ClassFileTransformer {
+  private final List<AllocationSelector> selectors;
+
+  /** One bit for each selector that has matched an allocation. */
+  private final AtomicInteger used = new AtomicInteger();
+
+  private AllocationSiteTransformer(List<AllocationSelector> selectors) {
+    this.selectors = selectors;
+  }
+
+  /** Registers the transformer, unless no setting of the detector names an allocation site. */
+  static void register(MultiRaceDetector detector, Instrumentation instrumentation) {
+    if (!detector.allocationSelectors().isEmpty()) {
+      AllocationSiteHooks.install(detector.allocationListener());
+      AllocationSiteTransformer transformer =
+          new AllocationSiteTransformer(detector.allocationSelectors());
+      instrumentation.addTransformer(transformer, true);
+      JvmEnd.beforeReport(transformer::reportUnused);
+    }
+  }
+
+  @Override
+  public byte @Nullable [] transform(
+      Module module,
+      @Nullable ClassLoader loader,
+      @Nullable String name,
+      @Nullable Class<?> redefined,
+      @Nullable ProtectionDomain domain,
+      byte[] bytes) {
+    if (name == null || loader instanceof AgentLoader || CodeOrigin.isJdk(name, module, loader)) {
+      return null;
+    }
+    ThreadState t = Threads.current();
+    boolean outer = t.enterRuntime();
+    try {
+      return AllocationSiteWeaver.weave(bytes, this::selectorsAt);
+    } catch (RuntimeException error) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "the settings with '@new=' do not apply to "
+              + name.replace('/', '.')
+              + ", which could not be instrumented: "
+              + error
+              + ".");
+      return null;
+    } finally {
+      t.inRuntime = outer;
+    }
+  }
+
+  private int selectorsAt(String className, String method, int line) {
+    int matching = 0;
+    for (int i = 0; i < selectors.size(); i++) {
+      if (selectors.get(i).matches(className, method, line)) {
+        matching |= 1 << i;
+      }
+    }
+    used.accumulateAndGet(matching, (a, b) -> a | b);
+    return matching;
+  }
+
+  private void reportUnused() {
+    for (int i = 0; i < selectors.size(); i++) {
+      if ((used.get() & (1 << i)) == 0) {
+        RunNotices.add(
+            Notice.Kind.UNUSED,
+            "the setting '" + selectors.get(i) + "' matched no allocation in a loaded class.");
+      }
+    }
+  }
+}
