@@ -11,7 +11,7 @@ import jdk.internal.vm.annotation.Stable;
  * at; in its package for the same reason as {@link Hook}. Its hooks never throw.
  */
 public final class EscapeHook {
-  private static final byte[] SITES = Escape.settled();
+  private static final byte[] SITES = Escape.sites();
 
   /** Constant to the compiler once it is not 0, so that it sees the access to the mark as one. */
   @Stable private static final long[] PLACES = Escape.places();
@@ -64,6 +64,12 @@ public final class EscapeHook {
     if (SITES[site] == 0) {
       Escape.met(site);
     }
+  }
+
+  /** Before an access to an object or a static field (null), if hot sites are wanted. */
+  @Hidden
+  public static void touched(Object base, int site) {
+    Escape.touched(base, site);
   }
 
   /** Before an access that is counted, by its number. */

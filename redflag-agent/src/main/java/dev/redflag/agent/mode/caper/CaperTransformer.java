@@ -124,7 +124,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
         weaver.weave(
             bytes,
             kind,
-            new EscapeWeaver.Chosen(sites, sites.isEmpty() || isOfOneClass(name, loader)),
+            new EscapeWeaver.Chosen(
+                sites, sites.isEmpty() || isOfOneClass(name, loader), Escape.measuresHeat()),
             counted);
     if (woven.isNative()) {
       shareEverything(name.replace('/', '.') + " has native methods");

@@ -46,8 +46,14 @@ public final class EscapeWeaver {
    *
    * @param numbers their numbers
    * @param isOfOneClass whether no other class of its name has accesses of these numbers
+   * @param measuresHeat whether the accesses also report their objects, to find the hot sites
    */
-  public record Chosen(Map<SiteName, Integer> numbers, boolean isOfOneClass) {
+  public record Chosen(Map<SiteName, Integer> numbers, boolean isOfOneClass, boolean measuresHeat) {
+    /** Chooses accesses whose heat is not measured. */
+    public Chosen(Map<SiteName, Integer> numbers, boolean isOfOneClass) {
+      this(numbers, isOfOneClass, false);
+    }
+
     /** None. */
     public static final Chosen NONE = new Chosen(Map.of(), true);
   }

@@ -100,6 +100,9 @@ final class SiteProbes {
     if (neverShared) {
       return;
     }
+    if (chosen.measuresHeat()) {
+      HeatProbes.weave(at.method, at.insn, number);
+    }
     int opcode = at.insn.getOpcode();
     if (opcode != Opcodes.GETFIELD && opcode != Opcodes.PUTFIELD) {
       InsnList code = new InsnList();

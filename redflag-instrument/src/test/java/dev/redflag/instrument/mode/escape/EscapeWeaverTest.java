@@ -112,7 +112,10 @@ class EscapeWeaverTest {
         byte[] woven =
             new EscapeWeaver(EscapeWeaverTest::isJdk)
                 .weave(
-                    bytes(name.replace('.', '/')), Kind.MARKED, new Chosen(chosen, true), COUNTED)
+                    bytes(name.replace('.', '/')),
+                    Kind.MARKED,
+                    new Chosen(chosen, true, true),
+                    COUNTED)
                 .bytes();
         StringWriter complaints = new StringWriter();
         CheckClassAdapter.verify(

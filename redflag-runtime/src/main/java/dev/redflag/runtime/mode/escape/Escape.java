@@ -31,9 +31,6 @@ public final class Escape {
 
   private static byte[] sites = {};
 
-  /** By site, whether its hook has nothing left to find out. */
-  private static byte[] settled = {};
-
   /** Null unless hot sites are wanted. */
   private static SiteHeat heat;
 
@@ -61,7 +58,6 @@ public final class Escape {
    */
   public static void install(int count, SiteWitness first) {
     sites = new byte[count];
-    settled = new byte[count];
     heat = null;
     places = new long[count];
     witness = first;
@@ -77,8 +73,13 @@ public final class Escape {
         told.met(site);
       }
     }
-    if (heat == null || heat.record(site)) {
-      settled[site] = 1;
+  }
+
+  /** Measures the heat of a site that has accessed a shared object; null is a static field. */
+  @DontInline
+  public static void touched(Object object, int site) {
+    if (heat != null && sites[site] != 0) {
+      heat.record(site, object);
     }
   }
 
@@ -90,9 +91,9 @@ public final class Escape {
     return heat;
   }
 
-  /** By number, whether the hook of a site need not call {@link #met} again. */
-  public static byte[] settled() {
-    return settled;
+  /** Whether the sites need the hook that measures their heat. */
+  public static boolean measuresHeat() {
+    return heat != null;
   }
 
   /**
