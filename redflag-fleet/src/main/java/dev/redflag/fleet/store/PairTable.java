@@ -1,6 +1,7 @@
 package dev.redflag.fleet.store;
 
 import static dev.redflag.fleet.store.VersionKey.OF_VERSION;
+import static java.util.stream.Collectors.joining;
 
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.SitePairName;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,10 @@ final class PairTable {
   /**
    * One try rarely proves a race, so urgent pairs get several before all others get their first.
    */
-  static final String URGENT = " and tries < 4 and weight >= " + Suspicion.URGENT;
+  static final String URGENT = urgentBelow(4);
+
+  /** The urgent pairs that still get runs of their own. */
+  private static final String WORTH_A_RUN = urgentBelow(Policy.FOCUSED_TRIES);
 
   private static final String OF_SITES = " and site1 = ? and site2 = ?";
 
@@ -55,6 +60,12 @@ final class PairTable {
 
   PairTable(Sql sql) {
     this.sql = sql;
+  }
+
+  /** Lists the numbers of tries, so that the database seeks in the index instead of scanning it. */
+  private static String urgentBelow(int tries) {
+    String list = IntStream.range(0, tries).mapToObj(Integer::toString).collect(joining(", "));
+    return " and tries in (" + list + ") and weight >= " + Suspicion.URGENT;
   }
 
   SortedSet<String> seenSites(VersionKey key) throws SQLException {
@@ -112,11 +123,18 @@ final class PairTable {
 
   /** Returns the pair to test next, skipping those that other transactions have locked. */
   @Nullable Row next(VersionKey key) throws SQLException {
+    Row urgent = first(key, URGENT);
+    return urgent != null ? urgent : first(key, "");
+  }
+
+  /** Returns the urgent pair to test alone next, or null if all have had enough tries. */
+  @Nullable Row nextToTestAlone(VersionKey key) throws SQLException {
+    return first(key, WORTH_A_RUN);
+  }
+
+  private @Nullable Row first(VersionKey key, String condition) throws SQLException {
     String locking = sql.locksRows() ? " for update skip locked" : "";
-    List<Row> rows = select(OPEN + URGENT + BY_PRIORITY + " limit 1" + locking, key);
-    if (rows.isEmpty()) {
-      rows = select(OPEN + BY_PRIORITY + " limit 1" + locking, key);
-    }
+    List<Row> rows = select(OPEN + condition + BY_PRIORITY + " limit 1" + locking, key);
     return rows.isEmpty() ? null : rows.get(0);
   }
 

@@ -16,7 +16,21 @@ final class Policy {
   /** The most pairs that one run tests. */
   static final int PAIRS_PER_RUN = 8;
 
+  /** An urgent pair gets runs of its own until it has been tried this often. */
+  static final int FOCUSED_TRIES = 16;
+
   private Policy() {}
+
+  /**
+   * Whether a run gives its whole budget to one urgent pair. A race whose accesses rarely overlap
+   * needs more pauses than a shared budget allows. The other runs keep the rest of the queue
+   * moving.
+   *
+   * @param chases the runs that have tested pairs since the last observation
+   */
+  static boolean isFocused(long chases) {
+    return chases % 2 == 1;
+  }
 
   /**
    * Chooses. Where there is nothing to chase, those who were to do so observe.

@@ -33,17 +33,21 @@ final class Scheduler {
     }
     String run = UUID.randomUUID().toString();
     boolean hasPairs = tables.versions().hasStaticPairs(key);
+    long chases = tables.runs().countTestsSinceObservation(key, now, Policy.CHASES_BETWEEN);
     Kind kind =
         Policy.choose(
-            hasPairs,
-            tables.runs().countObservations(key, Policy.FIRST_OBSERVATIONS),
-            tables.runs().countTestsSinceObservation(key, now, Policy.CHASES_BETWEEN));
-    Row next = kind == Kind.CHASE ? tables.pairs().next(key) : null;
+            hasPairs, tables.runs().countObservations(key, Policy.FIRST_OBSERVATIONS), chases);
+    Row alone =
+        (kind == Kind.CHASE && Policy.isFocused(chases))
+            ? tables.pairs().nextToTestAlone(key)
+            : null;
+    Row next = (kind == Kind.CHASE && alone == null) ? tables.pairs().next(key) : alone;
     if (next != null) {
       tables.pairs().countTry(key, next.sites(), now);
       Sites sites = inTurn(next);
       List<SitePairName> others = new ArrayList<>();
-      for (Row other : tables.pairs().nextOnOtherVariables(key, next.sites(), maxPairs - 1)) {
+      int more = alone == null ? maxPairs - 1 : 0;
+      for (Row other : tables.pairs().nextOnOtherVariables(key, next.sites(), more)) {
         tables.pairs().countTry(key, other.sites(), now);
         others.add(new SitePairName(inTurn(other).first(), inTurn(other).second()));
       }

@@ -165,6 +165,32 @@ abstract class StoreContract {
   }
 
   @Test
+  void everySecondRunTestsAnUrgentPairAloneUntilItHasHadEnoughTries() throws Exception {
+    String other = "shop.Desk.book(Desk.java:1)#write@1";
+    List<PairGroup> groups =
+        List.of(
+            pairs(WRITE, READ).groups().get(0),
+            PairGroup.of("shop.Desk.booked", List.of(new PairSite(SiteName.parse(other), false))));
+    try (Store store = open()) {
+      store.addStaticPairs(ONE, new Pairs("shop.Main", groups), Map.of(), 1);
+      for (int i = 0; i < Policy.FIRST_OBSERVATIONS; i++) {
+        RunReport saw = saw(store.assign(ONE, 2).run(), ONE, WRITE, READ, other);
+        store.report(saw.with(List.of(), List.of(WRITE, READ)));
+      }
+      List<Integer> sizes = new ArrayList<>();
+      for (int i = 0; i < 4 * Policy.FOCUSED_TRIES; i++) {
+        if (store.assign(ONE, 3 + i, Policy.PAIRS_PER_RUN) instanceof Assignment.Chase chase) {
+          sizes.add(chase.pairs().size());
+          if (chase.others().isEmpty()) {
+            assertThat(List.of(chase.first(), chase.second())).isSubsetOf(WRITE, READ);
+          }
+        }
+      }
+      assertThat(sizes).startsWith(2, 1, 2, 1, 2, 1, 2).endsWith(2, 2, 2, 2, 2, 2, 2);
+    }
+  }
+
+  @Test
   void nothingIsKnownAtFirst() throws Exception {
     try (Store store = open()) {
       assertThat(store.assign(ONE, 1))
