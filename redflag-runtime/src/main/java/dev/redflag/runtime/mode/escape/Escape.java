@@ -22,7 +22,8 @@ import jdk.internal.vm.annotation.ForceInline;
  * depend on that race, and are none of the shortest.
  */
 public final class Escape {
-  private static final int FIRST_WORK = 64;
+  private static final int FIRST_WORK = 4;
+  private static final Object[] NO_WORK = {};
 
   /** A power of two. */
   private static final int COUNTERS = 64;
@@ -47,7 +48,11 @@ public final class Escape {
   /** Everything counts as shared: some code was not woven. Plain, for the reason above. */
   private static boolean everything;
 
-  private static volatile long shared;
+  /** The distance between two counters of {@link #SHARED}, which gives each its own cache line. */
+  private static final int STRIDE = 16;
+
+  /** Counts the objects that became shared. One counter for all threads would be contended. */
+  private static final long[] SHARED = new long[COUNTERS * STRIDE];
 
   private Escape() {}
 
@@ -164,7 +169,11 @@ public final class Escape {
 
   /** How many objects became shared after their birth; some are not counted. */
   public static long shared() {
-    return shared;
+    long sum = 0;
+    for (int i = 0; i < SHARED.length; i += STRIDE) {
+      sum += SHARED[i];
+    }
+    return sum;
   }
 
   /** Whether the mark of an object is kept: all of its code is woven. */
@@ -216,37 +225,44 @@ public final class Escape {
     }
   }
 
+  /** Most objects refer to no local object, so the work list is allocated only when needed. */
   private static void shareAll(Object first, TrackedClass firstClass) {
     try {
-      Object[] work = new Object[FIRST_WORK];
+      Object[] work = NO_WORK;
       int size = 0;
-      long count = 0;
+      long count = 1;
+      Memory.U.putBoolean(first, firstClass.mark, false);
       Object o = first;
-      TrackedClass c = firstClass;
+      long[] references = firstClass.references;
       for (; ; ) {
-        if (c.mark >= 0 && Memory.U.getBoolean(o, c.mark)) {
-          Memory.U.putBoolean(o, c.mark, false);
-          count++;
-          long[] references = c.references;
-          if (size + references.length > work.length) {
-            Object[] more = new Object[Math.max(size + references.length, work.length << 1)];
-            System.arraycopy(work, 0, more, 0, size);
-            work = more;
+        for (int i = 0; i < references.length; i++) {
+          Object next = Memory.U.getReference(o, references[i]);
+          if (next == null || next.getClass().isArray()) {
+            continue;
           }
-          for (int i = 0; i < references.length; i++) {
-            Object next = Memory.U.getReference(o, references[i]);
-            if (next != null) {
-              work[size++] = next;
+          TrackedClass c = TrackedClass.of(next);
+          if (c.mark < 0 || !Memory.U.getBoolean(next, c.mark)) {
+            continue;
+          }
+          Memory.U.putBoolean(next, c.mark, false);
+          count++;
+          if (c.references.length > 0) {
+            if (size == work.length) {
+              Object[] more = new Object[Math.max(FIRST_WORK, size << 1)];
+              System.arraycopy(work, 0, more, 0, size);
+              work = more;
             }
+            work[size++] = next;
           }
         }
         if (size == 0) {
           break;
         }
         o = work[--size];
-        c = TrackedClass.of(o);
+        references = TrackedClass.of(o).references;
       }
-      shared += count; // a lost count of two at once does not matter
+      long thread = Memory.U.getLong(Thread.currentThread(), THREAD_ID);
+      SHARED[((int) thread & (COUNTERS - 1)) * STRIDE] += count; // a lost count does not matter
     } catch (Throwable e) { // no memory, no stack: what was not reached is local in name only
       shareEverything();
       Faults.caught("escape analysis", e);
