@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Inline caches for the offset of an object's mark. Each barrier has a slot, which remembers the
  * first class that it sees. The JIT compiler treats a filled slot as a constant, so a barrier on
- * that class becomes a class comparison and a field load.
+ * that class, or on any other with the same mark field, becomes a type check and a field load.
  *
  * <p>Every use compares the class, so barriers may share a slot and threads may race to fill it.
  */
@@ -19,12 +19,17 @@ public final class MarkCache {
   /** The number of slots, a power of two. */
   public static final int SLOTS = 1 << 15;
 
-  private static final ClassLoader APPLICATION = ClassLoader.getSystemClassLoader();
-
   @Stable private static final @Nullable Entry[] ENTRIES = new Entry[SLOTS];
 
-  /** The compiler trusts the final fields of a record. */
-  private record Entry(Class<?> type, long mark) {}
+  /**
+   * The compiler trusts the final fields of a record.
+   *
+   * @param mark the offset of the mark in {@code type}, or -1 if its objects are not tracked
+   * @param top the superclass that declares the mark
+   * @param place the offset in all subclasses of {@code top}, or -1 if there is no mark. The mark
+   *     of an object that is not tracked is never set.
+   */
+  private record Entry(Class<?> type, long mark, Class<?> top, long place) {}
 
   private MarkCache() {}
 
@@ -40,8 +45,14 @@ public final class MarkCache {
   @ForceInline
   public static boolean isLocal(Object object, int slot) {
     Entry entry = ENTRIES[slot];
-    if (entry != null && entry.type == object.getClass()) {
-      return entry.mark >= 0 && Memory.U.getBoolean(object, entry.mark);
+    if (entry != null) {
+      if (entry.place < 0) {
+        if (entry.type == object.getClass()) {
+          return false;
+        }
+      } else if (entry.top.isInstance(object)) {
+        return Memory.U.getBoolean(object, entry.place);
+      }
     }
     return isLocalUncached(object, slot);
   }
@@ -54,14 +65,10 @@ public final class MarkCache {
 
   @DontInline
   private static long lookUp(Class<?> type, int slot) {
-    long mark = TrackedClass.ofClass(type).mark;
-    if (ENTRIES[slot] == null) {
-      // A slot is never cleared, so it must not keep a class loader alive that could be unloaded.
-      ClassLoader loader = type.getClassLoader();
-      if (loader == null || loader == APPLICATION) {
-        ENTRIES[slot] = new Entry(type, mark);
-      }
+    TrackedClass found = TrackedClass.ofClass(type);
+    if (ENTRIES[slot] == null && TrackedClass.isPermanent(type)) { // A slot is never cleared.
+      ENTRIES[slot] = new Entry(type, found.mark, TrackedClass.topOf(type), found.place);
     }
-    return mark;
+    return found.mark;
   }
 }

@@ -4,6 +4,7 @@ import dev.redflag.runtime.memory.Memory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * What is known of the objects of a class: whether they have a mark that says that they are local
@@ -23,6 +24,14 @@ final class TrackedClass {
 
   private static final ClassValue<TrackedClass> KNOWN = new Known();
 
+  private static final ClassLoader APPLICATION = ClassLoader.getSystemClassLoader();
+
+  /**
+   * Classes that are never unloaded, by identity hash, because this lookup is shorter than that of
+   * a {@code ClassValue}. Threads may race to fill an element, since all fields are final.
+   */
+  private static final TrackedClass[] BY_HASH = new TrackedClass[1 << 14];
+
   /** No lambda: this is reached from hooks. */
   private static final class Known extends ClassValue<TrackedClass> {
     @Override
@@ -30,6 +39,8 @@ final class TrackedClass {
       return new TrackedClass(type);
     }
   }
+
+  final Class<?> type;
 
   /** Offset of the mark, or -1: always shared. */
   final long mark;
@@ -47,6 +58,7 @@ final class TrackedClass {
   final boolean isKnown;
 
   private TrackedClass(Class<?> type) {
+    this.type = type;
     long[] found = NONE;
     boolean known = true;
     try {
@@ -61,11 +73,28 @@ final class TrackedClass {
   }
 
   static TrackedClass of(Object o) {
-    return KNOWN.get(o.getClass());
+    return ofClass(o.getClass());
   }
 
   static TrackedClass ofClass(Class<?> type) {
-    return KNOWN.get(type);
+    int index = System.identityHashCode(type) & (BY_HASH.length - 1);
+    TrackedClass cached = BY_HASH[index];
+    return (cached != null && cached.type == type) ? cached : lookUp(type, index);
+  }
+
+  @DontInline
+  private static TrackedClass lookUp(Class<?> type, int index) {
+    TrackedClass found = KNOWN.get(type);
+    if (BY_HASH[index] == null && isPermanent(type)) {
+      BY_HASH[index] = found;
+    }
+    return found;
+  }
+
+  /** Whether a cache may refer to a class for good, without keeping a class loader alive. */
+  static boolean isPermanent(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader == APPLICATION;
   }
 
   /** Whether it is a superclass that hands its objects to nobody, and has no fields. */
@@ -73,13 +102,18 @@ final class TrackedClass {
     return c == Object.class || c == Record.class;
   }
 
-  private static long place(Class<?> type) {
+  /** Returns the topmost superclass below {@link #isTop}, which declares the mark if any does. */
+  static Class<?> topOf(Class<?> type) {
     Class<?> top = type;
     while (top.getSuperclass() != null && !isTop(top.getSuperclass())) {
       top = top.getSuperclass();
     }
+    return top;
+  }
+
+  private static long place(Class<?> type) {
     try {
-      return Memory.U.objectFieldOffset(top, MARK);
+      return Memory.U.objectFieldOffset(topOf(type), MARK);
     } catch (InternalError e) { // it was not woven
       return -1;
     }
