@@ -57,7 +57,7 @@ final class Barriers {
 
   /** Instruments a call if its target may retain the arguments or the result. */
   void weaveCall(MethodInsnNode call) {
-    if (!owner.declaresStatic(call)
+    if (!owner.declaresTarget(call)
         && calls.mayKeep(call.getOpcode(), call.owner, call.name, call.desc)) {
       publishArguments(call, call.desc);
       publishResult(call, call.desc);
@@ -76,7 +76,7 @@ final class Barriers {
 
   /** Instruments an {@code areturn} if the JDK may receive the result. */
   void weaveReturn(AbstractInsnNode insn) {
-    if (calledByJdk && calls.mayHold(Type.getReturnType(method.desc))) {
+    if (calledByJdk && calls.mayHold(Type.getReturnType(method.desc)) && !followsSharedLoad(insn)) {
       method.instructions.insertBefore(insn, publishTop());
     }
   }
@@ -96,6 +96,15 @@ final class Barriers {
       local += parameter.getSize();
     }
     method.instructions.insert(code);
+  }
+
+  /**
+   * Whether the operand comes from an array or a static field, whose contents are always shared.
+   */
+  private static boolean followsSharedLoad(AbstractInsnNode insn) {
+    AbstractInsnNode previous = insn.getPrevious(); // A jump to the instruction would add a label.
+    return previous != null
+        && (previous.getOpcode() == Opcodes.AALOAD || previous.getOpcode() == Opcodes.GETSTATIC);
   }
 
   private void publishArguments(AbstractInsnNode call, String descriptor) {

@@ -28,7 +28,7 @@ final class EscapeClass {
 
   final boolean isFinal;
 
-  private final Set<String> staticMethods = new HashSet<>();
+  private final Set<String> ownMethods = new HashSet<>();
   private boolean hasFinalizer;
   private boolean alwaysTracked;
 
@@ -39,13 +39,14 @@ final class EscapeClass {
         kind == EscapeWeaver.Kind.MARKED
             && isRoot(reader.getSuperName())
             && (reader.getAccess() & (Opcodes.ACC_INTERFACE | Opcodes.ACC_MODULE)) == 0;
+    boolean isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
     reader.accept(
         new ClassVisitor(Opcodes.ASM9) {
           @Override
           public @Nullable MethodVisitor visitMethod(
               int access, String method, String descriptor, String signature, String[] exceptions) {
-            if ((access & Opcodes.ACC_STATIC) != 0) {
-              staticMethods.add(method + descriptor);
+            if ((access & Opcodes.ACC_STATIC) != 0 || !isInterface) {
+              ownMethods.add(method + descriptor);
             }
             hasFinalizer |= method.equals("finalize") && descriptor.equals("()V");
             return null;
@@ -83,10 +84,11 @@ final class EscapeClass {
     return alwaysTracked;
   }
 
-  /** Whether a call targets a static method of this class. An inherited one may be the JDK's. */
-  boolean declaresStatic(MethodInsnNode call) {
-    return call.getOpcode() == Opcodes.INVOKESTATIC
-        && call.owner.equals(name)
-        && staticMethods.contains(call.name + call.desc);
+  /**
+   * Whether a call targets a method that this class declares, or its override in a subclass. An
+   * inherited method may be the JDK's, and so may the implementation of an interface method.
+   */
+  boolean declaresTarget(MethodInsnNode call) {
+    return call.owner.equals(name) && ownMethods.contains(call.name + call.desc);
   }
 }

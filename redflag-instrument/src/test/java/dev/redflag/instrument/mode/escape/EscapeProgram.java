@@ -346,6 +346,32 @@ final class EscapeProgram {
     return b;
   }
 
+  static class OwnMethods {
+    private Object identity(Object o) {
+      return o;
+    }
+
+    void keep(Object o) {
+      S = o;
+    }
+
+    Box passToOwnMethod(boolean keep) {
+      Box b = new Box();
+      if (keep) {
+        keep(b);
+      }
+      return (Box) identity(b);
+    }
+  }
+
+  static Object localInOwnPrivateMethod() {
+    return new OwnMethods().passToOwnMethod(false);
+  }
+
+  static Object sharedByOwnMethod() {
+    return new OwnMethods().passToOwnMethod(true);
+  }
+
   static Object localPlain() {
     Plain p = new Plain();
     Plain.touch(p);
