@@ -39,6 +39,7 @@ class DetectorCatalogTest {
         "multirace:array=x | needs a number of elements in 'array=x'",
         "multirace:objects@new= | needs an allocation site such as",
         "multirace:objects@new=Pool#x | needs an allocation site such as",
+        "multirace:objects@new=Pool.java:12 | needs '#' before a line number",
         "multirace:objects@new=Pool#0 | needs an allocation site such as",
         "multirace:objects@new=Pool.create() | needs an allocation site such as",
       })

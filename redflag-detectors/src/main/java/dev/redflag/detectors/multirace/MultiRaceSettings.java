@@ -26,6 +26,9 @@ public record MultiRaceSettings(boolean reportsAll, List<String> granularities) 
     for (String setting : settings) {
       if (setting.equals(ALL)) {
         all = true;
+      } else if (setting.matches("[0-9]+\\)?")) {
+        throw new IllegalArgumentException(
+            "needs '#' before a line number, as in objects@new=com.acme.Pool#42");
       } else if (setting.endsWith("@")) {
         throw new IllegalArgumentException(
             "needs a class, a package or an array type after '" + setting + "'");
