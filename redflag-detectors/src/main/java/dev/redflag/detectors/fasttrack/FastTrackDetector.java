@@ -7,6 +7,7 @@ import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.fast.SharedSites;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.Slot;
@@ -44,6 +45,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   /** A separate class, because the detector is created before the settings are installed. */
   private static final class Settings {
     static final boolean LAZY_RELEASES = RuntimeConfig.get().lazyReleases();
+    static final boolean FAST_MODE = RuntimeConfig.get().retireAfter() > 0;
   }
 
   /** Returns the thread's rule counters, or null if rules are not counted. */
@@ -146,6 +148,9 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   private boolean firstRead(
       ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
+    if (Settings.FAST_MODE) {
+      SharedSites.noteRead(t, site, w);
+    }
     int ranges = RangedAccesses.state(side, slot);
     if (t.heldReads == null && LockFreeRules.isOrdered(t, w, r) && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryReadExclusive(t, base, slot, site, w, r);
@@ -158,6 +163,9 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   private boolean firstWrite(
       ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
+    if (Settings.FAST_MODE) {
+      SharedSites.noteWrite(t, site, w, r);
+    }
     int ranges = RangedAccesses.state(side, slot);
     if (LockFreeRules.isOrdered(t, w, r) && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryWriteExclusive(t, base, slot, site, w, r);

@@ -71,6 +71,7 @@ public final class Threads {
   private static volatile ThreadObserver observer;
   private static volatile int living;
   private static volatile long seen;
+  private static volatile long forks;
 
   private Threads() {}
 
@@ -210,6 +211,7 @@ public final class Threads {
       }
       s = insert(child, id, inherited);
       s.forked = true;
+      forks++;
     } finally {
       unlock();
     }
@@ -347,6 +349,11 @@ public final class Threads {
   /** The number of threads that have or had a state. */
   public static long seen() {
     return seen;
+  }
+
+  /** Returns the number of threads whose start was observed. */
+  public static long forks() {
+    return forks;
   }
 
   /** The highest thread number given out so far, plus one. */

@@ -14,6 +14,9 @@ final class LiveGates implements Rearming.Jvm {
   /** Created on first use, because the management classes take long to load. */
   private @Nullable JvmTime time;
 
+  /** The threads that started before the program, and the re-arming thread that starts next. */
+  private final long ownThreads = Threads.forks() + 1;
+
   @Override
   public long gatesInUse() {
     return Retirement.gatesInUse();
@@ -26,7 +29,13 @@ final class LiveGates implements Rearming.Jvm {
 
   @Override
   public long threadsStarted() {
-    return Threads.seen();
+    // A thread that native code attaches has no start, but it uses a lane.
+    return Math.max(Threads.forks() - ownThreads, 0) + Math.max(Retirement.lanesUsed() - 1, 0);
+  }
+
+  @Override
+  public int progress() {
+    return Retirement.progress();
   }
 
   @Override

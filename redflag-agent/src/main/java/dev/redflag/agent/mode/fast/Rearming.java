@@ -7,11 +7,12 @@ import org.jspecify.annotations.NullMarked;
  * The policy for re-arming retired sites. All times are in nanoseconds, and a set of gates is a
  * {@code long}.
  *
- * <p>One <em>cycle</em> opens some gates with new credit, closes them after a short window, and
- * waits until the JIT compiler has recovered. Its cost is the window plus the compiler's time,
- * which is charged to an account that the budget fills. Gates are requested when a thread starts
- * and when a cold write hits a retired field. What the account has to spare goes to the gates in
- * rotation.
+ * <p>One <em>cycle</em> opens some gates with new credit, closes them when the threads have stopped
+ * reaching fresh sites or the account is empty, and waits until the JIT compiler has recovered. Its
+ * cost is the window plus the compiler's time, which is charged to an account that the budget
+ * fills. Gates are requested when a thread starts and when a cold write hits a retired field. What
+ * the account has to spare goes to the gates in rotation. Nothing is spent while the program has
+ * only one thread.
  *
  * <p>Tests start too often for a cycle each. From the first test on, the project's gates stay open,
  * and each test only renews their credit. The checks that this causes are charged to a second
@@ -21,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 final class Rearming {
   static final long MILLISECOND = 1_000_000;
 
-  /** How long the gates of a cycle stay open. */
+  /** The gates of a cycle close when no thread has reached a fresh site for this long. */
   static final long WINDOW = 100 * MILLISECOND;
 
   /** What each account holds at first, and at most. */
@@ -47,8 +48,11 @@ final class Rearming {
     /** Returns the gates that cold writes have requested since the last call. */
     long takeRequests();
 
-    /** Returns the number of threads that have started. */
+    /** Returns a number that grows when a thread starts. It is 0 while there is only one thread. */
     long threadsStarted();
+
+    /** Returns a number that keeps changing while threads find sites with fresh credit. */
+    int progress();
 
     /** Returns the time that the JIT compiler has used. */
     long compilerTime();
@@ -74,13 +78,15 @@ final class Rearming {
   private long periodStart;
   private long compilerTime;
   private long threads;
+  private int progress;
+  private long lastProgress;
   private long cycleAccount;
   private long testAccount;
   private boolean testing;
   private long requested;
   private long cycleGates;
   private long cycleCost;
-  private long costPerGate = 50 * MILLISECOND;
+  private long costPerGate = ALLOWANCE / Long.SIZE;
   private int nextInRotation;
   private long rearmings;
 
@@ -105,13 +111,22 @@ final class Rearming {
     long started = jvm.threadsStarted();
     requested |= jvm.takeRequests() | (started == threads ? 0 : jvm.gatesInUse());
     threads = started;
-    if (phase == Phase.IDLE) {
+    if (progress != jvm.progress()) {
+      progress = jvm.progress();
+      lastProgress = now;
+    }
+    if (phase == Phase.IDLE && started > 0) {
       open(now);
-    } else if (phase == Phase.OPEN && now - phaseStart >= WINDOW) {
+    } else if (phase == Phase.OPEN && isWindowOver(now)) {
       close(now);
     } else if (phase == Phase.RECOVERING && now - periodStart >= RECOVERY_PERIOD) {
       chargeCompiler(now);
     }
+  }
+
+  private boolean isWindowOver(long now) {
+    long open = now - phaseStart;
+    return open >= WINDOW && (now - lastProgress >= WINDOW || open >= cycleAccount);
   }
 
   private void open(long now) {

@@ -22,6 +22,8 @@ class RearmingTest {
     long open;
     long renewed;
     int renewals;
+    int progress;
+    boolean reachesFreshSites;
 
     @Override
     public long gatesInUse() {
@@ -38,6 +40,11 @@ class RearmingTest {
     @Override
     public long threadsStarted() {
       return threads;
+    }
+
+    @Override
+    public int progress() {
+      return reachesFreshSites ? ++progress : progress;
     }
 
     @Override
@@ -79,6 +86,32 @@ class RearmingTest {
     assertThat(jvm.open).isEqualTo(jvm.inUse).isEqualTo(jvm.renewed);
     advance(100);
     assertThat(jvm.open).isZero();
+  }
+
+  @Test
+  void gatesStayOpenWhileThreadsReachFreshSites() {
+    jvm.threads++;
+    jvm.reachesFreshSites = true;
+    advance(500);
+    assertThat(jvm.open).isEqualTo(jvm.inUse);
+    jvm.reachesFreshSites = false;
+    advance(100);
+    assertThat(jvm.open).isZero();
+  }
+
+  @Test
+  void gatesCloseWhenTheAccountIsEmpty() {
+    jvm.threads++;
+    jvm.reachesFreshSites = true;
+    advance(1_040);
+    assertThat(jvm.open).isZero();
+  }
+
+  @Test
+  void aProgramWithOneThreadIsNotRearmed() {
+    jvm.threads = 0;
+    advance(10_000);
+    assertThat(jvm.renewed).isZero();
   }
 
   @Test

@@ -32,11 +32,20 @@ public final class Retirement {
   private static final long THREAD_ID = Memory.offset(Thread.class, "tid");
   private static final int CREDIT = RuntimeConfig.get().retireAfter();
 
+  /** The credit of a re-armed site among the {@link SharedSites}. */
+  private static final int SHARED_CREDIT = (int) Math.min(32L * CREDIT, Character.MAX_VALUE);
+
   @Stable
   private static final @Nullable Page[] PAGES = new Page[(Epoch.MAX_SITE >>> PAGE_BITS) + 1];
 
   /** Written under this class's monitor. */
   private static volatile long gatesInUse;
+
+  /** The lanes that have ever spent credit. A lost update is repaired at the lane's next site. */
+  private static int lanesUsed;
+
+  /** How often a lane has begun to spend a portion of {@link #CREDIT} checks at a site. */
+  private static int progress;
 
   /** Guarded by this class's monitor. */
   private static int retiredSites;
@@ -114,7 +123,11 @@ public final class Retirement {
         }
       }
       int lane = lane();
-      if (checks[lane] < CREDIT) {
+      if (checks[lane] < (gate != null && SharedSites.contains(site) ? SHARED_CREDIT : CREDIT)) {
+        if (checks[lane] % CREDIT == 0) {
+          lanesUsed |= 1 << lane;
+          progress++;
+        }
         return ++checks[lane];
       }
       page.exhaustedLanes[i] |= (char) (1 << lane);
@@ -183,6 +196,16 @@ public final class Retirement {
       page.gates[site & INDEX_MASK] = null;
       renewCredit(site);
     }
+  }
+
+  /** Returns how many lanes have executed a site. */
+  public static int lanesUsed() {
+    return Integer.bitCount(lanesUsed);
+  }
+
+  /** Returns a number that keeps changing while threads find sites with fresh credit. */
+  public static int progress() {
+    return progress;
   }
 
   /** Returns the set of gates that have a retired site. */
