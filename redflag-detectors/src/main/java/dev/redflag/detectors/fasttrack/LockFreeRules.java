@@ -12,6 +12,7 @@ import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ final class LockFreeRules {
   }
 
   /** [FT READ SHARED] for a table shadow whose last write happens before the thread. */
+  @DontInline
   static boolean tryReadSharedInTable(
       ThreadState t,
       Object base,
@@ -101,6 +103,7 @@ final class LockFreeRules {
    * sees the new read. One that held the lock earlier has finished, and the set shows whether it
    * dropped or copied the old entry.
    */
+  @DontInline
   static boolean tryReadSharedInField(
       ThreadState t,
       Object base,

@@ -21,7 +21,9 @@ final class CompilerDirectives {
   private static final String DIRECTIVES =
       """
       [{match: ["dev/redflag/shaded/*.*", "dev/redflag/instrument/*.*",
-                "dev/redflag/happensbefore/*.*"],
+                "dev/redflag/happensbefore/*.*", "dev/redflag/agent/transform/*.*",
+                "dev/redflag/analysis/*.*", "dev/redflag/runtime/race/Values.*",
+                "dev/redflag/runtime/race/Stacks.take"],
         c2: {Exclude: true}},
        {match: "*.*", c1: {inline: ["-java/redflag/Hook.*", "-java/redflag/FastHook.*"]}}]
       """;
