@@ -14,9 +14,6 @@ final class LiveGates implements Rearming.Jvm {
   /** Created on first use, because the management classes take long to load. */
   private @Nullable JvmTime time;
 
-  /** The threads that started before the program, and the re-arming thread that starts next. */
-  private final long ownThreads = Threads.forks() + 1;
-
   @Override
   public long gatesInUse() {
     return Retirement.gatesInUse();
@@ -30,7 +27,7 @@ final class LiveGates implements Rearming.Jvm {
   @Override
   public long threadsStarted() {
     // A thread that native code attaches has no start, but it uses a lane.
-    return Math.max(Threads.forks() - ownThreads, 0) + Math.max(Retirement.lanesUsed() - 1, 0);
+    return Threads.forks() + Math.max(Retirement.lanesUsed() - 1, 0);
   }
 
   @Override
