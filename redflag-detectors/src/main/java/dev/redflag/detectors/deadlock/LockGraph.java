@@ -28,6 +28,10 @@ public final class LockGraph {
   private static final int MAX_LOCKS_PER_LOCK = 4_096;
   private static final int MAX_DEPENDENCIES_PER_PAIR = 32;
   private static final int MAX_OCCURRENCES = 16;
+  private static final int UNSAMPLED_REQUESTS = 8_192;
+
+  /** A prime, so that the sample does not follow a power-of-two rhythm of the program. */
+  private static final int SAMPLING_PERIOD = 17;
 
   private final SpinLock guard = new SpinLock();
   private final SiteTable sites;
@@ -37,6 +41,9 @@ public final class LockGraph {
 
   /** Whether the cycles with a signature were reported as proved. */
   private final Map<Long, Boolean> reported = new HashMap<>();
+
+  /** Requests by a hash of their sites. Updated racily, which only shifts the sample. */
+  private final long[] requestsBySites = new long[1 << 10];
 
   private long dependencies;
   private long dropped;
@@ -69,6 +76,9 @@ public final class LockGraph {
       @Nullable Point point,
       RaceSink sink) {
     Dependency known = thread.findRecent(lock, shared, site);
+    if (known == null && point == null && isSampledOut(thread, lock, site)) {
+      return;
+    }
     Occurrence latest = known == null ? null : known.latest;
     int time = thread.hardOrder.stamp();
     if ((point == null
@@ -89,6 +99,20 @@ public final class LockGraph {
     } finally {
       t.inRuntime = outer;
     }
+  }
+
+  /**
+   * Counts a request, and returns true if it is left out. Code that nests a stream of short-lived
+   * locks, as a cache does with its entries, would otherwise replace the graph's edges all the
+   * time. A request for a lock with outgoing edges can complete a cycle, and is always kept.
+   */
+  private boolean isSampledOut(LockingThread thread, LockNode lock, int site) {
+    if (lock.requests != null || thread.holds(lock)) {
+      return false;
+    }
+    int slot = thread.hashSites(site) & (requestsBySites.length - 1);
+    long count = ++requestsBySites[slot];
+    return count > UNSAMPLED_REQUESTS && count % SAMPLING_PERIOD != 0;
   }
 
   private static Dependency describe(ThreadState t, LockingThread thread, Hold wanted) {
@@ -200,9 +224,13 @@ public final class LockGraph {
     return dependencies;
   }
 
-  /** Returns how many edges were dropped to bound the memory. */
+  /** Returns how many edges were dropped or left out to bound the cost. */
   public long droppedEdges() {
-    return dropped;
+    long sum = dropped;
+    for (long count : requestsBySites) {
+      sum += Math.max(0, count - UNSAMPLED_REQUESTS) * (SAMPLING_PERIOD - 1) / SAMPLING_PERIOD;
+    }
+    return sum;
   }
 
   /** Returns how many searches for cycles of three or more threads were cut short. */

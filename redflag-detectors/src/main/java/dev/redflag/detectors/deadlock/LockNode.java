@@ -17,7 +17,7 @@ public final class LockNode {
 
   /**
    * The requests that were made while this lock was held, by requested lock. Guarded by the graph's
-   * lock.
+   * lock; other threads may only test it for null.
    */
   @Nullable Map<LockNode, List<Dependency>> requests;
 

@@ -84,6 +84,15 @@ public final class LockingThread {
     return false;
   }
 
+  /** Returns a hash of the sites of the held locks and of a request. */
+  int hashSites(int site) {
+    int hash = site;
+    for (int i = 0; i < size; i++) {
+      hash = (31 * hash) + sites[i];
+    }
+    return hash;
+  }
+
   Hold[] holds() {
     Hold[] holds = new Hold[size];
     for (int i = 0; i < size; i++) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The clock that the releases of one synchronization object have published. Thread-safe. */
 @NullMarked
-public final class Edge {
+public class Edge {
   private static final long CLOCK = Memory.offset(Edge.class, "clock");
 
   private volatile VectorClock clock = VectorClock.EMPTY;

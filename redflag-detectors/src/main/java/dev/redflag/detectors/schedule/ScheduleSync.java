@@ -8,12 +8,10 @@ import dev.redflag.runtime.sync.SyncObject;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What the schedule analyses keep of one synchronization object. */
+/** What the schedule analyses keep of one synchronization object. It is also its hard edge. */
 @NullMarked
-final class ScheduleSync {
+final class ScheduleSync extends Edge {
   private static final long STATE = Memory.offset(SyncObject.class, "scheduleState");
-
-  final Edge hardEdge = new Edge();
 
   /** The edge as prediction sees it; null without prediction. */
   final @Nullable Edge dependencies;

@@ -107,8 +107,7 @@ public final class ScheduleTracker {
   static boolean isRepeatedAcquire(ThreadState t, SyncObject variable) {
     ScheduleSync state = ScheduleSync.find(variable);
     return state == null
-        || (t.detectorState instanceof ScheduleThread thread
-            && thread.hardOrder.hasSeen(state.hardEdge));
+        || (t.detectorState instanceof ScheduleThread thread && thread.hardOrder.hasSeen(state));
   }
 
   /** Returns true if releasing a volatile variable is known to leave the hard order unchanged. */
@@ -117,15 +116,14 @@ public final class ScheduleTracker {
     ScheduleSync state = ScheduleSync.find(variable);
     return state != null
         && t.detectorState instanceof ScheduleThread thread
-        && thread.hardOrder.hasPublished(state.hardEdge);
+        && thread.hardOrder.hasPublished(state);
   }
 
   /** Returns whether hard edges order a thread after all releases of an object. */
   static boolean hasAcquired(ThreadState t, SyncObject object) {
     ScheduleSync state = ScheduleSync.find(object);
     return state == null
-        || (t.detectorState instanceof ScheduleThread thread
-            && thread.hardOrder.covers(state.hardEdge));
+        || (t.detectorState instanceof ScheduleThread thread && thread.hardOrder.covers(state));
   }
 
   void acquire(ThreadState t, SyncObject sync, EdgeKind kind) {
@@ -143,7 +141,7 @@ public final class ScheduleTracker {
     }
     ScheduleThread thread = thread(t);
     if (!(thread.logs && kind == EdgeKind.VOLATILE)) { // a witness still respects a logger's edges
-      thread.hardOrder.acquire(state.hardEdge);
+      thread.hardOrder.acquire(state);
     }
     if (predictor != null && thread.timeline != null && state.dependencies != null) {
       predictor.receive(thread.timeline, state.dependencies);
@@ -223,12 +221,12 @@ public final class ScheduleTracker {
     if (predictor != null) {
       ScheduleSync state = ScheduleSync.of(sync, true);
       send(thread, state);
-      thread.hardOrder.releaseAhead(state.hardEdge);
+      thread.hardOrder.releaseAhead(state);
     }
   }
 
   private void send(ScheduleThread thread, ScheduleSync state) {
-    thread.hardOrder.release(state.hardEdge);
+    thread.hardOrder.release(state);
     if (predictor != null && thread.timeline != null && state.dependencies != null) {
       predictor.send(thread.timeline, state.dependencies);
     }
