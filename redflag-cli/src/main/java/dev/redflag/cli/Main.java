@@ -70,6 +70,9 @@ public final class Main {
     if (!(e instanceof UnmatchedArgumentException unknown) || unknown.getUnmatched().isEmpty()) {
       return "";
     }
+    if (List.of("-cp", "-classpath", "-jar").contains(unknown.getUnmatched().get(0))) {
+      return "; put '--' before the command to run";
+    }
     List<String> names = new ArrayList<>(e.getCommandLine().getCommandSpec().optionsMap().keySet());
     names.addAll(e.getCommandLine().getSubcommands().keySet());
     return Spelling.hint(unknown.getUnmatched().get(0).split("=", 2)[0], names);

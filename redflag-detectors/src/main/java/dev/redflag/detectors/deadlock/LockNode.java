@@ -26,11 +26,6 @@ public final class LockNode {
     this.hash = ++created * 0x9E3779B9 >>> 8;
   }
 
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return this == other;
-  }
-
   /** Avoids the first identity hash of each node, which is a call into the JVM. */
   @Override
   public int hashCode() {
