@@ -23,7 +23,7 @@ public final class LockNode {
 
   public LockNode(SyncObject sync) {
     this.sync = sync;
-    this.hash = ++created * 0x9E3779B9 >>> 8;
+    this.hash = (++created * 0x9E3779B9) >>> 8;
   }
 
   /** Avoids the first identity hash of each node, which is a call into the JVM. */
