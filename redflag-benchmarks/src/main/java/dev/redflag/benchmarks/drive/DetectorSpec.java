@@ -18,6 +18,8 @@ public record DetectorSpec(String name, List<String> switches) {
       List.of(
           "fasttrack",
           "racetrack",
+          "racetrack:lockset",
+          "racetrack:threadset",
           "multirace",
           "djit",
           "basicvc",
