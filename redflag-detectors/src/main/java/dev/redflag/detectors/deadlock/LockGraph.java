@@ -228,7 +228,10 @@ public final class LockGraph {
   public long droppedEdges() {
     long sum = dropped;
     for (long count : requestsBySites) {
-      sum += Math.max(0, count - UNSAMPLED_REQUESTS) * (SAMPLING_PERIOD - 1) / SAMPLING_PERIOD;
+      if (count > UNSAMPLED_REQUESTS) {
+        long kept = (count / SAMPLING_PERIOD) - (UNSAMPLED_REQUESTS / SAMPLING_PERIOD);
+        sum += count - UNSAMPLED_REQUESTS - kept;
+      }
     }
     return sum;
   }

@@ -50,7 +50,7 @@ class LockGraphTest {
   @Test
   void mostRequestsAreLeftOutAndCounted() {
     assertThat(graph.dependencies()).isLessThan(STREAM / 4);
-    assertThat(graph.droppedEdges()).isGreaterThanOrEqualTo(STREAM - graph.dependencies() - 1);
+    assertThat(graph.droppedEdges()).isGreaterThanOrEqualTo(STREAM - graph.dependencies());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.flow;
 
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Instructions that access an element of an array, by their opcodes. */
 public final class Elements {
@@ -12,6 +13,17 @@ public final class Elements {
 
   public static boolean isStore(int opcode) {
     return opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+  }
+
+  /** Returns the type of the value that a store instruction takes from the operand stack. */
+  public static Type storedType(int opcode) {
+    return switch (opcode) {
+      case Opcodes.LASTORE -> Type.LONG_TYPE;
+      case Opcodes.FASTORE -> Type.FLOAT_TYPE;
+      case Opcodes.DASTORE -> Type.DOUBLE_TYPE;
+      case Opcodes.AASTORE -> Type.getType(Object.class);
+      default -> Type.INT_TYPE;
+    };
   }
 
   public static boolean isAccess(int opcode) {

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.schedule;
 
 import dev.redflag.instrument.config.SteeringPoint;
+import dev.redflag.instrument.flow.Elements;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
@@ -13,20 +14,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /** Inserts the hooks at steering points. */
 @NullMarked
 final class SteeringWeaver {
-  private static final Type OBJECT = Type.getType(Object.class);
-
-  /** The values of the array store instructions, in the order of their opcodes. */
-  private static final Type[] STORED = {
-    Type.INT_TYPE,
-    Type.LONG_TYPE,
-    Type.FLOAT_TYPE,
-    Type.DOUBLE_TYPE,
-    OBJECT,
-    Type.INT_TYPE,
-    Type.INT_TYPE,
-    Type.INT_TYPE
-  };
-
   private SteeringWeaver() {}
 
   /** Weaves a method. Each point is one party, and has the bit of its position in the list. */
@@ -66,7 +53,7 @@ final class SteeringWeaver {
           insn, value, arrive(new InsnNode(isStatic ? Opcodes.ACONST_NULL : Opcodes.DUP), parties));
     } else {
       Type[] value =
-          opcode >= Opcodes.IASTORE ? new Type[] {STORED[opcode - Opcodes.IASTORE]} : new Type[0];
+          opcode >= Opcodes.IASTORE ? new Type[] {Elements.storedType(opcode)} : new Type[0];
       code.below(
           insn,
           value,

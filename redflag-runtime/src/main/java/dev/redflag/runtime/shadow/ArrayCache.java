@@ -28,22 +28,20 @@ public final class ArrayCache {
   /** The shadow of an array. */
   @ForceInline
   public TableShadow shadowOf(Object array) {
-    TableShadow cached = hashed(array);
+    TableShadow cached = find(array, System.identityHashCode(array));
     return cached != null && !cached.isStale() ? cached : miss(array);
   }
 
   /** The shadow of an array, or null where it is not at hand. */
   @ForceInline
   public TableShadow cached(Object array) {
-    TableShadow[] r = recent;
-    TableShadow cached = r[Memory.peekHash(array) & r.length - 1];
-    return cached != null && cached.isFor(array) ? cached : null;
+    return find(array, Memory.peekHash(array));
   }
 
   @ForceInline
-  private TableShadow hashed(Object array) {
+  private TableShadow find(Object array, int hash) {
     TableShadow[] r = recent;
-    TableShadow cached = r[System.identityHashCode(array) & r.length - 1];
+    TableShadow cached = r[hash & r.length - 1];
     return cached != null && cached.isFor(array) ? cached : null;
   }
 

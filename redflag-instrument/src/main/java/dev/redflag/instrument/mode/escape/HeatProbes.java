@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.escape;
 
 import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
 
+import dev.redflag.instrument.flow.Elements;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -17,20 +18,6 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Inserts the hook that reports which object a site accesses, so that hot sites can be found. */
 @NullMarked
 final class HeatProbes {
-  private static final Type OBJECT = Type.getType(Object.class);
-
-  /** The stored value of each opcode from {@code iastore} to {@code sastore}. */
-  private static final Type[] ELEMENTS = {
-    Type.INT_TYPE,
-    Type.LONG_TYPE,
-    Type.FLOAT_TYPE,
-    Type.DOUBLE_TYPE,
-    OBJECT,
-    Type.INT_TYPE,
-    Type.INT_TYPE,
-    Type.INT_TYPE
-  };
-
   private HeatProbes() {}
 
   /** Instruments an access or a call. A call without a receiver gets no hook. */
@@ -44,7 +31,7 @@ final class HeatProbes {
       saved = opcode == Opcodes.PUTFIELD ? new Type[] {Type.getType(field.desc)} : saved;
       copy.add(new InsnNode(Opcodes.DUP));
     } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SASTORE) {
-      saved = opcode >= Opcodes.IASTORE ? new Type[] {ELEMENTS[opcode - Opcodes.IASTORE]} : saved;
+      saved = opcode >= Opcodes.IASTORE ? new Type[] {Elements.storedType(opcode)} : saved;
       copy.add(new InsnNode(Opcodes.DUP2)); // array index array index
       copy.add(new InsnNode(Opcodes.POP)); // array index array
     } else if (insn instanceof MethodInsnNode call
