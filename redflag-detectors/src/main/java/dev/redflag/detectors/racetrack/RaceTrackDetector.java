@@ -125,17 +125,38 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
 
   @Override
   @ForceInline
+  public boolean isRedundantWrite(ThreadState t, long written, long last) {
+    return written == t.creatorState
+        || (written == t.ownerState
+            && Epoch.thread(last) == t.number
+            && siteKinds.writes(Epoch.site(last)));
+  }
+
+  @Override
+  @ForceInline
   public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
     long[] words = shadow.words(0);
     return words != null
-        && (isRedundantRead(t, words[0], 0) || isRedundant(t, shadow, location, false));
+        && (isRedundantRead(t, words[0], 0)
+            || isUntracked(words[0], shadow, location)
+            || isRedundant(t, shadow, location, false));
   }
 
   @Override
   @ForceInline
   public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
     long[] words = shadow.words(0);
-    return words != null && (words[0] == t.creatorState || isRedundant(t, shadow, location, true));
+    return words != null
+        && (words[0] == t.creatorState
+            || isUntracked(words[0], shadow, location)
+            || isRedundant(t, shadow, location, true));
+  }
+
+  /** Returns true for the elements that a refined long array does not track. */
+  @ForceInline
+  private static boolean isUntracked(long whole, TableShadow shadow, int element) {
+    return RaceTrackEncoding.state(whole) == RaceTrackEncoding.REFINED
+        && location(shadow, element) < 0;
   }
 
   /** Tests the states that are too rare to be inlined into the program. */
@@ -157,7 +178,7 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
       return true;
     }
     if (!isRefined(state, shadow)) {
-      return false;
+      return t.detectorState instanceof RaceTrackThread me && StateMachine.isTold(me, state);
     }
     int location = location(shadow, ordinal);
     return location < 0
@@ -212,7 +233,8 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   /** Whether the states are those of the locations, where {@code whole} is that of the object. */
   @ForceInline
   private boolean isRefined(long whole, Object side) {
-    return RaceTrackEncoding.state(whole) == RaceTrackEncoding.REFINED || !isWhole(side);
+    return RaceTrackEncoding.state(whole) == RaceTrackEncoding.REFINED
+        || !(isWhole(side) || isSingle(side));
   }
 
   /**
@@ -271,6 +293,7 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
 
   // ---- fast path above, slow path below --------------------------------------------------------
 
+  @DontInline
   private boolean access(
       ThreadState t,
       RaceTrackThread me,
@@ -280,9 +303,11 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
       int site,
       boolean write) {
     me.accesses++;
-    boolean whole = isWhole(side);
     long state = Memory.U.getLong(base, Slot.writeOffset(slot));
-    if (!whole || RaceTrackEncoding.state(state) == RaceTrackEncoding.REFINED) {
+    if (StateMachine.isTold(me, state)) {
+      return false;
+    }
+    if (isRefined(state, side)) {
       int location = location(side, Slot.ordinal(slot));
       if (location < 0) {
         untracked++;
@@ -295,10 +320,14 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     }
     t.epochUsed = true;
     siteKinds.note(site, write);
-    boolean warned =
-        whole
-            ? atObject(t, me, base, slot, side, site, write)
-            : atLocation(t, me, base, slot, side, site, write);
+    boolean warned;
+    if (isSingle(side)) {
+      warned = atSingleLocation(t, me, base, slot, side, site, write);
+    } else if (isWhole(side)) {
+      warned = atObject(t, me, base, slot, side, site, write);
+    } else {
+      warned = atLocation(t, me, base, slot, side, site, write);
+    }
     Stacks.remember(t, site);
     return warned;
   }
@@ -308,6 +337,29 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     return ablation == Ablation.GRANULARITY
         && !(side instanceof TableShadow shadow
             && (shadow.holds() == Holds.STATICS || shadow.holds() == Holds.STATE));
+  }
+
+  /** Returns true for the state of a JDK object. Its only location needs no side table. */
+  @ForceInline
+  private static boolean isSingle(Object side) {
+    return side instanceof TableShadow shadow
+        && shadow.holds() == Holds.STATE
+        && shadow.length() == 1;
+  }
+
+  private boolean atSingleLocation(
+      ThreadState t,
+      RaceTrackThread me,
+      Object base,
+      long slot,
+      Object side,
+      int site,
+      boolean write) {
+    long offset = Slot.writeOffset(slot);
+    Outcome outcome =
+        machine.step(
+            t, me, base, offset, side, site, WHOLE, RaceTrackEncoding.RACE_DETECTED, write);
+    return warn(t, outcome, enterAtObject(t, base, slot, side, site), 0);
   }
 
   private boolean atObject(
@@ -354,6 +406,7 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     return unit.ofOther(t.number);
   }
 
+  @DontInline
   private boolean atLocation(
       ThreadState t,
       RaceTrackThread me,
@@ -484,7 +537,7 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   }
 
   private void reset(RaceTrackThread me, Object base, long slot, Object side, RaceTrackUnit unit) {
-    if (isWhole(side)) {
+    if (isWhole(side) || isSingle(side)) {
       Memory.U.putLongVolatile(base, Slot.writeOffset(slot), me.exclusive0);
       if (unit != null) {
         unit.forgetLocations();

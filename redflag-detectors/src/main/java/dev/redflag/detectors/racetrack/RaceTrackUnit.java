@@ -18,7 +18,7 @@ import dev.redflag.runtime.site.SideAccess;
  */
 final class RaceTrackUnit {
   private static final long LOCK = Memory.offset(RaceTrackUnit.class, "lock");
-  private static final int CHUNK_BITS = 4;
+  private static final int CHUNK_BITS = 2;
   private static final int CHUNK = 1 << CHUNK_BITS;
   private static final int WORDS = 3;
 

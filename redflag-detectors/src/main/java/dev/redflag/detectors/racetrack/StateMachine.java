@@ -13,6 +13,7 @@ import static dev.redflag.detectors.racetrack.RaceTrackEncoding.VIRGIN;
 import dev.redflag.detectors.racetrack.ThreadSetTable.Holding;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * RaceTrack's state machine (figure 4, section 2.4.1) on a state word, be it of an object or of a
@@ -59,6 +60,7 @@ final class StateMachine {
    * @param location the number of the word within the unit's holding
    * @param raced the state that Report-Race leads to: Race-Detected or refined
    */
+  @DontInline
   Outcome step(
       ThreadState t,
       RaceTrackThread me,
@@ -196,6 +198,7 @@ final class StateMachine {
   // ---- steps with threadsets -------------------------------------------------------------------
 
   /** A step under the unit's lock; null where the word changed and the step is to begin again. */
+  @DontInline
   private Outcome lockedStep(
       ThreadState t,
       RaceTrackThread me,
