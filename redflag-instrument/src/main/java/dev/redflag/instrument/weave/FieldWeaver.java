@@ -23,6 +23,7 @@ import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.site.FieldRecord;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Weaves accesses to instance fields. */
 final class FieldWeaver {
@@ -99,20 +100,29 @@ final class FieldWeaver {
           .call(shared ? Hooks.WRITE_FIELD_OF_OBJECT : Hooks.WRITE_FIELD_WORDS);
       return;
     } //                                        target
-    before.op(DUP); //                          target target
-    //   getfield                               target value
     Emitter after = Emitter.after(body.code, insn);
-    if (wide) {
-      after.op(DUP2_X1).op(POP2); //            value target
+    if (insn.getPrevious() instanceof VarInsnNode load && load.getOpcode() == ALOAD) {
+      after // Loading the target again is shorter than copying it on the stack.
+          .local(ALOAD, load.var)
+          .op(DUP) //                           value target target
+          .field(GETFIELD, insn.owner, field.writeMember(), "J")
+          .local(ALOAD, load.var); //           value target written target
     } else {
-      after.op(SWAP); //                        value target
+      before.op(DUP); //                        target target
+      //   getfield                             target value
+      if (wide) {
+        after.op(DUP2_X1).op(POP2); //          value target
+      } else {
+        after.op(SWAP); //                      value target
+      }
+      after
+          .op(DUP)
+          .op(DUP) //                           value target target target
+          .field(GETFIELD, insn.owner, field.writeMember(), "J")
+          .op(DUP2_X1)
+          .op(POP2); //                         value target written target
     }
     after
-        .op(DUP)
-        .op(DUP) //                             value target target target
-        .field(GETFIELD, insn.owner, field.writeMember(), "J")
-        .op(DUP2_X1)
-        .op(POP2) //                            value target written target
         .field(GETFIELD, insn.owner, field.readMember(), "J")
         .pushThread(body); //                   value target written read thread
     CountedLoop loop = body.plan.loops().loopOfInvariantRead(insn);
