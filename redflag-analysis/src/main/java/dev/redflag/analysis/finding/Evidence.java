@@ -27,6 +27,9 @@ public record Evidence(
   /** Evidence without any content. */
   public static final Evidence NONE = new Evidence(List.of(), List.of(), null, null, null);
 
+  /** The start of the note of a finding that a steered run has forced. */
+  public static final String CONFIRMED = "Confirmed: in a steered run, ";
+
   /** The note of a deadlock that happened. */
   public static final String OCCURRED =
       "The deadlock occurred: these threads wait for each other and cannot continue.";
@@ -85,6 +88,11 @@ public record Evidence(
   /** Returns whether the finding is a deadlock that happened. */
   public boolean occurred() {
     return OCCURRED.equals(note);
+  }
+
+  /** Returns whether a steered run has forced the finding. */
+  public boolean isConfirmed() {
+    return note != null && note.startsWith(CONFIRMED);
   }
 
   /** Returns this evidence with another note and harm. */

@@ -56,6 +56,11 @@ public final class Explanation {
       lines.add("in this run a lock ordered the two accesses, but they do not both hold it");
       return lines;
     }
+    if (Evidence.of(finding).isConfirmed()) {
+      lines.add(
+          "in a steered run nothing ordered the two accesses, although a lock may order them in other runs");
+      return lines;
+    }
     for (FindingAccess access : List.of(earlier, current)) {
       if (access.synchronization() != null) {
         lines.add("thread \"" + Printable.of(access.thread()) + "\" " + access.synchronization());

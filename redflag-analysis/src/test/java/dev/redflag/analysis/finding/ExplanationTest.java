@@ -116,4 +116,18 @@ class ExplanationTest {
             "no happens-before edge leads from the write by thread \"two\" to the read by thread"
                 + " \"one\"");
   }
+
+  @Test
+  void aConfirmedRaceIsExplainedByItsSteeredRun() {
+    Finding observed =
+        Findings.of(
+            Samples.race(
+                "a.B.f", Samples.access(true, SITE, "one"), Samples.access(true, SITE, "two")),
+            1);
+    Evidence evidence = Evidence.NONE.withOutcome(Evidence.CONFIRMED + "both threads met.", null);
+    assertThat(Explanation.details(observed.withContext(observed.context().withEvidence(evidence))))
+        .last()
+        .asString()
+        .startsWith("in a steered run nothing ordered the two accesses");
+  }
 }

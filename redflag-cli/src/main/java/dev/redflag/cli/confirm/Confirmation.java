@@ -96,7 +96,7 @@ public final class Confirmation {
 
   private static Finding proved(Finding finding, @Nullable String harm) {
     String note =
-        "Confirmed: in a steered run, "
+        Evidence.CONFIRMED
             + switch (finding.kind()) {
               case DEADLOCK -> "the threads deadlocked.";
               case ATOMICITY ->
@@ -146,6 +146,7 @@ public final class Confirmation {
     return "order "
         + (plan.first() + 1)
         + ", "
+        + party(finding, plan)
         + action
         + " at "
         + point.className()
@@ -154,6 +155,14 @@ public final class Confirmation {
         + ":"
         + point.line()
         + " first";
+  }
+
+  /** Both threads of a check-then-act often make the same call on the same line. */
+  private static String party(Finding finding, SteeringPlan plan) {
+    if (finding.kind() != Finding.Kind.ATOMICITY) {
+      return "";
+    }
+    return plan.first() == 0 ? "the other thread's " : "the checking thread's ";
   }
 
   private ProgramOutcome control() throws CommandException, IOException, InterruptedException {

@@ -29,8 +29,7 @@ public final class UseReport {
           .append(unused)
           .append(" of ")
           .append(Plural.of(uses.size(), "suppression"));
-      out.append(
-          " matched no finding in this run; set the option 'verbose' to true to list them.\n");
+      out.append(" matched no finding in this run; --verbose lists them.\n");
     }
     return out.toString();
   }
