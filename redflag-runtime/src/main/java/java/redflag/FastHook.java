@@ -507,7 +507,7 @@ public final class FastHook {
   public static void beforeHandle(Object handle, Object target, long index, int mode, int site) {
     if (!hasFixedMode(handle, target) || !Retirement.skips(site)) {
       Hook.beforeHandle(handle, target, index, mode, site);
-    } else if (!isPlain(mode)) {
+    } else if (!AccessModes.isPlain(mode)) {
       Hook.beforeHandle(handle, target, index, mode | AccessModes.UNCHECKED, site);
     }
   }
@@ -519,7 +519,7 @@ public final class FastHook {
       boolean wrote, Object handle, Object target, long index, int mode, int site) {
     if (!hasFixedMode(handle, target) || Retirement.admits(site)) {
       Hook.afterHandle(wrote, handle, target, index, mode, site);
-    } else if (!isPlain(mode)) {
+    } else if (!AccessModes.isPlain(mode)) {
       Hook.afterHandle(wrote, handle, target, index, mode | AccessModes.UNCHECKED, site);
     }
   }
@@ -533,11 +533,5 @@ public final class FastHook {
   private static boolean hasFixedMode(@Nullable Object handle, @Nullable Object target) {
     return target != null
         && !(target instanceof Class || handle instanceof Field || handle instanceof MethodHandle);
-  }
-
-  @ForceInline
-  private static boolean isPlain(int mode) {
-    int kind = mode & ((1 << AccessModes.WIDTH_SHIFT) - 1);
-    return kind == AccessModes.READ || kind == AccessModes.WRITE;
   }
 }

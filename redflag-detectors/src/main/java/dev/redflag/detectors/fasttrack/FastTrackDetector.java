@@ -111,8 +111,13 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   public boolean hasAcquired(ThreadState t, SyncObject object) {
+    return getClass() == FastTrackDetector.class && coversReleases(t, object);
+  }
+
+  /** Returns true if a thread's vector clock covers all that was released on an object. */
+  protected static boolean coversReleases(ThreadState t, SyncObject object) {
     VectorClock released = object.clock;
-    return getClass() == FastTrackDetector.class && (released == null || released.atMost(t.clock));
+    return released == null || released.atMost(t.clock);
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.redflag.detectors.schedule;
 
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
-import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -37,8 +36,7 @@ public final class LockOrderDetector extends FastTrackDetector {
 
   @Override
   public boolean hasAcquired(ThreadState t, SyncObject object) {
-    VectorClock released = object.clock;
-    return (released == null || released.atMost(t.clock)) && ScheduleTracker.hasAcquired(t, object);
+    return coversReleases(t, object) && ScheduleTracker.hasAcquired(t, object);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.handle;
 
+import jdk.internal.vm.annotation.ForceInline;
+
 /**
  * What an access by a {@code VarHandle}, a {@code MethodHandle} or {@code Unsafe} does, as bits of
  * an int. The weaver knows it by the name of the method that is called.
@@ -37,6 +39,13 @@ public final class AccessModes {
   private static final int UPDATE = READ | WRITE | ATOMIC;
 
   private AccessModes() {}
+
+  /** Returns true for a read or a write that is neither atomic nor ordered. */
+  @ForceInline
+  public static boolean isPlain(int mode) {
+    int kind = mode & ((1 << WIDTH_SHIFT) - 1) & ~UNCHECKED;
+    return kind == READ || kind == WRITE;
+  }
 
   /**
    * What a method of {@code VarHandle} does, by its name.

@@ -63,8 +63,7 @@ public final class HandleHooks {
    */
   @ForceInline
   private static boolean isUnordered(Object handle, Object target, int mode) {
-    int kind = mode & ((1 << AccessModes.WIDTH_SHIFT) - 1) & ~AccessModes.UNCHECKED;
-    return (kind == AccessModes.READ || kind == AccessModes.WRITE)
+    return AccessModes.isPlain(mode)
         && target != null
         && !(target instanceof Class || handle instanceof Field);
   }

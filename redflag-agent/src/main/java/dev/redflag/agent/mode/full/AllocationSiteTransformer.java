@@ -1,19 +1,14 @@
 package dev.redflag.agent.mode.full;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.output.RunNotices;
-import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.agent.transform.SecondPass;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.detectors.multirace.AllocationSelector;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
 import dev.redflag.instrument.allocation.AllocationSiteWeaver;
 import dev.redflag.runtime.hook.AllocationSiteHooks;
-import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
-import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
-import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
@@ -21,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Instruments the allocation sites that MultiRace's settings name, after the main transformer. */
 @NullMarked
-final class AllocationSiteTransformer implements ClassFileTransformer {
+final class AllocationSiteTransformer extends SecondPass {
   private final List<AllocationSelector> selectors;
 
   /** One bit for each selector that has matched an allocation. */
@@ -43,32 +38,19 @@ final class AllocationSiteTransformer implements ClassFileTransformer {
   }
 
   @Override
-  public byte @Nullable [] transform(
-      Module module,
-      @Nullable ClassLoader loader,
-      @Nullable String name,
-      @Nullable Class<?> redefined,
-      @Nullable ProtectionDomain domain,
-      byte[] bytes) {
-    if (name == null || loader instanceof AgentLoader || CodeOrigin.isJdk(name, module, loader)) {
-      return null;
-    }
-    ThreadState t = Threads.current();
-    boolean outer = t.enterRuntime();
-    try {
-      return AllocationSiteWeaver.weave(bytes, this::selectorsAt);
-    } catch (RuntimeException error) {
-      RunNotices.add(
-          Notice.Kind.WARNING,
-          "the settings with '@new=' do not apply to "
-              + name.replace('/', '.')
-              + ", which could not be instrumented: "
-              + error
-              + ".");
-      return null;
-    } finally {
-      t.inRuntime = outer;
-    }
+  protected byte @Nullable [] weave(String className, byte[] bytes) {
+    return AllocationSiteWeaver.weave(bytes, this::selectorsAt);
+  }
+
+  @Override
+  protected void reportFailure(String className, Throwable error) {
+    RunNotices.add(
+        Notice.Kind.WARNING,
+        "the settings with '@new=' do not apply to "
+            + className
+            + ", which could not be instrumented: "
+            + error
+            + ".");
   }
 
   private int selectorsAt(String className, String method, int line) {
