@@ -1,7 +1,6 @@
 package dev.redflag.runtime.handle;
 
 import dev.redflag.runtime.shadow.IdentityEntry;
-import java.lang.ref.PhantomReference;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -23,13 +22,13 @@ public final class BoundHandles {
 
   /** The field that a handle accesses in objects of exactly one class, which is the referent. */
   private static final class Bound extends IdentityEntry {
-    final PhantomReference<Object> handle;
+    final IdentityEntry handle;
     final long offset;
     final HandleTarget field;
 
     Bound(Object handle, Class<?> of, long offset, HandleTarget field) {
       super(of, 0);
-      this.handle = new PhantomReference<>(handle, null);
+      this.handle = new IdentityEntry(handle, 0) {};
       this.offset = offset;
       this.field = field;
     }
@@ -50,9 +49,7 @@ public final class BoundHandles {
       if (bound == null) {
         break;
       }
-      if (bound.offset == offset
-          && bound.refersTo(target.getClass())
-          && bound.handle.refersTo(handle)) {
+      if (bound.offset == offset && bound.isFor(target.getClass()) && bound.handle.isFor(handle)) {
         return bound.field;
       }
     }

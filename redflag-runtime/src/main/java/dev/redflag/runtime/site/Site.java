@@ -77,6 +77,12 @@ public record Site(
         className, method, file, line, index, owner, fieldOwner, field, descriptor, isStatic, true);
   }
 
+  /** The generated method would link a method handle per component when the first lambda loads. */
+  @Override
+  public int hashCode() {
+    return ((method == null ? 0 : method.hashCode()) * 31 + line) * 31 + index;
+  }
+
   /** For a call on a JDK object: the method called, as {@code Class.method}; else null. */
   public String operation() {
     return isCall() ? fieldOwner + "." + field : null;
