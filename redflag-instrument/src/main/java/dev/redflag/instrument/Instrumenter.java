@@ -296,7 +296,7 @@ public final class Instrumenter {
             loader,
             planned.fields(),
             planned.sideMember(),
-            shape.traits(),
+            shape.traits() | (planned.entryField() ? ClassRecord.HAS_ENTRY_FIELD : 0),
             shape.comparedFields(reader));
     if (redefined != null && ClassRecords.isInitialized(redefined)) {
       made.initialised = true;

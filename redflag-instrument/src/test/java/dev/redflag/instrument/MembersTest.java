@@ -69,7 +69,8 @@ class MembersTest {
             "$redflag$w3:J",
             "$redflag$r3:J",
             "$redflag$v4:Ljava/lang/Object;",
-            "$redflag$side:Ljava/lang/Object;");
+            "$redflag$side:Ljava/lang/Object;",
+            "$redflag$entry:Ljava/lang/Object;");
   }
 
   @Test
@@ -94,7 +95,8 @@ class MembersTest {
         .containsExactly(
             "$redflag$s2:Ljava/lang/Object;",
             "$redflag$s3:Ljava/lang/Object;",
-            "$redflag$v4:Ljava/lang/Object;");
+            "$redflag$v4:Ljava/lang/Object;",
+            "$redflag$entry:Ljava/lang/Object;");
   }
 
   @Test
@@ -104,7 +106,8 @@ class MembersTest {
             "$redflag$w:J",
             "$redflag$r:J",
             "$redflag$v4:Ljava/lang/Object;",
-            "$redflag$side:Ljava/lang/Object;");
+            "$redflag$side:Ljava/lang/Object;",
+            "$redflag$entry:Ljava/lang/Object;");
     assertThat(names("FieldArrays", ShadowLayout.OBJECT))
         .contains("$redflag$a7:Ljava/lang/Object;");
   }
@@ -159,7 +162,7 @@ class MembersTest {
   @Test
   void noLayoutKeepsVolatiles() {
     assertThat(names("Golden", ShadowLayout.NONE))
-        .containsExactly("$redflag$v4:Ljava/lang/Object;");
+        .containsExactly("$redflag$v4:Ljava/lang/Object;", "$redflag$entry:Ljava/lang/Object;");
   }
 
   @Test
@@ -181,7 +184,9 @@ class MembersTest {
     byte[] woven =
         new Instrumenter(Scope.of("", "subject.*"), ShadowLayout.WORDS, new Coverage())
             .instrument(newLoader(), "subject/Golden", null, true, bytes);
-    assertThat(added(bytes, woven)).extracting(f -> f.name).containsExactly("$redflag$v4");
+    assertThat(added(bytes, woven))
+        .extracting(f -> f.name)
+        .containsExactly("$redflag$v4", "$redflag$entry");
   }
 
   private static final int VISIBILITY = Modifier.PRIVATE | Modifier.PUBLIC | Modifier.PROTECTED;

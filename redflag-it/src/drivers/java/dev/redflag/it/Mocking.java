@@ -8,6 +8,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import org.mockito.MockedConstruction;
 import org.mockito.MockedStatic;
 
@@ -63,6 +64,9 @@ public class Mocking {
     try (MockedConstruction<Account> made = mockConstruction(Account.class)) {
       System.out.println(new Account().balance() + " " + made.constructed().size());
     }
+    CompletableFuture<String> future = spy(new CompletableFuture<String>()); // has an entry field
+    future.complete("done");
+    System.out.println(future.join());
     race(() -> real.add(1)); // ordered
     race(() -> raced++);
     System.out.println(real.balance());

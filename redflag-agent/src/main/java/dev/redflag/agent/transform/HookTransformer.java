@@ -30,6 +30,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final Instrumenter unpruned;
 
   private final JdkWeaver jdkWeaver;
+  private final JdkEntryFields entryFields;
   private final JdkLibraries libraries;
   private final OwnRules ownRules;
   private final JarRules jarRules;
@@ -61,6 +62,7 @@ public final class HookTransformer implements ClassFileTransformer {
     this.instrumenter = instrumenter;
     this.unpruned = instrumenter.withoutPruning();
     this.jdkWeaver = jdkWeaver;
+    this.entryFields = new JdkEntryFields(jdkWeaver);
     this.libraries = libraries;
     this.ownRules = ownRules;
     this.jarRules = new JarRules(ownRules, warnings);
@@ -102,7 +104,8 @@ public final class HookTransformer implements ClassFileTransformer {
       if (library) {
         woven = libraries.weave(module, loader, name, redefined, bytes);
       } else {
-        woven = jdk ? weaveJdk(name, bytes) : weave(loader, name, redefined, domain, bytes);
+        woven =
+            jdk ? weaveJdk(name, redefined, bytes) : weave(loader, name, redefined, domain, bytes);
       }
       if (woven != null) {
         dump.write(name, woven);
@@ -139,27 +142,28 @@ public final class HookTransformer implements ClassFileTransformer {
         || HiddenClassWeaver.concerns(name);
   }
 
-  private byte[] weaveJdk(String name, byte[] bytes) {
+  private byte[] weaveJdk(String name, Class<?> redefined, byte[] bytes) {
+    boolean entryField = entryFields.appliesTo(name, redefined);
     if (cache == null) {
-      return weaveRelocatable(name, bytes).link(null);
+      return weaveRelocatable(name, bytes, entryField).link(null);
     }
-    String key = cache.key(name, bytes, "jdk");
+    String key = cache.key(name, bytes, entryField ? "jdk with entry field" : "jdk");
     String className = name.replace('/', '.');
     RelocatableClass woven = cache.findJdk(key, className);
     if (woven == null) {
-      woven = weaveRelocatable(name, bytes);
+      woven = weaveRelocatable(name, bytes, entryField);
       cache.storeJdk(key, className, woven);
     }
     return woven.link(null);
   }
 
-  private RelocatableClass weaveRelocatable(String name, byte[] bytes) {
+  private RelocatableClass weaveRelocatable(String name, byte[] bytes, boolean entryField) {
     if (HiddenClassWeaver.concerns(name)) {
       return RelocatableClass.withoutPlaceholders(HiddenClassWeaver.weave(name, bytes));
     }
     return MemberFilterWeaver.concerns(name)
         ? RelocatableClass.withoutPlaceholders(MemberFilterWeaver.weave(bytes))
-        : jdkWeaver.weaveRelocatable(name, bytes);
+        : jdkWeaver.weaveRelocatable(name, bytes, entryField);
   }
 
   private void failed(String name, Throwable error) {

@@ -36,6 +36,7 @@ public final class ClassShape {
   private boolean code;
   private boolean finalizer;
   private boolean nativeMethod;
+  private boolean synchronizes;
 
   /** How many methods it declares that compare its objects. */
   private int comparing;
@@ -114,6 +115,7 @@ public final class ClassShape {
     public FieldVisitor visitField(
         int fieldAccess, String name, String descriptor, String signature, Object value) {
       fields.add(new Field(fieldAccess, name, descriptor));
+      synchronizes |= isInstanceMember(fieldAccess, Opcodes.ACC_VOLATILE);
       ofField.field = name;
       return ofField;
     }
@@ -129,6 +131,7 @@ public final class ClassShape {
         defaultMethod |= isInterface() && (methodAccess & Opcodes.ACC_STATIC) == 0;
       }
       nativeMethod |= (methodAccess & Opcodes.ACC_NATIVE) != 0;
+      synchronizes |= isInstanceMember(methodAccess, Opcodes.ACC_SYNCHRONIZED);
       ofMethod.method = name;
       return ofMethod;
     }
@@ -150,6 +153,18 @@ public final class ClassShape {
   /** Whether the class declares how its objects are finalized. */
   boolean hasFinalizer() {
     return finalizer;
+  }
+
+  private static boolean isInstanceMember(int access, int flag) {
+    return (access & (Opcodes.ACC_STATIC | flag)) == flag;
+  }
+
+  /**
+   * Returns true if instances have a volatile field or a synchronized method. Such objects are
+   * likely to be locked or handed over. Records are left out, because their fields must be final.
+   */
+  boolean isLikelySynchronizer() {
+    return synchronizes && !"java/lang/Record".equals(superName);
   }
 
   boolean hasNativeMethod() {

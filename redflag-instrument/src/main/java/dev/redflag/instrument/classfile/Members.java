@@ -1,6 +1,7 @@
 package dev.redflag.instrument.classfile;
 
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.shadow.EntryFields;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.HashMap;
@@ -32,8 +33,8 @@ public final class Members {
   private static final int MAX_FIELDS = 65_535;
   private static final BiPredicate<String, String> NO_FIELDS = (name, descriptor) -> false;
 
-  /** The fields with their members, and the side member. */
-  public record Planned(FieldRecord[] fields, String sideMember) {}
+  /** The fields with their members, the side member, and whether there is an entry field. */
+  public record Planned(FieldRecord[] fields, String sideMember, boolean entryField) {}
 
   private Members() {}
 
@@ -105,7 +106,10 @@ public final class Members {
           new FieldRecord(f.name(), f.descriptor(), f.access(), ordinal, write, read, shadow);
       ordinal++;
     }
-    return new Planned(fields, side ? ClassShape.MEMBER_PREFIX + "side" : null);
+    return new Planned(
+        fields,
+        side ? ClassShape.MEMBER_PREFIX + "side" : null,
+        volatiles && shape.isLikelySynchronizer());
   }
 
   private static Set<String> names(Planned planned) {
@@ -124,12 +128,15 @@ public final class Members {
     if (planned.sideMember() != null) {
       names.add(planned.sideMember());
     }
+    if (planned.entryField()) {
+      names.add(EntryFields.NAME);
+    }
     return names;
   }
 
   /** The names of a class's members, in the order of their declaration. */
   public static List<String> names(ClassRecord record) {
-    return List.copyOf(names(new Planned(record.fields, record.sideMember)));
+    return List.copyOf(names(new Planned(record.fields, record.sideMember, record.hasEntryField)));
   }
 
   /**

@@ -21,7 +21,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 
 /**
- * Weaves the rules into JDK classes: method bodies only, so that a loaded class can be
+ * Weaves the rules into the method bodies of JDK classes, so that a loaded class can be
  * retransformed. Safe for use by several threads once made.
  */
 public final class JdkWeaver {
@@ -113,11 +113,20 @@ public final class JdkWeaver {
 
   /** Weaves a class; null where nothing was woven. */
   public byte[] weave(String internalName, byte[] bytes) {
-    return weaveRelocatable(internalName, bytes).link(null);
+    return weaveRelocatable(internalName, bytes, false).link(null);
   }
 
-  /** Weaves a class, and leaves it to the caller to link it. */
-  public RelocatableClass weaveRelocatable(String internalName, byte[] bytes) {
+  /** Returns true if a rule names exactly this class. */
+  public boolean hasOwnRules(String internalName) {
+    return classes.containsKey(internalName);
+  }
+
+  /**
+   * Weaves a class, and leaves it to the caller to link it.
+   *
+   * @param entryField whether to apply {@link EntryFieldWeaver} too; the class must have rules
+   */
+  public RelocatableClass weaveRelocatable(String internalName, byte[] bytes, boolean entryField) {
     if (rulesOf(internalName) == null && !quiet.isQuiet(internalName)) {
       boolean waits = internalName.equals(WaitPoints.PARKING) || waits(bytes);
       return RelocatableClass.withoutPlaceholders(
@@ -126,12 +135,13 @@ public final class JdkWeaver {
     Placeholders placeholders = new Placeholders(new ClassReader(bytes));
     CallTables tables =
         RelocatingTables.of(new CallTables(states, ArrayMethods.NONE), placeholders);
-    byte[] woven = weave(internalName, bytes, tables.states());
+    byte[] woven = weave(internalName, bytes, tables.states(), entryField);
     return woven == null ? RelocatableClass.UNCHANGED : placeholders.collect(woven);
   }
 
-  private byte[] weave(String internalName, byte[] bytes, StateMethods relocating) {
-    byte[] ruled = weaveRules(internalName, bytes, relocating);
+  private byte[] weave(
+      String internalName, byte[] bytes, StateMethods relocating, boolean entryField) {
+    byte[] ruled = weaveRules(internalName, bytes, relocating, entryField);
     if (!quiet.isQuiet(internalName)) {
       return ruled;
     }
@@ -139,7 +149,8 @@ public final class JdkWeaver {
     return muted == null ? ruled : muted;
   }
 
-  private byte[] weaveRules(String internalName, byte[] bytes, StateMethods relocating) {
+  private byte[] weaveRules(
+      String internalName, byte[] bytes, StateMethods relocating, boolean entryField) {
     ClassRules rules = rulesOf(internalName);
     if (rules == null) {
       return null;
@@ -152,9 +163,10 @@ public final class JdkWeaver {
             && JdkWaits.covers(internalName.replace('/', '.'));
     CoveredParking parking =
         new CoveredParking(
-            writer, covered ? new CoveredParking.Search().callers(reader, bytes) : Set.of());
+            entryField ? new EntryFieldWeaver(writer, internalName) : writer,
+            covered ? new CoveredParking.Search().callers(reader, bytes) : Set.of());
     RuleClassVisitor visitor = new RuleClassVisitor(parking, rules, internalName, relocating);
     reader.accept(visitor, 0);
-    return visitor.isWoven() || parking.isWoven() ? writer.toByteArray() : null;
+    return entryField || visitor.isWoven() || parking.isWoven() ? writer.toByteArray() : null;
   }
 }

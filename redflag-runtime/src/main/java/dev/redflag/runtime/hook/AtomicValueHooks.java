@@ -40,26 +40,25 @@ public final class AtomicValueHooks {
   private static final boolean ON = AccessChecks.isOn();
   private static final boolean APART = ON && DETECTOR.capabilities().separatesAtomics();
 
-  private static final Class<?>[] SCALARS = {
-    atomic("Boolean"), atomic("Integer"), atomic("Long"), atomic("Reference")
+  /*
+   * The classes are known by name only. Loading them here, before the transformer is registered,
+   * would deny them the injected field for their sync object.
+   */
+  private static final String PACKAGE = "java.util.concurrent.atomic.";
+  private static final String[] SCALARS = {
+    PACKAGE + "AtomicInteger",
+    PACKAGE + "AtomicReference",
+    PACKAGE + "AtomicLong",
+    PACKAGE + "AtomicBoolean"
+  };
+  private static final String[] ARRAYS = {
+    PACKAGE + "AtomicReferenceArray", PACKAGE + "AtomicIntegerArray", PACKAGE + "AtomicLongArray"
   };
 
-  private static final Class<?>[] ARRAYS = {
-    atomic("IntegerArray"), atomic("LongArray"), atomic("ReferenceArray")
-  };
-
-  /** Offsets of the arrays inside the objects of {@link #ARRAYS}. */
-  private static final long[] ELEMENTS = {
-    Memory.offset(ARRAYS[0], "array"),
-    Memory.offset(ARRAYS[1], "array"),
-    Memory.offset(ARRAYS[2], "array")
-  };
+  /** Offsets of the arrays inside the objects of {@link #ARRAYS}, or 0. Any thread may set them. */
+  private static final int[] ELEMENTS = new int[ARRAYS.length];
 
   private AtomicValueHooks() {}
-
-  private static Class<?> atomic(String name) {
-    return Memory.jdkClass("java.util.concurrent.atomic.Atomic".concat(name));
-  }
 
   /**
    * Called before a method that has the name and signature of one of an atomic class.
@@ -117,18 +116,22 @@ public final class AtomicValueHooks {
 
   private static void check(
       ThreadState t, Object receiver, int index, int site, boolean write, boolean atomic) {
-    int type = typeOf(receiver, index < 0 ? SCALARS : ARRAYS);
+    Class<?> root = rootClass(receiver);
+    int type = indexOf(root, index < 0 ? SCALARS : ARRAYS);
     if (type < 0) {
       return;
     }
     if (index < 0) {
       TableShadow shadow = t.arrays.stateOf(receiver);
-      String name = SCALARS[type].getName();
+      String name = SCALARS[type];
       shadow.name(name);
       if (AccessChecks.checkTable(t, shadow, 0, site, write, atomic)) {
         Races.state(t, receiver, name, site, write);
       }
     } else {
+      if (ELEMENTS[type] == 0) {
+        ELEMENTS[type] = (int) Memory.offset(root, "array");
+      }
       Object array = Memory.U.getReference(receiver, ELEMENTS[type]);
       if (AccessChecks.checkElement(t, array, index, site, write, atomic)) {
         Races.element(t, array, index, site, write);
@@ -136,10 +139,23 @@ public final class AtomicValueHooks {
     }
   }
 
-  /** The index of the receiver's class among the candidates, or -1. */
-  private static int typeOf(Object receiver, Class<?>[] candidates) {
+  /** Returns the class that directly extends {@code Object} or {@code Number}. */
+  private static Class<?> rootClass(Object receiver) {
+    Class<?> root = receiver.getClass();
+    Class<?> above = root.getSuperclass();
+    while (above != null && above != Object.class && above != Number.class) {
+      root = above;
+      above = root.getSuperclass();
+    }
+    return root;
+  }
+
+  /** Returns the index of a class among the candidates, or -1. Class names are interned. */
+  @SuppressWarnings({"ReferenceEquality", "StringEquality"})
+  private static int indexOf(Class<?> c, String[] candidates) {
+    String name = c.getName();
     for (int i = 0; i < candidates.length; i++) {
-      if (candidates[i].isInstance(receiver)) {
+      if (candidates[i] == name) {
         return i;
       }
     }

@@ -147,7 +147,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   protected abstract E create(Object referent, int hash);
 
   /** The entry of {@code referent}, or null where it has none. */
-  public final E find(Object referent) {
+  public E find(Object referent) {
     int hash = System.identityHashCode(referent);
     return find(segment(hash).entries(), referent, hash);
   }
@@ -158,7 +158,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   }
 
   /** The entry of {@code referent}, made now where it had none. */
-  public final E get(Object referent) {
+  public E get(Object referent) {
     int hash = System.identityHashCode(referent);
     E found = find(segment(hash).entries(), referent, hash);
     return found != null ? found : insert(referent, hash);

@@ -81,7 +81,25 @@ public final class ShadowRoom {
   /** The bytes of all table entries that were ever created. A lost update does not matter. */
   private static long created;
 
+  /** The part of the heap, in sixteenths, above which no more entries are embedded in objects. */
+  private static final int EMBEDDING = 4;
+
+  /** The bytes that may be embedded until the next look. A lost update does not matter. */
+  private static long roomToEmbed = Long.MAX_VALUE;
+
   private ShadowRoom() {}
+
+  /**
+   * Reserves room for an entry of an {@link EmbeddingTable} inside its object. Such an entry cannot
+   * be dropped, so this succeeds only while most of the heap is free.
+   */
+  static boolean tryEmbed(int bytes) {
+    if (roomToEmbed < bytes || orderGivenUp) {
+      return false;
+    }
+    roomToEmbed -= bytes;
+    return true;
+  }
 
   /** Returns roughly how many bytes of table entries were ever created. */
   public static long created() {
@@ -110,6 +128,7 @@ public final class ShadowRoom {
   public static void watch(Heap heap) {
     grown = 0;
     watched = heap;
+    roomToEmbed = part(heap, EMBEDDING);
     lookAt = Math.min(heap.max() / GROWTH, MAX_GROWTH);
   }
 
@@ -208,6 +227,7 @@ public final class ShadowRoom {
 
   private static void lookAlone(Heap heap) {
     long used = heap.used();
+    roomToEmbed = part(heap, EMBEDDING) - used;
     if (used < part(heap, full ? EASED : FULL)) {
       full = false;
       return;

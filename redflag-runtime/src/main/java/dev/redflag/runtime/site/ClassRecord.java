@@ -23,6 +23,9 @@ public final class ClassRecord {
   /** Trait: a class, no interface, whose superclass is {@code Object}. */
   public static final int EXTENDS_OBJECT = 8;
 
+  /** Trait: the class receives the injected field for the sync object of an instance. */
+  public static final int HAS_ENTRY_FIELD = 16;
+
   /** Binary name, with dots. */
   public final String name;
 
@@ -57,6 +60,9 @@ public final class ClassRecord {
 
   /** See {@link #EXTENDS_OBJECT}. */
   public final boolean extendsObject;
+
+  /** See {@link #HAS_ENTRY_FIELD}. */
+  public final boolean hasEntryField;
 
   /**
    * Names of the fields that refer to objects, of those that {@code equals} and {@code hashCode} of
@@ -113,6 +119,7 @@ public final class ClassRecord {
     this.inheritsInitializers = (traits & INHERITS_INITIALIZERS) != 0;
     this.hasDefaultMethods = (traits & HAS_DEFAULT_METHODS) != 0;
     this.extendsObject = (traits & EXTENDS_OBJECT) != 0;
+    this.hasEntryField = (traits & HAS_ENTRY_FIELD) != 0;
     this.statics = TableShadow.ofStatics(fields.length);
     this.staticSyncs = new SyncObject[fields.length];
     for (int i = 0; i < fields.length; i++) {

@@ -1,8 +1,8 @@
 package dev.redflag.runtime.sync;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.shadow.EmbeddingTable;
 import dev.redflag.runtime.shadow.IdentityEntry;
-import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Sweeper;
 
@@ -14,13 +14,14 @@ import dev.redflag.runtime.shadow.Sweeper;
  * the element nor the container is kept alive. An element that is in one container several times at
  * once has one pair: its placements are joined.
  */
-public final class Elements extends IdentityTable<Elements.Entry> {
+public final class Elements extends EmbeddingTable<Elements.Entry> {
   private static final Elements TABLE = new Elements();
 
   /** Bytes of an entry, its place in the table, and a pair. */
   private static final int WEIGHT = 96 + SyncObject.WEIGHT;
 
   private Elements() {
+    super(true, WEIGHT);
     Sweeper.add(this);
     ShadowRoom.addOrdering(this);
   }
@@ -74,9 +75,13 @@ public final class Elements extends IdentityTable<Elements.Entry> {
   }
 
   @Override
-  protected Entry create(Object referent, int hash) {
-    grew(WEIGHT);
+  protected Entry newEntry(Object referent, int hash) {
     return new Entry(referent, hash);
+  }
+
+  @Override
+  protected Entry asOwn(IdentityEntry entry) {
+    return entry instanceof Entry own ? own : null;
   }
 
   /** Notes a placement; returns the sync object to release. */

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.sync;
 
+import dev.redflag.runtime.shadow.EntryFields;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import jdk.internal.vm.annotation.DontInline;
 
@@ -64,15 +65,15 @@ public final class SyncCache {
 
   @DontInline
   private SyncObject hashed(Object of, boolean make) {
+    if (of != null && EntryFields.isIn(of)) {
+      return lookUp(of, make);
+    }
     int hash = System.identityHashCode(of);
     SyncObject cached = recent[hash & recent.length - 1];
     if (cached != null && cached.isFor(of)) {
       return cached;
     }
-    if (make) {
-      ShadowRoom.lookWhereGrown();
-    }
-    SyncObject found = make ? table.get(of) : table.find(of);
+    SyncObject found = lookUp(of, make);
     if (found == null) {
       return null;
     }
@@ -84,5 +85,13 @@ public final class SyncCache {
     }
     recent[hash & recent.length - 1] = found;
     return found;
+  }
+
+  private SyncObject lookUp(Object of, boolean make) {
+    if (!make) {
+      return table.find(of);
+    }
+    ShadowRoom.lookWhereGrown();
+    return table.get(of);
   }
 }
