@@ -34,8 +34,8 @@ public final class EntryFieldWeaver extends ClassVisitor {
 
   private final boolean isMap;
 
-  /** True if another agent has passed on a class file that was instrumented before. */
-  private boolean hasField;
+  /** False for the map, for an interface, and for a class file that has the field already. */
+  private boolean needsField;
 
   EntryFieldWeaver(ClassVisitor next, String internalName) {
     super(Opcodes.ASM9, next);
@@ -80,13 +80,25 @@ public final class EntryFieldWeaver extends ClassVisitor {
   }
 
   @Override
+  public void visit(
+      int version,
+      int access,
+      String name,
+      @Nullable String signature,
+      @Nullable String superName,
+      String @Nullable [] interfaces) {
+    needsField = !isMap && (access & Opcodes.ACC_INTERFACE) == 0;
+    super.visit(version, access, name, signature, superName, interfaces);
+  }
+
+  @Override
   public FieldVisitor visitField(
       int access,
       String name,
       String descriptor,
       @Nullable String signature,
       @Nullable Object value) {
-    hasField |= name.equals(EntryFields.NAME);
+    needsField &= !name.equals(EntryFields.NAME);
     return super.visitField(access, name, descriptor, signature, value);
   }
 
@@ -103,7 +115,7 @@ public final class EntryFieldWeaver extends ClassVisitor {
 
   @Override
   public void visitEnd() {
-    if (!isMap && !hasField) {
+    if (needsField) {
       declareField(cv);
     }
     super.visitEnd();
