@@ -88,7 +88,8 @@ public final class Advice {
     }
     SharedObject object = context.object();
     if (object != null && !object.type().equals(finding.variable())) {
-      return object.type()
+      return "this "
+          + object.type()
           + " does not synchronize; give each thread its own instance, or guard every use with"
           + " one lock";
     }

@@ -294,9 +294,9 @@ public final class FindingText {
       return;
     }
     line("");
-    line("Other accesses that race in the same way:");
+    line("Other races on the same variable or object:");
     for (Finding other : others.subList(0, Math.min(others.size(), OTHER_PAIRS))) {
-      line("    " + pair(other));
+      line("    " + pair(other) + ", finding " + other.id());
     }
     if (others.size() > OTHER_PAIRS) {
       line("    ... " + (others.size() - OTHER_PAIRS) + " more");
