@@ -233,8 +233,7 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   /** Whether the states are those of the locations, where {@code whole} is that of the object. */
   @ForceInline
   private boolean isRefined(long whole, Object side) {
-    return RaceTrackEncoding.state(whole) == RaceTrackEncoding.REFINED
-        || !(isWhole(side) || isSingle(side));
+    return RaceTrackEncoding.state(whole) == RaceTrackEncoding.REFINED || !usesOwnWords(side);
   }
 
   /**
@@ -320,14 +319,10 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     }
     t.epochUsed = true;
     siteKinds.note(site, write);
-    boolean warned;
-    if (isSingle(side)) {
-      warned = atSingleLocation(t, me, base, slot, side, site, write);
-    } else if (isWhole(side)) {
-      warned = atObject(t, me, base, slot, side, site, write);
-    } else {
-      warned = atLocation(t, me, base, slot, side, site, write);
-    }
+    boolean warned =
+        usesOwnWords(side)
+            ? atObject(t, me, base, slot, side, site, write)
+            : atLocation(t, me, base, slot, side, site, write);
     Stacks.remember(t, site);
     return warned;
   }
@@ -339,27 +334,18 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
             && (shadow.holds() == Holds.STATICS || shadow.holds() == Holds.STATE));
   }
 
+  /** Returns true if the state starts out in the shadow's own words, and not in a side table. */
+  @ForceInline
+  private boolean usesOwnWords(Object side) {
+    return isWhole(side) || isSingle(side);
+  }
+
   /** Returns true for the state of a JDK object. Its only location needs no side table. */
   @ForceInline
   private static boolean isSingle(Object side) {
     return side instanceof TableShadow shadow
         && shadow.holds() == Holds.STATE
         && shadow.length() == 1;
-  }
-
-  private boolean atSingleLocation(
-      ThreadState t,
-      RaceTrackThread me,
-      Object base,
-      long slot,
-      Object side,
-      int site,
-      boolean write) {
-    long offset = Slot.writeOffset(slot);
-    Outcome outcome =
-        machine.step(
-            t, me, base, offset, side, site, WHOLE, RaceTrackEncoding.RACE_DETECTED, write);
-    return warn(t, outcome, enterAtObject(t, base, slot, side, site), 0);
   }
 
   private boolean atObject(
@@ -371,8 +357,12 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
       int site,
       boolean write) {
     long offset = Slot.writeOffset(slot);
-    Outcome outcome =
-        machine.step(t, me, base, offset, side, site, WHOLE, RaceTrackEncoding.REFINED, write);
+    boolean single = isSingle(side);
+    int raced = single ? RaceTrackEncoding.RACE_DETECTED : RaceTrackEncoding.REFINED;
+    Outcome outcome = machine.step(t, me, base, offset, side, site, WHOLE, raced, write);
+    if (single) { // There is nothing to refine, so a warning has the accuracy of a field's.
+      return warn(t, outcome, enterAtObject(t, base, slot, side, site), 0);
+    }
     if (outcome == Outcome.REFINED) {
       return atLocation(t, me, base, slot, side, site, write);
     }
@@ -537,7 +527,7 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   }
 
   private void reset(RaceTrackThread me, Object base, long slot, Object side, RaceTrackUnit unit) {
-    if (isWhole(side) || isSingle(side)) {
+    if (usesOwnWords(side)) {
       Memory.U.putLongVolatile(base, Slot.writeOffset(slot), me.exclusive0);
       if (unit != null) {
         unit.forgetLocations();

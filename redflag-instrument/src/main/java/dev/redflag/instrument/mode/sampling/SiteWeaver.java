@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.sampling;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.AccessShapes;
+import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.instrument.optimize.LocalObjects;
 import java.util.ArrayList;
@@ -249,17 +250,7 @@ public final class SiteWeaver {
       hook.add(call("read", "(Ljava/lang/Object;II)V"));
       return hook;
     }
-    return around(elementType(opcode), free, number, List.of(new InsnNode(Opcodes.DUP2)));
-  }
-
-  private static Type elementType(int opcode) {
-    return switch (opcode) {
-      case Opcodes.LASTORE -> Type.LONG_TYPE;
-      case Opcodes.FASTORE -> Type.FLOAT_TYPE;
-      case Opcodes.DASTORE -> Type.DOUBLE_TYPE;
-      case Opcodes.AASTORE -> Type.getType(Object.class);
-      default -> Type.INT_TYPE;
-    };
+    return around(Elements.storedType(opcode), free, number, List.of(new InsnNode(Opcodes.DUP2)));
   }
 
   /** A hook before a write, whose value lies on top: it waits in a variable. */
