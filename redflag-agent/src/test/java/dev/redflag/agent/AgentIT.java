@@ -101,6 +101,12 @@ class AgentIT {
         .containsExactly("programs.Stopped.raced");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"inRuntime=true", "epochUsed=false"})
+  void joinOrdersAThreadWhoseLastHookWasAborted(String state) {
+    assertThat(watched().run("programs.AbortedHook", state)).isEqualTo(new Outcome(0, "2\n", ""));
+  }
+
   @Test
   void theCompilersGetDirectivesByAFileThatIsGoneThen() throws IOException {
     Path temporary = Files.createDirectory(folder.resolve("with a space"));

@@ -47,7 +47,7 @@ public final class CallHooks {
       return;
     }
     ThreadState t = Threads.current();
-    if (t.inRuntime) {
+    if (t.inRuntime && !leaveRuntimeAtThreadEnd(t, number)) {
       return;
     }
     CallRule rule = CallRules.rule(number);
@@ -69,6 +69,19 @@ public final class CallHooks {
       run(t, f, before);
     }
     t.muted = inside;
+  }
+
+  /**
+   * Makes the hooks active again if the rule ends the thread, and returns whether it did. {@code
+   * Thread.stop} can abort a hook that has just entered the runtime. The thread must still publish
+   * its clock, or the threads that join it would report false positives.
+   */
+  private static boolean leaveRuntimeAtThreadEnd(ThreadState t, int number) {
+    boolean ends = CallRules.rule(number).endsThread();
+    if (ends) {
+      t.inRuntime = false;
+    }
+    return ends;
   }
 
   private static boolean applies(CallRule rule, Object self) {

@@ -97,8 +97,8 @@ final class LazyRelease {
     lock.forgive();
     resumable = false;
     if (!t.epochUsed) {
+      t.epochUsed = true; // first, because Thread.stop can abort the call below
       t.begin(t.epoch - 1);
-      t.epochUsed = true;
     }
     t.extendPresent(sinceAtRelease);
     return true;

@@ -8,6 +8,7 @@ public final class RuleBuilder {
   private final String method;
   private boolean mute;
   private boolean handOver;
+  private boolean endsThread;
   private boolean outsideOnly;
   private boolean entry;
   private Step before;
@@ -353,6 +354,7 @@ public final class RuleBuilder {
 
   /** The current thread ends with the method. */
   public RuleBuilder end() {
+    endsThread = true;
     before(new FlockExit(false));
     after(Condition.ALWAYS, new FlockExit(true), null);
     thrown(new FlockExit(true));
@@ -457,6 +459,7 @@ public final class RuleBuilder {
   /** The rule, registered; returns its number. */
   public int register() {
     return CallRules.add(
-        new CallRule(owner, method, mute, handOver, outsideOnly, before, after, thrown));
+        new CallRule(
+            owner, method, mute, handOver, outsideOnly, endsThread, before, after, thrown));
   }
 }
