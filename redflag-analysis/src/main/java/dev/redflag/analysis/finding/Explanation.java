@@ -97,7 +97,7 @@ public final class Explanation {
     FindingAccess current = finding.current();
     FindingAccess earlier = finding.earlier();
     if (finding.caught() && !(current.locksKnown() && earlier.locksKnown())) {
-      return "this JVM does not report which locks "
+      return "Redflag could not determine which locks "
           + (current.locksKnown()
               ? "the second thread holds"
               : earlier.locksKnown() ? "the first thread holds" : "they hold");

@@ -66,7 +66,7 @@ class ExplanationTest {
 
   @Test
   void locksOfCaughtThreadsThatTheJvmDoesNotTell() {
-    assertThat(caught(null, null)).endsWith(": this JVM does not report which locks they hold.");
+    assertThat(caught(null, null)).endsWith(": Redflag could not determine which locks they hold.");
     assertThat(caught(null, locks())).contains("which locks the first thread holds");
     assertThat(caught(locks(), null)).contains("which locks the second thread holds");
     assertThat(caught(locks(), locks())).contains("neither thread holds a lock");

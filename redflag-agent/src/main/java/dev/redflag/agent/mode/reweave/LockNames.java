@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * The locks that threads hold, as the JVM's own management knows them: monitors, and the owners of
@@ -27,10 +28,23 @@ final class LockNames implements HeldLocks {
           "Cleaner-",
           "Redflag ");
 
-  private final ThreadMXBean threads;
+  /**
+   * The JVM finds the owners of synchronizers by stopping all threads and walking the whole heap,
+   * garbage included. The walk is therefore skipped if more than this many bytes are in use.
+   */
+  static final long MAX_WALKED_HEAP = 64L << 20;
 
-  private LockNames(ThreadMXBean threads) {
+  private final ThreadMXBean threads;
+  private final LongSupplier usedHeap;
+
+  LockNames(ThreadMXBean threads, LongSupplier usedHeap) {
     this.threads = threads;
+    this.usedHeap = usedHeap;
+  }
+
+  private static long usedHeap() {
+    Runtime runtime = Runtime.getRuntime();
+    return runtime.totalMemory() - runtime.freeMemory();
   }
 
   /**
@@ -40,7 +54,7 @@ final class LockNames implements HeldLocks {
   @SuppressWarnings("deprecation") // the successor of getId is newer than JDK 17
   static HeldLocks find() {
     try {
-      LockNames found = new LockNames(ManagementFactory.getThreadMXBean());
+      LockNames found = new LockNames(ManagementFactory.getThreadMXBean(), LockNames::usedHeap);
       found.of(new long[] {Thread.currentThread().getId()});
       found.otherRuns(Thread.currentThread().getId());
       return found;
@@ -53,16 +67,19 @@ final class LockNames implements HeldLocks {
   public String[][] of(long[] ids) {
     // Never one thread twice: HotSpot frees what it owns as often, and the JVM crashes.
     long[] once = Arrays.stream(ids).distinct().toArray();
+    boolean walksHeap =
+        threads.isSynchronizerUsageSupported() && usedHeap.getAsLong() <= MAX_WALKED_HEAP;
     ThreadInfo[] infos =
-        threads.getThreadInfo(
-            once, threads.isObjectMonitorUsageSupported(), threads.isSynchronizerUsageSupported());
+        threads.getThreadInfo(once, threads.isObjectMonitorUsageSupported(), walksHeap);
     String[][] names = new String[ids.length][];
     for (int i = 0; i < ids.length; i++) {
       int at = 0;
       while (once[at] != ids[i]) {
         at++;
       }
-      names[i] = infos[at] == null ? null : names(infos[at]);
+      String[] held = infos[at] == null ? null : names(infos[at]);
+      // Without the walk, a thread that holds no monitor may still hold a synchronizer.
+      names[i] = (walksHeap || (held != null && held.length > 0)) ? held : null;
     }
     return names;
   }

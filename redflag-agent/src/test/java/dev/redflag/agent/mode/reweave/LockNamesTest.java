@@ -87,6 +87,27 @@ class LockNamesTest {
     spinning.join();
   }
 
+  private static LockNames withUsedHeap(long bytes) {
+    return new LockNames(ManagementFactory.getThreadMXBean(), () -> bytes);
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void aLargeHeapIsNotSearchedForSynchronizers() {
+    long[] me = {Thread.currentThread().getId()};
+    LockNames names = withUsedHeap(LockNames.MAX_WALKED_HEAP + 1);
+    Object monitor = new Object();
+    lock.lock();
+    try {
+      assertThat(names.of(me)[0]).as("unknown, which differs from no lock").isNull();
+      synchronized (monitor) {
+        assertThat(names.of(me)[0]).containsExactly(monitor.toString());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** The JVM does not survive being asked so with what it gives. */
   @Test
   @SuppressWarnings("deprecation")
@@ -96,7 +117,7 @@ class LockNamesTest {
     try {
       String name = "ReentrantLock$NonfairSync@";
       for (int i = 0; i < 10; i++) {
-        String[][] names = LockNames.find().of(new long[] {me, me});
+        String[][] names = withUsedHeap(LockNames.MAX_WALKED_HEAP).of(new long[] {me, me});
         assertThat(names).hasDimensions(2, 1);
         assertThat(names[0][0]).contains(name).isEqualTo(names[1][0]);
       }
