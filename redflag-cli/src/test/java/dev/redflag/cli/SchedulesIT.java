@@ -243,6 +243,8 @@ class SchedulesIT {
 
     assertThat(confirm.status()).as(confirm.stdout() + confirm.stderr()).isEqualTo(66);
     assertThat(confirm.stdout()).contains("exit status 1 instead of 0", "confirmed and harmful");
+    assertThat(confirm.stdout())
+        .contains("order 1, the other thread's ", "order 2, the checking thread's ");
     assertThat(grades(SessionReader.read(directory.resolve("session")).run().findings()))
         .containsExactly("increment PROVED");
   }

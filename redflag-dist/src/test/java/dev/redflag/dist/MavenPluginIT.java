@@ -82,7 +82,9 @@ class MavenPluginIT {
   @Tag("full")
   void aBaselineCoversKnownRacesButNotNewOnes() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
-    Maven.run(sample, "verify", "redflag:baseline").passed();
+    assertThat(Maven.run(sample, "verify", "redflag:baseline").passed())
+        .contains("[INFO] Redflag: the baseline now covers these findings")
+        .doesNotContain("[WARNING] Redflag");
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     String counter = "src/main/java/com/acme/Counter.java";
     sample.replace(counter, "count++;", "add();\n  }\n\n  private void add() {\n    count++;");

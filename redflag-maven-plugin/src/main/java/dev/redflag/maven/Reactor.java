@@ -168,9 +168,12 @@ final class Reactor {
       String findings =
           (executions.sawFailedTest() || writesBaseline()) ? result.list() : result.findings();
       log.info("");
-      findings.lines().forEach(log::warn);
-      boolean quiet = result.passes() && !result.hasFindings();
-      result.summary().lines().forEach(quiet ? log::info : log::warn);
+      boolean accepted = writesBaseline() && !session.getResult().hasExceptions();
+      if (accepted && result.hasFindings()) {
+        log.info("Redflag: the baseline now covers these findings, so later builds ignore them:");
+      }
+      boolean quiet = accepted || (result.passes() && !result.hasFindings());
+      (findings + result.summary()).lines().forEach(quiet ? log::info : log::warn);
       log.info("Redflag report: " + page);
       if (!result.passes() && !writesBaseline() && !session.getResult().hasExceptions()) {
         log.warn(

@@ -64,7 +64,7 @@ public record RunText(Run run, FailurePolicy policy) {
               + FindingText.pair(lead)
               + (group.others().isEmpty()
                   ? ""
-                  : ", and " + Plural.of(group.others().size(), "more pair"))
+                  : ", and " + Plural.of(group.others().size(), "more finding"))
               + (tests.isEmpty() ? "" : ", in " + tests.get(0))
               + (tests.size() < 2 ? "" : " and " + Plural.of(tests.size() - 1, "more test"))
               + ", "

@@ -23,7 +23,7 @@ public final class LastSynchronization {
 
   /** The start of {@link #describeRelease} if the last release came before the access. */
   public static final String PUBLISHED_BEFORE =
-      "has released nothing since that access; before it, it last released ";
+      "has released nothing since that access; earlier, it released ";
 
   private static final long RELEASED = Memory.offset(LastSynchronization.class, "released");
 

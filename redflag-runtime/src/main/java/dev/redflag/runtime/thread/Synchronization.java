@@ -20,8 +20,19 @@ final class Synchronization {
       case SHARED_LOCK -> "the shared lock" + name;
       case BARRIER -> "the barrier" + name;
       case VOLATILE -> named ? "the atomic variable" + name : "a volatile or atomic variable";
-      case EDGE -> named ? "the synchronizer" + name : "a thread, a task or a queue element";
+      case EDGE -> named ? synchronizer(object.name()) : "a thread, a task or a queue element";
       case SIGNAL -> "a signal";
     };
+  }
+
+  /** Users know the JDK's public classes, but not the nested ones that implement them. */
+  private static String synchronizer(String name) {
+    if (name.startsWith("java.util.concurrent.RedflagMapNode")) {
+      return "an entry of a java.util.concurrent.ConcurrentHashMap";
+    }
+    int nested = name.indexOf('$');
+    return nested > 0 && name.startsWith("java.")
+        ? "a synchronizer inside a " + name.substring(0, nested)
+        : "the synchronizer " + name;
   }
 }

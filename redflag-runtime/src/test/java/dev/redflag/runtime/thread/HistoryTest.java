@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoryTest {
   private static final String[] LOCKS = {};
@@ -177,6 +179,21 @@ class HistoryTest {
     return new WeakReference<>(loader);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "java.util.concurrent.CountDownLatch$Sync@1, a synchronizer inside a java.util.concurrent.CountDownLatch",
+    "java.util.concurrent.RedflagMapNode@1, an entry of a java.util.concurrent.ConcurrentHashMap",
+    "java.util.concurrent.FutureTask@1, the synchronizer java.util.concurrent.FutureTask@1",
+    "a.Pool$Task@1, the synchronizer a.Pool$Task@1"
+  })
+  void namesAnInternalSynchronizerByItsPublicClass(String label, String expected) {
+    SyncObject sync = new SyncObject();
+    sync.label = label;
+    History history = history();
+    history.lastSync.recordAcquire(sync, EdgeKind.EDGE);
+    assertThat(history.lastSync.describeAcquire()).endsWith(" through " + expected);
+  }
+
   @Test
   void tellsTheLastSynchronization() {
     History history = history();
@@ -193,7 +210,7 @@ class HistoryTest {
     history.lastSync.recordRelease(lock, EdgeKind.SHARED_LOCK, 7);
     assertThat(history.lastSync.describeRelease(word))
         .isEqualTo(
-            "has released nothing since that access; before it, it last released the shared lock a.Lock@1");
+            "has released nothing since that access; earlier, it released the shared lock a.Lock@1");
     history.lastSync.recordRelease(new SyncObject(), EdgeKind.VOLATILE, 8);
     assertThat(history.lastSync.describeRelease(word))
         .isEqualTo("has since released a volatile or atomic variable");
