@@ -47,10 +47,14 @@ public final class CallHooks {
       return;
     }
     ThreadState t = Threads.current();
-    if (t.inRuntime && !leaveRuntimeAtThreadEnd(t, number)) {
-      return;
-    }
     CallRule rule = CallRules.rule(number);
+    if (t.inRuntime) {
+      if (!rule.endsThread()) {
+        return;
+      }
+      // Thread.stop aborted a hook. The thread must still publish its clock to its joiners.
+      t.inRuntime = false;
+    }
     int muted = t.muted;
     if (muted > 0 && !rule.handOver()) {
       t.muted = muted + 1;
@@ -69,19 +73,6 @@ public final class CallHooks {
       run(t, f, before);
     }
     t.muted = inside;
-  }
-
-  /**
-   * Makes the hooks active again if the rule ends the thread, and returns whether it did. {@code
-   * Thread.stop} can abort a hook that has just entered the runtime. The thread must still publish
-   * its clock, or the threads that join it would report false positives.
-   */
-  private static boolean leaveRuntimeAtThreadEnd(ThreadState t, int number) {
-    boolean ends = CallRules.rule(number).endsThread();
-    if (ends) {
-      t.inRuntime = false;
-    }
-    return ends;
   }
 
   private static boolean applies(CallRule rule, Object self) {
