@@ -121,5 +121,25 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- C2 compiles every instrumented method that runs, including those of the JDK. -->
+      <id>compiled</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/CorpusIT.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <corpus.jvm>-Xcomp -XX:-TieredCompilation</corpus.jvm>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

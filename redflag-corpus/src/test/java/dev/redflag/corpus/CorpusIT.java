@@ -13,6 +13,7 @@ import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,9 @@ class CorpusIT {
   private static final String SELECTED = System.getProperty("corpus", "");
 
   private static final int REPEATED = Integer.getInteger("corpus.repeated", 1);
+
+  /** Further options for the JVMs that run the agent, separated by spaces. */
+  private static final String JVM_OPTIONS = System.getProperty("corpus.jvm", "");
 
   /** What the programs write and how they end without the agent: once a JDK, however often. */
   private final Map<Jdk, Map<String, Outcome>> plainly = new HashMap<>();
@@ -150,9 +154,7 @@ class CorpusIT {
         runPlainly(together, newer);
       }
       Path json = directory.resolve("batch.json");
-      Batch watchedBatch =
-          Batch.run(
-              jvm().agent(ForkedJvm.agentJar(), "json=" + json), together, Corpus.CLASSES, newer);
+      Batch watchedBatch = Batch.run(watchedJvm(json), together, Corpus.CLASSES, newer);
       List<Findings.Finding> found = new ArrayList<>(Findings.read(json).findings());
       for (CorpusProgram program : together) {
         watched.put(program.mainClass(), watchedBatch.of(program));
@@ -195,13 +197,15 @@ class CorpusIT {
     private void runAlone(CorpusProgram program, Path newer) {
       Path json = directory.resolve(program + ".json");
       String main = program.mainClass();
-      watched.put(
-          main,
-          jvm()
-              .agent(ForkedJvm.agentJar(), "json=" + json)
-              .classPath(Corpus.CLASSES, newer)
-              .run(main));
+      watched.put(main, watchedJvm(json).classPath(Corpus.CLASSES, newer).run(main));
       findings.put(main, Findings.read(json).findings());
+    }
+
+    private ForkedJvm watchedJvm(Path json) {
+      ForkedJvm jvm = jvm().agent(ForkedJvm.agentJar(), "json=" + json);
+      return JVM_OPTIONS.isEmpty()
+          ? jvm
+          : jvm.option(JVM_OPTIONS.split(" ")).within(Duration.ofHours(2));
     }
 
     private ForkedJvm jvm() {

@@ -4,6 +4,7 @@ import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.QuietClasses;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.ArrayMethods;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.StateMethods;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 
 /**
  * Weaves the rules into the method bodies of JDK classes, so that a loaded class can be
@@ -156,7 +156,7 @@ public final class JdkWeaver {
       return null;
     }
     ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
 
     boolean covered =
         internalName.startsWith("java/util/concurrent/")

@@ -4,6 +4,7 @@ import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleSyntaxException;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.StateMethods;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.function.Consumer;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -93,7 +93,7 @@ public final class OwnRules {
     for (Row row : all) {
       rules.add(row);
     }
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     RuleClassVisitor visitor = new RuleClassVisitor(writer, rules, internalName, StateMethods.NONE);
     reader.accept(visitor, 0);
     return visitor.isWoven() ? writer.toByteArray() : null;

@@ -1,13 +1,13 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.QuietClasses;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -50,7 +50,7 @@ final class QuietWeaver {
     if (callers.isEmpty()) {
       return null;
     }
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     reader.accept(
         new QuietClassVisitor(writer, quiet, internalName, callers), ClassReader.EXPAND_FRAMES);
     return writer.toByteArray();

@@ -1,8 +1,8 @@
 package dev.redflag.instrument.jdk;
 
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -70,7 +70,7 @@ final class WaitPoints {
   /** Weaves a class; null where there is nothing to weave. */
   static byte[] weave(String internalName, byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     Points points = new Points(writer, internalName.equals(PARKING));
     reader.accept(points, 0);
     return points.woven ? writer.toByteArray() : null;

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.library;
 
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -48,7 +48,8 @@ public final class VectorCallWeaver {
   /** Adds the hooks to an instrumented class. Returns the same array if it calls no vector. */
   public static byte[] weave(ClassRecord record, byte[] bytes) {
     ClassNode code = new ClassNode();
-    new ClassReader(bytes).accept(code, 0);
+    ClassReader reader = new ClassReader(bytes);
+    reader.accept(code, 0);
     VectorCallWeaver weaver = new VectorCallWeaver(code, record);
     boolean changed = false;
     for (MethodNode method : code.methods) {
@@ -57,7 +58,7 @@ public final class VectorCallWeaver {
     if (!changed) {
       return bytes;
     }
-    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     code.accept(writer);
     return writer.toByteArray();
   }

@@ -1,8 +1,8 @@
 package dev.redflag.instrument.reflect;
 
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -31,7 +31,7 @@ public final class HiddenClassWeaver {
   /** Weaves it. Where the method is not there the class is left as it is, and null returned. */
   public static byte[] weave(String internalName, byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     Found found = internalName.equals(DEFINER) ? new Definer(writer) : new Archive(writer);
     reader.accept(found, 0);
     return found.woven ? writer.toByteArray() : null;

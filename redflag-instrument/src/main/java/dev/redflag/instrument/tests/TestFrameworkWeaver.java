@@ -1,9 +1,9 @@
 package dev.redflag.instrument.tests;
 
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import java.util.function.Consumer;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -32,7 +32,7 @@ public final class TestFrameworkWeaver {
   /** Returns the class with its hooks. */
   public static byte[] weave(byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     reader.accept(
         new ClassVisitor(Opcodes.ASM9, writer) {
           @Override

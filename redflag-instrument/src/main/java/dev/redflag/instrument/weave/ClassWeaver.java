@@ -3,6 +3,7 @@ package dev.redflag.instrument.weave;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.Members;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.flow.MethodFacts;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.CodeSizeEvaluator;
@@ -73,7 +73,7 @@ public final class ClassWeaver extends ClassVisitor {
       CallTables tables,
       List<Coverage.Lightened> lightened,
       boolean expanded,
-      ClassWriter writer) {
+      WovenClassWriter writer) {
     super(Opcodes.ASM9, writer);
     this.expanded = expanded;
     this.reader = reader;
@@ -136,7 +136,7 @@ public final class ClassWeaver extends ClassVisitor {
       int flags) {
     RecordedMethod.Reader reader = plan.reader();
     plan.code(bytes);
-    ClassWriter writer = new FrameKeepingWriter(reader);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     ClassWeaver weaver =
         new ClassWeaver(
             reader, plan, planner, output, amount, tables, lightened, flags != 0, writer);
@@ -149,18 +149,6 @@ public final class ClassWeaver extends ClassVisitor {
       Members.declare(plan.context().record(), writer);
     }
     return weaver.woven ? writer.toByteArray() : null;
-  }
-
-  /** A writer that computes maxima, not frames. */
-  private static final class FrameKeepingWriter extends ClassWriter {
-    FrameKeepingWriter(ClassReader reader) {
-      super(reader, COMPUTE_MAXS);
-    }
-
-    @Override
-    protected String getCommonSuperClass(String one, String other) {
-      throw new IllegalStateException("a frame would need the common superclass of " + one);
-    }
   }
 
   @Override

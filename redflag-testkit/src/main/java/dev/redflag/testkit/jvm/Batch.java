@@ -37,7 +37,7 @@ public final class Batch {
             Path.of(BatchMain.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Outcome whole =
             jvm.classPath(here)
-                .within(PATIENCE)
+                .withinAtLeast(PATIENCE)
                 .run(BatchMain.class.getName(), arguments.toArray(new String[0]));
         Batch batch = new Batch(split(whole));
         for (CorpusProgram program : programs) {

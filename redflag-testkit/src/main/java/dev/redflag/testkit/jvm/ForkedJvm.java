@@ -76,6 +76,11 @@ public final class ForkedJvm {
     return this;
   }
 
+  /** Extends the time that the process may take, if it is shorter. */
+  ForkedJvm withinAtLeast(Duration least) {
+    return patience.compareTo(least) < 0 ? within(least) : this;
+  }
+
   /**
    * Runs a main class, or a source file, to its end.
    *

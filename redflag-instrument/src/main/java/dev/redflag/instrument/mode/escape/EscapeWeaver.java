@@ -1,13 +1,13 @@
 package dev.redflag.instrument.mode.escape;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.runtime.site.SiteName;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -83,7 +83,7 @@ public final class EscapeWeaver {
    */
   public Woven weave(byte[] bytes, Kind kind, Chosen chosen, Map<SiteName, Integer> counted) {
     RecordedMethod.Reader reader = new RecordedMethod.Reader(bytes);
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     Weaving weaving = new Weaving(reader, writer, kind, chosen, counted);
     reader.accept(weaving, 0);
     return new Woven(writer.toByteArray(), weaving.probes.sitesFound(), weaving.isNative);
@@ -98,7 +98,7 @@ public final class EscapeWeaver {
 
     Weaving(
         RecordedMethod.Reader reader,
-        ClassWriter writer,
+        WovenClassWriter writer,
         Kind kind,
         Chosen chosen,
         Map<SiteName, Integer> counted) {

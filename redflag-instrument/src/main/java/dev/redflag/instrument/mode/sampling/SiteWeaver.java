@@ -1,6 +1,7 @@
 package dev.redflag.instrument.mode.sampling;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.flow.AccessShapes;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Uninitialized;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -79,7 +79,7 @@ public final class SiteWeaver {
    */
   public byte[] weave(Map<AccessSite, Integer> armed) {
     RecordedMethod.Reader again = new RecordedMethod.Reader(bytes);
-    ClassWriter writer = new ClassWriter(again, ClassWriter.COMPUTE_MAXS);
+    WovenClassWriter writer = new WovenClassWriter(again);
     again.accept(new Weaving(again, writer, armed), 0);
     return writer.toByteArray();
   }
@@ -177,7 +177,7 @@ public final class SiteWeaver {
     /** By name and descriptor of a method, by bytecode index: the numbers of the hooks. */
     private final Map<String, Map<Integer, Integer>> numbers = new HashMap<>();
 
-    Weaving(RecordedMethod.Reader reader, ClassWriter writer, Map<AccessSite, Integer> armed) {
+    Weaving(RecordedMethod.Reader reader, WovenClassWriter writer, Map<AccessSite, Integer> armed) {
       super(Opcodes.ASM9, writer);
       this.reader = reader;
       armed.forEach(
