@@ -36,7 +36,8 @@ public final class BuildOptions {
           Option.BASELINE,
           Option.AIM,
           Option.PAIRS,
-          Option.PROJECT_CODE);
+          Option.PROJECT_CODE,
+          Option.TEST_CODE);
 
   private final Map<Option, String> texts;
   private final Options options;
@@ -141,6 +142,7 @@ public final class BuildOptions {
       String paths = texts.get(option);
       if (paths != null
           && option != Option.PROJECT_CODE
+          && option != Option.TEST_CODE
           && (option == Option.CONFIG || INPUT_FILES.contains(option))) {
         Stream.of(paths.split(File.pathSeparator, -1)).map(Path::of).forEach(files::add);
       }

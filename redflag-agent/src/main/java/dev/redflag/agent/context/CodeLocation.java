@@ -1,5 +1,6 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.agent.options.BuildLayout;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -7,6 +8,7 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,41 +18,72 @@ import org.jspecify.annotations.Nullable;
  * @param path the directory or jar; null if the class has none, or it is inside another jar
  * @param jar the file name of the jar if the class belongs to a dependency; null if it belongs to
  *     the project
+ * @param module the build module that the code belongs to, if that is known
+ * @param test whether it is the project's test code
  */
-public record CodeLocation(@Nullable Path path, @Nullable String jar) {
+public record CodeLocation(
+    @Nullable Path path, @Nullable String jar, @Nullable String module, boolean test) {
+  /** Where Maven and Gradle put test classes, for a run without a build plugin. */
+  private static final String TEST_OUTPUT =
+      ".*/(test-classes|classes/[^/]+/(test|[^/]*Test|testFixtures))";
+
   /** A class without a known location counts as the project's, so that its races are not lost. */
-  static final CodeLocation UNKNOWN = new CodeLocation(null, null);
+  static final CodeLocation UNKNOWN = new CodeLocation(null, null, null, false);
 
   /**
-   * Classifies a directory or jar. Directories belong to the project, and so do the jars that Maven
-   * and Gradle have built.
-   *
-   * @param projectCode more jars, or directories of jars, that belong to the project
+   * Classifies a directory or jar by the innermost output that contains it. Of the other code,
+   * directories belong to the project, and so do the jars that Maven and Gradle have built.
    */
-  static CodeLocation of(Path path, List<Path> projectCode) {
+  private static CodeLocation of(Path path, List<BuildLayout.Output> outputs) {
+    BuildLayout.Output known = null;
+    for (BuildLayout.Output output : outputs) {
+      if (path.startsWith(output.path())
+          && (known == null || output.path().getNameCount() > known.path().getNameCount())) {
+        known = output;
+      }
+    }
+    boolean looksLikeTests = path.toString().replace('\\', '/').matches(TEST_OUTPUT);
+    if (known != null) {
+      String module = known.module() == null ? moduleOf(path) : known.module();
+      boolean test = known.test() || (looksLikeTests && !path.equals(known.path()));
+      return new CodeLocation(path, null, module, test);
+    }
     Path name = path.getFileName();
     Path parent = path.getParent();
     boolean project =
         name == null
             || !name.toString().endsWith(".jar")
-            || (parent != null && (parent.endsWith("target") || parent.endsWith("build/libs")))
-            || projectCode.stream().anyMatch(path::startsWith);
-    return new CodeLocation(path, project ? null : String.valueOf(name));
+            || (parent != null && (parent.endsWith("target") || parent.endsWith("build/libs")));
+    return new CodeLocation(
+        path, project ? null : String.valueOf(name), moduleOf(path), looksLikeTests);
   }
 
-  /** Classifies the source of the classes of a protection domain. */
+  /**
+   * Classifies the source of the classes of a protection domain.
+   *
+   * @param projectCode jars, or directories of jars, that are known to belong to the project
+   */
   public static CodeLocation of(ProtectionDomain domain, List<Path> projectCode) {
+    List<BuildLayout.Output> outputs = new ArrayList<>();
+    for (Path path : projectCode) {
+      outputs.add(new BuildLayout.Output(path, null, false));
+    }
+    return among(domain, outputs);
+  }
+
+  /** Classifies the source of the classes of a protection domain, given the project's outputs. */
+  static CodeLocation among(ProtectionDomain domain, List<BuildLayout.Output> outputs) {
     CodeSource source = domain.getCodeSource();
     URL url = source == null ? null : source.getLocation();
     if (url == null) {
       return UNKNOWN;
     }
     if (url.getProtocol().equals("file")) {
-      return of(canonical(fileOf(url)), projectCode);
+      return of(canonical(fileOf(url)), outputs);
     }
     String nested = url.getPath().replaceAll("[!/]+$", "");
     String name = nested.substring(nested.lastIndexOf('/') + 1);
-    return name.endsWith(".jar") ? new CodeLocation(null, name) : UNKNOWN;
+    return name.endsWith(".jar") ? new CodeLocation(null, name, null, false) : UNKNOWN;
   }
 
   private static File fileOf(URL url) {
@@ -75,7 +108,7 @@ public record CodeLocation(@Nullable Path path, @Nullable String jar) {
   }
 
   /** Returns the name of the directory that holds the build output, or null if there is none. */
-  @Nullable String module() {
+  private static @Nullable String moduleOf(Path path) {
     for (Path at = path; at != null; at = at.getParent()) {
       Path module = at.getParent();
       if ((at.endsWith("target") || at.endsWith("build"))

@@ -1,6 +1,8 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.context.HolderSearch.Holder;
+import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.ReportingOptions;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
@@ -37,12 +39,19 @@ public final class FindingContexts {
    * @param projectCode jars, or directories of jars, that belong to the project
    */
   public FindingContexts(Instrumentation instrumentation, List<Path> projectCode) {
-    classes =
+    this(
         new ProgramClasses(
             instrumentation,
-            projectCode.isEmpty()
-                ? List.of()
-                : projectCode.stream().map(path -> CodeLocation.canonical(path.toFile())).toList());
+            projectCode.stream().map(path -> new BuildLayout.Output(path, null, false)).toList()));
+  }
+
+  /** Prepares to classify findings, with what the options say about the project's code. */
+  public FindingContexts(Instrumentation instrumentation, ReportingOptions options) {
+    this(new ProgramClasses(instrumentation, options.layout().outputs()));
+  }
+
+  private FindingContexts(ProgramClasses classes) {
+    this.classes = classes;
     misuse = new LibraryMisuse(classes);
     jdkMisuse = new JdkMisuse(classes);
   }
@@ -59,12 +68,13 @@ public final class FindingContexts {
       classes.expire();
       AccessPath current = new AccessPath(classes, record, record.current());
       AccessPath earlier = new AccessPath(classes, record, record.earlier());
-      return finding.withContext(
-          contextOf(finding, record, current, earlier)
-              .withTests(tests)
-              .withEvidence(finding.context().evidence()),
-          contextOf(finding.current(), current, attribution.current(), attribution),
-          contextOf(finding.earlier(), earlier, attribution.earlier(), attribution));
+      return withScope(
+          finding.withContext(
+              contextOf(finding, record, current, earlier)
+                  .withTests(tests)
+                  .withEvidence(finding.context().evidence()),
+              contextOf(finding.current(), current, attribution.current(), attribution),
+              contextOf(finding.earlier(), earlier, attribution.earlier(), attribution)));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return finding.withContext(finding.context().withTests(tests));
     }
@@ -76,7 +86,7 @@ public final class FindingContexts {
    */
   public synchronized Finding attribute(RaceRecord record, Finding finding) {
     try {
-      return jdkMisuse.attribute(record, finding);
+      return withScope(jdkMisuse.attribute(record, finding));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return finding;
     }
@@ -112,6 +122,32 @@ public final class FindingContexts {
         List.of(),
         objectOf(finding, record, current, earlier),
         doubt);
+  }
+
+  /**
+   * Marks a race whose variable and accesses are all in test code. An object counts as test code
+   * unless a field of other code holds it, and an access inside a library counts as its caller's.
+   */
+  private Finding withScope(Finding finding) {
+    FindingContext context = finding.context();
+    String variable =
+        (isField(finding) && context.object() == null) ? finding.variable() : context.holder();
+    boolean test =
+        finding.kind().isRace()
+            && context.origin() == Origin.PROJECT
+            && (variable == null || isTestMember(variable))
+            && finding.accesses().stream()
+                .map(access -> access.context().projectFrame())
+                .allMatch(
+                    frame ->
+                        frame != null && isTestMember(frame.substring(0, frame.lastIndexOf('('))));
+    return finding.withContext(context.withTestCode(test));
+  }
+
+  /** Returns true if test code declares the field or method with this qualified name. */
+  private boolean isTestMember(String name) {
+    CodeLocation location = classes.locationOf(name.substring(0, name.lastIndexOf('.')));
+    return location != null && location.test();
   }
 
   private boolean isProjectField(Finding finding) {

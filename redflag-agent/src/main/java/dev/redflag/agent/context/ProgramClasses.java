@@ -1,6 +1,7 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.Frames;
 import java.io.File;
@@ -32,7 +33,7 @@ final class ProgramClasses {
   private static final String SOURCE_LAUNCHER = "com.sun.tools.javac.launcher.";
 
   private final Instrumentation instrumentation;
-  private final List<Path> projectCode;
+  private final List<BuildLayout.Output> projectCode;
 
   /** The classes outside the JDK at the time of the last scan. */
   private final Map<String, WeakReference<Class<?>>> loaded = new HashMap<>();
@@ -44,7 +45,7 @@ final class ProgramClasses {
   /** Whether the classes may have changed since the last scan. */
   private boolean stale = true;
 
-  ProgramClasses(Instrumentation instrumentation, List<Path> projectCode) {
+  ProgramClasses(Instrumentation instrumentation, List<BuildLayout.Output> projectCode) {
     this.instrumentation = instrumentation;
     this.projectCode = new ArrayList<>(projectCode);
   }
@@ -101,6 +102,10 @@ final class ProgramClasses {
     }
     if (!scanned) {
       scanned = true;
+      projectCode.replaceAll(
+          output ->
+              new BuildLayout.Output(
+                  CodeLocation.canonical(output.path().toFile()), output.module(), output.test()));
       addMainJar();
     }
   }
@@ -110,20 +115,21 @@ final class ProgramClasses {
     String command = System.getProperty("sun.java.command", "");
     String classPath = System.getProperty("java.class.path", "");
     if (classPath.endsWith(".jar") && command.startsWith(classPath)) {
-      projectCode.add(CodeLocation.canonical(new File(classPath)));
+      projectCode.add(
+          new BuildLayout.Output(CodeLocation.canonical(new File(classPath)), null, false));
       return;
     }
     String main = command.split(" ", 2)[0];
     String mainClass = main.substring(main.indexOf('/') + 1); // after the name of its module
     Class<?> c = Frames.isTool(mainClass) ? null : find(mainClass);
     Path jar = c == null ? null : locate(c).path();
-    if (jar != null) {
-      projectCode.add(jar);
+    if (jar != null && !jar.toFile().isDirectory()) {
+      projectCode.add(new BuildLayout.Output(jar, null, false));
     }
   }
 
   private CodeLocation locate(Class<?> c) {
-    return CodeLocation.of(c.getProtectionDomain(), projectCode);
+    return CodeLocation.among(c.getProtectionDomain(), projectCode);
   }
 
   private @Nullable ClassNode parse(String className) {

@@ -109,7 +109,7 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "all; project in the build plugins",
-      "Which findings fail the run: all, or project to leave out races inside dependencies."),
+      "Which findings fail the run: all, project to leave out races inside dependencies, or main to also leave out races that lie wholly in test code."),
   FAIL_ON_SUSPECTED(
       "fail-on-suspected",
       Type.FLAG,
@@ -121,13 +121,25 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off; on in the build plugins",
-      "Fail the JUnit test that causes a race, with the finding as its message."),
+      "Fail the JUnit or TestNG test that causes a race, with the finding as its message."),
+  DISABLED_TESTS(
+      "disabled-tests",
+      Type.PATTERNS,
+      Place.BOTH,
+      "none",
+      "Skip these JUnit and TestNG tests: a class or Class#method, with or without the package, with * and ?."),
   PROJECT_CODE(
       "project-code",
       Type.FILES,
       Place.BOTH,
-      "class directories, the main jar, and jars in target or build/libs",
+      "the build's modules, class directories, the main jar, and jars in target or build/libs",
       "Another jar, or directory of jars, that belongs to the project and is not a dependency."),
+  TEST_CODE(
+      "test-code",
+      Type.FILES,
+      Place.BOTH,
+      "the test classes of Maven and Gradle",
+      "Another jar or directory that holds the project's test code."),
   CHECK_BUILD_TOOL(
       "check-build-tool",
       Type.FLAG,

@@ -1,6 +1,7 @@
 package dev.redflag.agent.options;
 
 import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.text.Quotes;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.NullMarked;
  * @param quiet whether the JVM leaves printing to the launcher or build plugin
  * @param everyFinding whether the console shows each finding with all of its frames, instead of one
  *     for each variable
- * @param projectCode jars, or directories of jars, that belong to the project
+ * @param layout the code that is known to be the project's, from the options and the build plugin
+ * @param disabledTests patterns of the tests that are skipped
+ * @param spareTests whether {@code fail-tests} is explicitly off, which overrides redflag-junit
  * @param checkBuildTool whether Maven's and Gradle's own JVMs are checked too
  */
 @NullMarked
@@ -27,7 +30,9 @@ public record ReportingOptions(
     boolean failTests,
     boolean quiet,
     boolean everyFinding,
-    List<Path> projectCode,
+    BuildLayout layout,
+    List<String> disabledTests,
+    boolean spareTests,
     boolean checkBuildTool) {
 
   static ReportingOptions of(Map<Option, String> texts) throws OptionException {
@@ -38,31 +43,49 @@ public record ReportingOptions(
         Options.flag(Option.FAIL_TESTS, texts),
         Options.flag(Option.QUIET, texts),
         Options.flag(Option.VERBOSE, texts),
-        projectCode(texts.getOrDefault(Option.PROJECT_CODE, "")),
+        layout(texts),
+        Quotes.split(texts.getOrDefault(Option.DISABLED_TESTS, ""), ":"),
+        texts.containsKey(Option.FAIL_TESTS) && !Options.flag(Option.FAIL_TESTS, texts),
         Options.flag(Option.CHECK_BUILD_TOOL, texts));
   }
 
   /** Returns the policy for a value of the option {@code fail-on}. */
   public static FailurePolicy policy(String failOn, boolean suspected) throws OptionException {
     return switch (failOn.strip().toLowerCase(Locale.ROOT)) {
-      case "all" -> new FailurePolicy(true, suspected);
-      case "project" -> new FailurePolicy(false, suspected);
+      case "all" -> new FailurePolicy(true, true, suspected);
+      case "project" -> new FailurePolicy(false, true, suspected);
+      case "main" -> new FailurePolicy(false, false, suspected);
       default ->
           throw new OptionException(
-              "option 'fail-on' is '" + failOn + "', but must be all or project");
+              "option 'fail-on' is '" + failOn + "', but must be all, project or main");
     };
   }
 
-  private static List<Path> projectCode(String text) throws OptionException {
+  /** Returns the jars and directories that are known to belong to the project. */
+  public List<Path> projectCode() {
     List<Path> paths = new ArrayList<>();
-    for (String name : text.isEmpty() ? new String[0] : text.split(File.pathSeparator, -1)) {
-      Path path = Options.path(Option.PROJECT_CODE, name);
-      if (!Files.exists(path)) {
-        throw new OptionException(
-            "option 'project-code' names '" + name + "', which does not exist");
-      }
-      paths.add(path);
+    for (BuildLayout.Output output : layout.outputs()) {
+      paths.add(output.path());
     }
-    return List.copyOf(paths);
+    return paths;
+  }
+
+  private static BuildLayout layout(Map<Option, String> texts) throws OptionException {
+    Path launch = Options.path(Option.LAUNCH, texts.get(Option.LAUNCH));
+    BuildLayout ofBuild = launch == null ? BuildLayout.UNKNOWN : BuildLayout.read(launch);
+    List<BuildLayout.Output> outputs = new ArrayList<>();
+    for (Option option : List.of(Option.TEST_CODE, Option.PROJECT_CODE)) {
+      String text = texts.getOrDefault(option, "");
+      for (String name : text.isEmpty() ? new String[0] : text.split(File.pathSeparator, -1)) {
+        Path path = Options.path(option, name);
+        if (!Files.exists(path)) {
+          throw new OptionException(
+              "option '" + option.key() + "' names '" + name + "', which does not exist");
+        }
+        outputs.add(new BuildLayout.Output(path, null, option == Option.TEST_CODE));
+      }
+    }
+    outputs.addAll(ofBuild.outputs());
+    return new BuildLayout(outputs, ofBuild.shared());
   }
 }

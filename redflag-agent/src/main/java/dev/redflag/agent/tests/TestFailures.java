@@ -1,5 +1,6 @@
 package dev.redflag.agent.tests;
 
+import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
@@ -35,6 +36,11 @@ public final class TestFailures {
    */
   public TestFailures(boolean enabled) {
     this.enabled = enabled;
+  }
+
+  /** Creates an empty collection for a JVM with these options. */
+  public TestFailures(Options options) {
+    this(options.reporting().failTests());
   }
 
   void enable() {

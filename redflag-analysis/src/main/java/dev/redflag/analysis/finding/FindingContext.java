@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     meant to be shared
  * @param doubt a sentence that says why the accesses may be ordered after all
  * @param evidence what supports the finding, unless it is simply a race that was observed
+ * @param inTestCode whether the variable and both accesses are in test code
  */
 @NullMarked
 public record FindingContext(
@@ -27,7 +28,11 @@ public record FindingContext(
     List<String> tests,
     @Nullable SharedObject object,
     @Nullable String doubt,
-    @Nullable Evidence evidence) {
+    @Nullable Evidence evidence,
+    boolean inTestCode) {
+  /** The scope, as files name it, of a finding that lies wholly in test code. */
+  public static final String TEST_SCOPE = "test";
+
   /** A context without evidence. */
   public FindingContext(
       Origin origin,
@@ -36,7 +41,7 @@ public record FindingContext(
       List<String> tests,
       @Nullable SharedObject object,
       @Nullable String doubt) {
-    this(origin, jar, module, tests, object, doubt, null);
+    this(origin, jar, module, tests, object, doubt, null, false);
   }
 
   /** The context of a finding about which nothing more is known. It counts as the project's. */
@@ -88,16 +93,22 @@ public record FindingContext(
     }
     TreeSet<String> all = new TreeSet<>(tests);
     all.addAll(more);
-    return new FindingContext(origin, jar, module, List.copyOf(all), object, doubt, evidence);
+    return new FindingContext(
+        origin, jar, module, List.copyOf(all), object, doubt, evidence, inTestCode);
   }
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
-    return new FindingContext(origin, jar, module, tests, object, newDoubt, evidence);
+    return new FindingContext(origin, jar, module, tests, object, newDoubt, evidence, inTestCode);
   }
 
   /** Returns this context with other evidence. */
   public FindingContext withEvidence(@Nullable Evidence newEvidence) {
-    return new FindingContext(origin, jar, module, tests, object, doubt, newEvidence);
+    return new FindingContext(origin, jar, module, tests, object, doubt, newEvidence, inTestCode);
+  }
+
+  /** Returns this context for a finding that does or does not lie wholly in test code. */
+  public FindingContext withTestCode(boolean test) {
+    return new FindingContext(origin, jar, module, tests, object, doubt, evidence, test);
   }
 }

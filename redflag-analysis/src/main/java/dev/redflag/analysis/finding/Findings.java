@@ -163,6 +163,7 @@ public final class Findings {
         Comparator.comparing(Finding::suppressed)
             .thenComparing(f -> Evidence.of(f).harm() == null)
             .thenComparing(f -> f.context().origin())
+            .thenComparing(f -> f.context().inTestCode())
             .thenComparing(f -> f.raceClass().benign())
             .thenComparing(ACCURACY)
             .thenComparing(Comparator.comparing((Finding f) -> scores.get(f.id())).reversed())
@@ -183,6 +184,7 @@ public final class Findings {
             .thenComparing(f -> Evidence.of(f).harm() == null)
             .thenComparing(f -> !Evidence.of(f).occurred())
             .thenComparing(f -> f.context().origin())
+            .thenComparing(f -> f.context().inTestCode())
             .compare(a, b);
     boolean second =
         order > 0 || order == 0 && !a.earlier().wholeStack() && b.earlier().wholeStack();

@@ -8,16 +8,17 @@ import org.jspecify.annotations.NullMarked;
  * Which findings fail a run. A suppressed or baselined finding never does.
  *
  * @param dependencies whether races inside dependencies fail the run
+ * @param testCode whether races that lie wholly in test code fail the run
  * @param doubtful whether findings fail the run that may be ordered by something that Redflag does
  *     not model exactly
  */
 @NullMarked
-public record FailurePolicy(boolean dependencies, boolean doubtful) {
+public record FailurePolicy(boolean dependencies, boolean testCode, boolean doubtful) {
   /** The default of the command and the agent. */
-  public static final FailurePolicy ALL = new FailurePolicy(true, false);
+  public static final FailurePolicy ALL = new FailurePolicy(true, true, false);
 
   /** The default of the build plugins. */
-  public static final FailurePolicy PROJECT = new FailurePolicy(false, false);
+  public static final FailurePolicy PROJECT = new FailurePolicy(false, true, false);
 
   /** Returns true if the finding fails a run. */
   public boolean fails(Finding finding) {
@@ -29,6 +30,8 @@ public record FailurePolicy(boolean dependencies, boolean doubtful) {
 
   /** Returns true if the console shows the finding in full. */
   public boolean shows(Finding finding) {
-    return !finding.suppressed() && (dependencies || finding.context().origin() == Origin.PROJECT);
+    return !finding.suppressed()
+        && (dependencies || finding.context().origin() == Origin.PROJECT)
+        && (testCode || !finding.context().inTestCode());
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.analysis.run;
 import dev.redflag.analysis.finding.Printable;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,9 +22,12 @@ public record Notice(Kind kind, String text) {
   static List<Notice> merge(List<List<Notice>> ofJvms) {
     boolean nothingChecked =
         ofJvms.stream().allMatch(all -> all.stream().anyMatch(n -> n.kind == Kind.NOTHING_CHECKED));
+    Optional<Notice> hint =
+        ofJvms.stream().flatMap(List::stream).filter(n -> n.kind == Kind.HINT).findFirst();
     return ofJvms.stream()
         .flatMap(List::stream)
         .distinct()
+        .filter(n -> n.kind != Kind.HINT || hint.equals(Optional.of(n)))
         .filter(n -> n.kind != Kind.NOTHING_CHECKED || nothingChecked)
         .filter(n -> n.kind != Kind.UNUSED || ofJvms.stream().allMatch(all -> all.contains(n)))
         .toList();
@@ -38,6 +42,12 @@ public record Notice(Kind kind, String text) {
      * are merged, unless every JVM has it.
      */
     UNUSED,
+    /** Advice that a run needs only once. Of several, the first is kept when runs are merged. */
+    HINT,
+    /** A test was skipped because the agent is present. The summary counts these notices. */
+    SKIPPED_TEST,
+    /** The result stands, but some of the build's tests did not run, so findings may be absent. */
+    PARTIAL,
     /** This JVM checked nothing. If no JVM of a run checked anything, the status is 69. */
     NOTHING_CHECKED,
     /** A finding may have been lost, so the run cannot pass. The status is 70. */

@@ -34,7 +34,7 @@ class VerdictTest {
     Run doubtful =
         run(RACE.withContext(FindingContext.UNKNOWN.withDoubt("A call is not modelled.")));
     assertThat(ofJvms(doubtful)).isEqualTo(Verdict.CLEAN);
-    assertThat(Verdict.of(doubtful, new FailurePolicy(true, true))).isEqualTo(Verdict.RACE);
+    assertThat(Verdict.of(doubtful, new FailurePolicy(true, true, true))).isEqualTo(Verdict.RACE);
     assertThat(ofJvms(doubtful, run(RACE))).isEqualTo(Verdict.RACE);
   }
 

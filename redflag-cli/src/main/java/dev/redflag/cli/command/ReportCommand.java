@@ -71,7 +71,7 @@ final class ReportCommand implements Callable<Integer> {
 
   @Option(
       names = "--fail-on",
-      paramLabel = "all|project",
+      paramLabel = "all|project|main",
       defaultValue = "all",
       description = {
         "Which findings count for --exit-code and are printed in full.",

@@ -144,7 +144,7 @@ final class RunCommand implements Callable<Integer> {
   private static String valueLabel(Option option) {
     return switch (option) {
       case CACHE -> "on|off";
-      case FAIL_ON -> "all|project";
+      case FAIL_ON -> "all|project|main";
       case MODE -> "precise|fast";
       default -> option.type().placeholder();
     };

@@ -54,6 +54,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
           Option.SUPPRESSIONS,
           Option.AIM,
           Option.PROJECT_CODE,
+          Option.TEST_CODE,
           Option.RULES,
           Option.CLASSDUMPDIR,
           Option.CACHE_DIR);

@@ -31,6 +31,10 @@ final class ContextRecords {
 
   /** A context record as it was read. It applies to the finding that follows it. */
   record Read(FindingContext finding, AccessContext current, AccessContext earlier) {
+    Read inTestCode() {
+      return new Read(finding.withTestCode(true), current, earlier);
+    }
+
     Finding applyTo(Finding f) {
       return f.withContext(finding, current, earlier);
     }
@@ -66,6 +70,9 @@ final class ContextRecords {
     }
     out.begin(SessionFormat.CONTEXT);
     numbers.forEach(out::number);
+    if (context.inTestCode()) {
+      out.begin(SessionFormat.TEST_CODE);
+    }
   }
 
   static void addAll(

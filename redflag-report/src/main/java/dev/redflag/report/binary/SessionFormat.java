@@ -42,6 +42,9 @@ final class SessionFormat {
   /** Retired sites, re-armings. It follows the coverage of a run in fast mode. */
   static final int FAST_MODE = 8;
 
+  /** Follows the context of a finding that lies wholly in test code. Since release 0.3.0. */
+  static final int TEST_CODE = 9;
+
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 

@@ -126,6 +126,7 @@ public final class SessionReader {
             coverage = coverage.withFast(new FastCoverage(in.longNumber(), in.longNumber()));
         case SessionFormat.EVIDENCE -> evidence = EvidenceRecords.read(in, this::text);
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
+        case SessionFormat.TEST_CODE -> context = context == null ? null : context.inTestCode();
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);

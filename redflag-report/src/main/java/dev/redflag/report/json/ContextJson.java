@@ -21,6 +21,7 @@ final class ContextJson {
 
   static void write(JsonWriter out, FindingContext context) throws IOException {
     out.name("origin").value(context.origin().key());
+    out.name("scope").value(context.inTestCode() ? FindingContext.TEST_SCOPE : "main");
     optional(out, "jar", context.jar());
     optional(out, "module", context.module());
     JsonReport.strings(out.name("tests"), context.tests());
@@ -52,7 +53,8 @@ final class ContextJson {
         JsonInput.strings(o, "tests"),
         shared,
         optional(o, "doubt"),
-        EvidenceJson.read(o));
+        EvidenceJson.read(o),
+        FindingContext.TEST_SCOPE.equals(optional(o, "scope")));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {

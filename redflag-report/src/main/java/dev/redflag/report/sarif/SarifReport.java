@@ -122,7 +122,9 @@ public final class SarifReport {
   }
 
   private static boolean isError(Notice notice) {
-    return notice.kind() == Notice.Kind.INCOMPLETE || notice.kind() == Notice.Kind.NOTHING_CHECKED;
+    return notice.kind() == Notice.Kind.INCOMPLETE
+        || notice.kind() == Notice.Kind.NOTHING_CHECKED
+        || notice.kind() == Notice.Kind.PARTIAL;
   }
 
   private static void tool(JsonWriter out, Tool tool) throws IOException {

@@ -19,9 +19,12 @@ public final class SessionFile {
   static final String COUNTERS = ".counters";
   static final String COSTS = ".jfr";
   static final String WRITING = ".writing";
+  static final String ENDED = ".ended";
 
   private final Path folder;
   private final String name;
+  private volatile boolean ending;
+  private volatile boolean aborted;
 
   private SessionFile(Path folder, String name) {
     this.folder = folder;
@@ -35,6 +38,7 @@ public final class SessionFile {
     String jvm = pid + "\n" + System.getProperty("java.version") + "\n" + command() + "\n";
     Files.writeString(
         folder.resolve(name + ATTACHED), Printable.wellFormed(jvm), StandardOpenOption.CREATE_NEW);
+    TestJvmMark.leaveIfRunner(folder, command());
     return new SessionFile(folder, name);
   }
 
@@ -62,17 +66,30 @@ public final class SessionFile {
     if (!Files.isDirectory(folder)) {
       return false;
     }
-    beginWriting();
+    markWriting();
     JsonReport.write(run, folder.resolve(name + FINDINGS));
+    if (ending && !aborted) {
+      Files.write(folder.resolve(name + ENDED), new byte[0]);
+    }
     Files.deleteIfExists(folder.resolve(name + WRITING));
     return true;
   }
 
   /**
-   * Leaves a mark that the next successful {@link #write} removes. If the mark stays, the launcher
-   * knows that findings may be missing.
+   * Announces the final report. It leaves a mark that the next successful {@link #write} removes.
+   * If the mark stays, the launcher knows that findings may be missing.
    */
   public void beginWriting() {
+    ending = true;
+    markWriting();
+  }
+
+  /** Records that the JVM is halted with an error, as Surefire halts one that has timed out. */
+  public void markAborted() {
+    aborted = true;
+  }
+
+  private void markWriting() {
     try {
       Files.write(folder.resolve(name + WRITING), new byte[0]);
     } catch (IOException e) {

@@ -36,17 +36,26 @@ public final class SessionFolder implements AutoCloseable {
    * @param silent number of those that left no findings: they were killed or run on
    * @param runs what the others found
    * @param unwritten number of JVMs that failed to write their findings
+   * @param killed number of test JVMs that did not end normally
    */
-  public record Outcome(int attached, int silent, List<Run> runs, int unwritten) {
+  public record Outcome(int attached, int silent, List<Run> runs, int unwritten, int killed) {
     /** Merges the runs, and adds notices about the JVMs whose findings are missing. */
     public Run merged(Tool ofNone) {
       List<Run> all = new ArrayList<>(runs);
-      if (silent > 0) { // a JVM that was halted has written each finding that it had
+      if (silent > killed) { // a JVM that was halted has written each finding that it had
         String text =
-            Plural.of(silent, "JVM") + " left no final report (killed, or still running).";
+            Plural.of(silent - killed, "JVM") + " left no final report (killed, or still running).";
         all.add(new Run(ofNone, List.of(), Coverage.NONE).withNotice(Notice.Kind.WARNING, text));
       }
       Run run = Run.merge(all, ofNone);
+      if (killed > 0) {
+        run =
+            run.withNotice(
+                Notice.Kind.INCOMPLETE,
+                Plural.of(killed, "test JVM")
+                    + " timed out, crashed or was killed, so the remaining tests were not checked."
+                    + " The agent slows tests down; raise the timeout if there is one.");
+      }
       return unwritten == 0
           ? run
           : run.withNotice(
@@ -101,6 +110,7 @@ public final class SessionFolder implements AutoCloseable {
     List<Run> runs = new ArrayList<>();
     int attached = 0;
     int unwritten = 0;
+    int killed = 0;
     try (DirectoryStream<Path> entered =
         Files.newDirectoryStream(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
       for (Path mark : entered) {
@@ -109,12 +119,16 @@ public final class SessionFolder implements AutoCloseable {
         String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
         Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
         unwritten += Files.exists(folder.resolve(jvm + SessionFile.WRITING)) ? 1 : 0;
+        if (TestJvmMark.exists(folder, jvm.split("-", -1)[1])
+            && !Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
+          killed++;
+        }
         if (Files.isRegularFile(findings)) {
           runs.add(JsonInput.read(findings));
         }
       }
     }
-    return new Outcome(attached, attached - runs.size(), runs, unwritten);
+    return new Outcome(attached, attached - runs.size(), runs, unwritten, killed);
   }
 
   /** Asks the JVMs that are attached to from now on to record what costs most. */

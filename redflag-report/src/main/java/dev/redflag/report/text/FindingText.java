@@ -180,6 +180,9 @@ public final class FindingText {
     } else if (context.jar() != null && object != null) {
       line("Shared object: " + object.type() + " from " + context.jar());
     }
+    if (context.inTestCode()) {
+      line("Scope: the variable and both accesses are in test code");
+    }
     List<String> tests = context.tests();
     for (String test : tests.subList(0, Math.min(tests.size(), TESTS))) {
       line("Test: " + test);
