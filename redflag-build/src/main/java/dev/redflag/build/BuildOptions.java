@@ -17,9 +17,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of one module, checked, with the defaults of the build plugins: only the project's
@@ -169,5 +171,23 @@ public final class BuildOptions {
   /** Writes the options into the directory from which the test JVMs read them. */
   void writeTo(Path directory) throws IOException {
     OptionReader.writeSession(texts, directory);
+  }
+
+  /**
+   * Returns the ids of the suppressions that have expired. They affect the result of a test run.
+   */
+  public List<String> expiredSuppressions() {
+    return suppressions.expiredIds();
+  }
+
+  /** Reads the value of {@code skip}, which is null if it is not given. */
+  public static boolean isSkipped(@Nullable String value) throws BuildException {
+    return switch (value == null ? "false" : value.strip().toLowerCase(Locale.ROOT)) {
+      case "true", "on", "yes", "" -> true;
+      case "false", "off", "no" -> false;
+      default ->
+          throw new BuildException(
+              "Redflag: option 'skip' is '" + value + "', but must be true or false.");
+    };
   }
 }

@@ -1,9 +1,9 @@
 package dev.redflag.build;
 
-import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
@@ -13,6 +13,7 @@ import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
+import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,20 @@ public final class BuildResult {
     Run run =
         merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
     return new BuildResult(options, run, jvms, runs.isEmpty());
+  }
+
+  /**
+   * Returns this result for a build that left tests out.
+   *
+   * @param unchecked names the modules or tasks whose tests did not all run; may be empty
+   */
+  public BuildResult without(List<String> unchecked) {
+    if (empty || unchecked.isEmpty()) {
+      return this;
+    }
+    String notice =
+        "this report is partial: not all tests ran in " + FirstNames.of(unchecked) + ".";
+    return new BuildResult(options, run.withNotice(Notice.Kind.PARTIAL, notice), jvms, false);
   }
 
   /** Returns true if no test ran. */
@@ -131,7 +146,17 @@ public final class BuildResult {
       throws BuildException {
     try {
       List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
-      ReportFolder.write(run, options.policy(), SourceRoots.of(roots, project), directory);
+      Run reported =
+          empty
+              ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
+              : run;
+      ReportFolder.write(reported, options.policy(), SourceRoots.of(roots, project), directory);
+      boolean partial =
+          empty || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
+      if (partial && passes()) {
+        // Uploading the SARIF file of an unsuccessful execution would fail a job that passed.
+        Files.delete(directory.resolve(ReportFolder.SARIF));
+      }
       return directory.resolve("index.html");
     } catch (IOException e) {
       throw new BuildException("Redflag cannot write the report to '" + directory + "'", e);
@@ -148,13 +173,17 @@ public final class BuildResult {
     Path file = options.baseline();
     List<Finding> added = run.findings().stream().filter(f -> !f.suppressed()).toList();
     try {
-      String content =
-          Files.exists(file) ? Baseline.extend(Files.readString(file), added) : Baseline.of(added);
-      Files.createDirectories(file.resolveSibling("."));
-      WholeFile.write(file, out -> out.write(content));
+      Baseline.extend(file, added);
     } catch (IOException e) {
       throw new BuildException("Redflag cannot update the baseline '" + file + "'", e);
     }
     return "Redflag: added " + Plural.of(added.size(), "finding") + " to the baseline " + file;
+  }
+
+  /** Fails if tests ran, but no JVM checked a class. */
+  public void requireCheckedClass() throws BuildException {
+    if (verdict() == Verdict.NOTHING_CHECKED) {
+      check(false, false);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.build;
 
 import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -10,7 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +29,13 @@ public record TestRun(Path directory) {
    *
    * @param agentDirectory where the agent's jar is put
    */
-  public String prepare(BuildOptions options, Path agentDirectory) throws BuildException {
+  public String prepare(BuildOptions options, BuildLayout layout, Path agentDirectory)
+      throws BuildException {
     try {
       clear();
       Files.createDirectories(directory);
       options.writeTo(directory);
+      layout.writeTo(directory);
       return AgentFlag.of(extractAgent(agentDirectory), directory.toAbsolutePath());
     } catch (IOException e) {
       throw new BuildException("Redflag cannot prepare '" + directory + "'", e);
@@ -57,7 +60,12 @@ public record TestRun(Path directory) {
       if (in == null) {
         throw new FileNotFoundException("the plugin's jar does not contain the agent");
       }
-      Files.copy(in, directory.resolve(AGENT), StandardCopyOption.REPLACE_EXISTING);
+      // Windows cannot replace a jar that another JVM has open.
+      byte[] agent = in.readAllBytes();
+      Path jar = directory.resolve(AGENT);
+      if (!Files.exists(jar) || !Arrays.equals(agent, Files.readAllBytes(jar))) {
+        Files.write(jar, agent);
+      }
     }
     return AgentFlag.usableJar(directory.resolve(AGENT), directory);
   }
@@ -108,7 +116,7 @@ public record TestRun(Path directory) {
             + Files.readString(directory.resolve(TESTS_RAN))
             + "), but no JVM was checked."
             + " The tests must run in a JVM of their own (in Maven, a forkCount above 0), on JDK 17 or"
-            + " newer, and with the agent's flag (in Maven, the goal prepare-agent adds it).";
+            + " newer, and with the agent's flag (in Maven, the goal prepare-agent adds it; pass ${redflag.argLine} to a runner that it does not know).";
     return new Result(run.withNotice(Notice.Kind.INCOMPLETE, text), 0);
   }
 }

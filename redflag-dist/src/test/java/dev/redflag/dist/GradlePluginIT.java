@@ -193,4 +193,34 @@ class GradlePluginIT {
     assertThat(Launcher.run(sample, ENVIRONMENT, command("classes")).endedWith(69))
         .contains("no test JVM was checked");
   }
+
+  @Test
+  void aTestMayDependOnABuildAndBuildDirectoriesMayMove() throws Exception {
+    Sample sample = withPlugin("meter");
+    run(sample, "build", "--configuration-cache").failed();
+    assertThat(sample.failedTests()).containsExactly("races");
+    assertThat(sample.findings(REPORT, "project")).hasSize(1);
+
+    assertThat(run(sample, ":core:check").passed()).contains("not all tests ran in app");
+    assertThat(sample.file("build/reports/redflag/redflag.sarif")).doesNotExist();
+  }
+
+  @Test
+  void redflagCheckRunsTestTasksOfAnyNameButCheckDoesNot() throws Exception {
+    Sample sample = withPlugin("junit5");
+    sample.replace(
+        "build.gradle",
+        "test { useJUnitPlatform() }",
+        """
+        test { enabled = false }
+        tasks.register('jvmTest', Test) {
+            useJUnitPlatform()
+            testClassesDirs = sourceSets.test.output.classesDirs
+            classpath = sourceSets.test.runtimeClasspath
+        }
+        """);
+    assertThat(run(sample, "check").passed()).doesNotContain(":jvmTest");
+    assertThat(run(sample, "redflagCheck", "-Predflag.failTests=false").failed())
+        .contains("Redflag found 1 data race");
+  }
 }

@@ -1,12 +1,15 @@
 package dev.redflag.gradle;
 
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.TestRun;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.gradle.api.Action;
 import org.gradle.api.Named;
 import org.gradle.api.Task;
@@ -33,10 +36,17 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
   private final Provider<ProjectSettings> settings;
   private final Provider<Directory> results;
 
+  /** The build directories and archives of the projects, with the projects' names. */
+  private final Provider<Map<File, String>> outputs;
+
   /** Set by the task's first action. */
   private transient @Nullable String flag;
 
-  AgentArguments(Provider<ProjectSettings> settings, Provider<Directory> results) {
+  AgentArguments(
+      Provider<ProjectSettings> settings,
+      Provider<Directory> results,
+      Provider<Map<File, String>> outputs) {
+    this.outputs = outputs;
     this.settings = settings;
     this.results = results;
   }
@@ -50,6 +60,25 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
   @Input
   public String getOptions() {
     return settings.get().fingerprint();
+  }
+
+  @Input
+  public List<String> getExpiredSuppressions() {
+    ProjectSettings chosen = settings.get();
+    return chosen.skip() ? List.of() : chosen.options().expiredSuppressions();
+  }
+
+  private BuildLayout layout(Test test) {
+    List<BuildLayout.Output> all = new ArrayList<>();
+    outputs
+        .get()
+        .forEach((file, name) -> all.add(new BuildLayout.Output(file.toPath(), name, false)));
+    for (File directory : test.getTestClassesDirs()) {
+      if (!directory.getName().equals("main")) {
+        all.add(new BuildLayout.Output(directory.toPath(), null, true));
+      }
+    }
+    return new BuildLayout(all, null);
   }
 
   @InputFiles
@@ -88,7 +117,9 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
           run.clear();
           return;
         }
-        arguments.flag = run.prepare(chosen.options(), task.getTemporaryDir().toPath());
+        arguments.flag =
+            run.prepare(
+                chosen.options(), arguments.layout((Test) task), task.getTemporaryDir().toPath());
       } catch (BuildException e) {
         throw ProjectSettings.failure(e);
       } catch (IOException e) {

@@ -20,8 +20,8 @@ public abstract class CheckTask extends ResultsTask {
   @Override
   void run(BuildResult result, ProjectSettings settings) throws BuildException {
     result.check(!settings.writingBaseline(), true);
-    if (!result.passes()) {
-      resultOf(getAllResults().get()).check(false, false);
+    if (!getAllResults().get().isEmpty()) {
+      resultOf(getAllResults().get()).requireCheckedClass();
     }
   }
 }

@@ -3,12 +3,16 @@ package dev.redflag.gradle;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
 import org.gradle.api.execution.TaskExecutionGraph;
 import org.gradle.api.file.Directory;
+import org.gradle.api.provider.MapProperty;
 import org.gradle.api.provider.Property;
 import org.gradle.api.provider.Provider;
+import org.gradle.api.tasks.SourceSet;
 import org.gradle.api.tasks.SourceSetContainer;
 import org.gradle.api.tasks.TaskCollection;
 import org.gradle.api.tasks.TaskProvider;
@@ -27,9 +31,12 @@ final class CheckedProjects {
       Project project,
       RedflagExtension extension,
       Property<ProjectSettings> settings,
-      TaskProvider<CheckTask> check) {}
+      TaskProvider<CheckTask> check,
+      TaskProvider<CheckTask> verdict) {}
 
   private final Project owner;
+  private final Provider<ReachedTests> reached;
+  private final MapProperty<File, String> outputs;
   private final TaskProvider<ReportTask> writeReport;
   private final TaskProvider<Task> report;
   private final TaskProvider<BaselineTask> baseline;
@@ -37,6 +44,12 @@ final class CheckedProjects {
 
   CheckedProjects(Project owner) {
     this.owner = owner;
+    outputs = owner.getObjects().mapProperty(File.class, String.class);
+    reached =
+        owner
+            .getGradle()
+            .getSharedServices()
+            .registerIfAbsent("redflag" + owner.getPath(), ReachedTests.class, spec -> {});
     // A finalizer that depended on the tests would not run when one of them fails.
     writeReport = owner.getTasks().register("redflagWriteReport", ReportTask.class);
     writeReport.configure(
@@ -66,7 +79,8 @@ final class CheckedProjects {
     TaskCollection<Test> tests = project.getTasks().withType(Test.class);
     tests.configureEach(
         test -> {
-          AgentArguments arguments = new AgentArguments(settings, resultsOf(project, test));
+          AgentArguments arguments =
+              new AgentArguments(settings, resultsOf(project, test), outputs);
           test.getJvmArgumentProviders().add(arguments);
           test.doFirst("redflag", new AgentArguments.Prepare(arguments));
           test.finalizedBy(writeReport);
@@ -74,10 +88,18 @@ final class CheckedProjects {
     TaskCollection<Test> standard = tests.matching(test -> test.getName().equals("test"));
     TaskProvider<CheckTask> check = project.getTasks().register("redflagCheck", CheckTask.class);
     describe(check, "Runs the tests and fails on a new data race.");
-    check.configure(task -> task.dependsOn(standard).mustRunAfter(tests, writeReport));
+    // A test task may depend on the task check of any project, so redflagCheck cannot wait for all
+    // of them. It judges the task test, and a finalizer judges the others.
+    TaskProvider<CheckTask> verdict =
+        project.getTasks().register("redflagVerdict", CheckTask.class);
+    verdict.configure(task -> task.mustRunAfter(tests, writeReport));
+    check.configure(task -> task.dependsOn(standard).finalizedBy(verdict));
+    if (isCheckRequested(project)) {
+      verdict.configure(task -> task.dependsOn(tests));
+    }
     writeReport.configure(task -> task.mustRunAfter(tests));
-    report.configure(task -> task.dependsOn(standard));
-    baseline.configure(task -> task.dependsOn(standard).mustRunAfter(tests));
+    report.configure(task -> task.dependsOn(tests));
+    baseline.configure(task -> task.dependsOn(tests));
     project
         .getPlugins()
         .withType(
@@ -87,7 +109,35 @@ final class CheckedProjects {
                     .getTasks()
                     .named(LifecycleBasePlugin.CHECK_TASK_NAME)
                     .configure(task -> task.dependsOn(check)));
-    members.add(new Member(project, extension, settings, check));
+    members.add(new Member(project, extension, settings, check, verdict));
+  }
+
+  /** The task check must not start test tasks that the build has not wired to it. */
+  private static boolean isCheckRequested(Project project) {
+    return project.getGradle().getStartParameter().getTaskNames().stream()
+        .anyMatch(
+            name ->
+                name.matches("(.*:)?r[a-z]*C[a-z]*")
+                    && "redflagCheck"
+                        .matches(name.replaceAll(".*:", "").replace("C", "[a-z]*C") + "[a-z]*"));
+  }
+
+  private void collectOutputs(TaskExecutionGraph graph) {
+    for (Project project : owner.getRootProject().getAllprojects()) {
+      outputs.put(project.getLayout().getBuildDirectory().get().getAsFile(), project.getName());
+    }
+    for (Task task : graph.getAllTasks()) {
+      if (task instanceof org.gradle.jvm.tasks.Jar jar) {
+        outputs.put(jar.getArchiveFile().get().getAsFile(), task.getProject().getName());
+      }
+    }
+  }
+
+  private static boolean hasTests(Project project) {
+    SourceSetContainer sets = project.getExtensions().findByType(SourceSetContainer.class);
+    SourceSet test = sets == null ? null : sets.findByName(SourceSet.TEST_SOURCE_SET_NAME);
+    return project.getTasks().withType(Test.class).stream().anyMatch(Task::getEnabled)
+        && (test == null || !test.getAllSource().isEmpty());
   }
 
   private static Provider<Directory> resultsOf(Project project, Task test) {
@@ -100,6 +150,10 @@ final class CheckedProjects {
       return;
     }
     boolean writingBaseline = graph.hasTask(baseline.get());
+    collectOutputs(graph);
+    boolean filtered =
+        owner.getGradle().getStartParameter().getTaskNames().stream()
+            .anyMatch(word -> word.startsWith("--tests"));
     List<File> all = new ArrayList<>();
     List<File> sources = new ArrayList<>();
     for (Member member : members) {
@@ -108,7 +162,10 @@ final class CheckedProjects {
       List<File> results = new ArrayList<>();
       for (Task task : graph.getAllTasks()) {
         if (task instanceof Test && task.getProject().equals(project) && task.getEnabled()) {
-          results.add(resultsOf(project, task).get().getAsFile());
+          File directory = resultsOf(project, task).get().getAsFile();
+          results.add(directory);
+          task.usesService(reached);
+          task.onlyIf(new ReachedTests.Note(reached, directory));
           if (writingBaseline) {
             task.doNotTrackState("Each run can add races to the baseline");
           }
@@ -116,16 +173,25 @@ final class CheckedProjects {
       }
       all.addAll(results);
       sources.addAll(sourcesOf(project));
-      member.check().configure(task -> feed(task, member, results));
+      Map<Boolean, List<File>> byStandard =
+          results.stream()
+              .collect(Collectors.partitioningBy(file -> file.getName().equals("test")));
+      feed(member.check().get(), member, byStandard.getOrDefault(true, List.of()));
+      feed(member.verdict().get(), member, byStandard.getOrDefault(false, List.of()));
+      if ((results.isEmpty() || filtered) && !member.settings().get().skip() && hasTests(project)) {
+        writeReport.get().getUnchecked().add(project.getName());
+      }
     }
     sources.add(owner.getProjectDir());
-    members.forEach(member -> member.check().configure(task -> task.getAllResults().set(all)));
+    members.forEach(member -> member.verdict().get().getAllResults().set(all));
     feed(baseline.get(), members.get(0), all);
     feed(writeReport.get(), members.get(0), all);
     writeReport.get().getSourceRoots().addAll(sources);
   }
 
-  private static void feed(ResultsTask task, Member member, List<File> results) {
+  private void feed(ResultsTask task, Member member, List<File> results) {
+    task.usesService(reached);
+    task.getReached().set(reached);
     task.getSettings().set(member.settings());
     task.getResults().set(results);
   }

@@ -44,6 +44,7 @@ public record ProjectSettings(
     put(given, "failOnSuspected", extension.getFailOnSuspected());
     put(given, "failTests", extension.getFailTests());
     put(given, "baseline", extension.getBaseline().getAsFile());
+    putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");
     putAll(given, "includes", extension.getIncludes().get(), ":");
     putAll(given, "excludes", extension.getExcludes().get(), ":");
     putAll(
@@ -58,8 +59,11 @@ public record ProjectSettings(
     String skip = given.remove("skip");
     List<File> directories =
         new ArrayList<>(List.of(project.getProjectDir(), project.getRootDir()));
-    return new ProjectSettings(
-        given, directories, writingBaseline, "".equals(skip) || Boolean.parseBoolean(skip));
+    try {
+      return new ProjectSettings(given, directories, writingBaseline, BuildOptions.isSkipped(skip));
+    } catch (BuildException e) {
+      throw failure(e);
+    }
   }
 
   private static void put(Map<String, String> given, String name, Provider<?> value) {

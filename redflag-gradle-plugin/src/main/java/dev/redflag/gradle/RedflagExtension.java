@@ -29,7 +29,10 @@ public interface RedflagExtension {
   /** Returns whether check-then-act on thread-safe containers is reported too. */
   Property<Boolean> getAtomicity();
 
-  /** Returns which findings fail the build: {@code project} (the default) or {@code all}. */
+  /**
+   * Returns which findings fail the build: {@code project} (the default), {@code main} or {@code
+   * all}.
+   */
   Property<String> getFailOn();
 
   /** Returns whether findings fail the build that are only suspected. */
@@ -43,6 +46,9 @@ public interface RedflagExtension {
 
   /** Returns the packages or class name patterns not to check. */
   ListProperty<String> getExcludes();
+
+  /** Returns the patterns of the tests that are skipped under Redflag. */
+  ListProperty<String> getDisabledTests();
 
   /** Returns the suppression files. */
   ConfigurableFileCollection getSuppressions();

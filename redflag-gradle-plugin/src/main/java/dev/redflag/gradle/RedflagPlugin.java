@@ -44,6 +44,7 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getFailOnSuspected().convention(parent.getFailOnSuspected());
     child.getFailTests().convention(parent.getFailTests());
     child.getBaseline().convention(parent.getBaseline());
+    child.getDisabledTests().addAll(parent.getDisabledTests());
     child.getIncludes().addAll(parent.getIncludes());
     child.getExcludes().addAll(parent.getExcludes());
     child.getOptions().putAll(parent.getOptions());

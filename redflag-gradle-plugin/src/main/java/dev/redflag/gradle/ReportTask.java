@@ -4,6 +4,7 @@ import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.provider.ListProperty;
@@ -24,8 +25,17 @@ public abstract class ReportTask extends ResultsTask {
   @Internal
   public abstract ListProperty<File> getSourceRoots();
 
+  /** Returns the projects with tests of which this build runs none, or only some. */
+  @Internal
+  public abstract ListProperty<String> getUnchecked();
+
   @Override
-  void run(BuildResult result, ProjectSettings settings) throws BuildException {
+  void run(BuildResult found, ProjectSettings settings) throws BuildException {
+    List<String> unchecked = new ArrayList<>(getUnchecked().get());
+    getResults().get().stream()
+        .filter(directory -> !getReached().get().contains(directory))
+        .forEach(directory -> unchecked.add("a task named " + directory.getName()));
+    BuildResult result = found.without(unchecked);
     List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();
     Path root = settings.directories().get(settings.directories().size() - 1).toPath();
     Path page = result.writeReport(getOutputDirectory().get().getAsFile().toPath(), roots, root);

@@ -26,6 +26,9 @@ public abstract class ResultsTask extends DefaultTask {
   @Internal
   public abstract ListProperty<File> getResults();
 
+  @Internal
+  abstract Property<ReachedTests> getReached();
+
   /** Reads the findings, and does the task's work. */
   @TaskAction
   public void read() {
@@ -42,7 +45,10 @@ public abstract class ResultsTask extends DefaultTask {
 
   BuildResult resultOf(Collection<File> directories) throws BuildException {
     List<TestRun> runs =
-        directories.stream().map(directory -> new TestRun(directory.toPath())).toList();
+        directories.stream()
+            .filter(getReached().get()::contains)
+            .map(directory -> new TestRun(directory.toPath()))
+            .toList();
     return BuildResult.of(runs, getSettings().get().options());
   }
 

@@ -8,8 +8,8 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 
 /**
- * Adds the agent to the JVMs that Surefire and Failsafe start. For other plugins that start a JVM,
- * it sets the property {@code redflag.argLine} to the agent's flag.
+ * Adds the agent to the JVMs that Surefire, Failsafe, ScalaTest and Tycho start. For other plugins
+ * that start a JVM, it sets the property {@code redflag.argLine} to the agent's flag.
  */
 @Mojo(name = "prepare-agent", defaultPhase = LifecyclePhase.INITIALIZE, threadSafe = true)
 public final class PrepareAgentMojo extends RedflagMojo {
@@ -22,7 +22,9 @@ public final class PrepareAgentMojo extends RedflagMojo {
     reactor.reportWith(checked);
     reactor.executions().watch(project, Runner.SUREFIRE, checked);
     reactor.executions().watch(project, Runner.FAILSAFE, checked);
-    String flag = Reactor.runOf(project, "other").prepare(checked, Reactor.outputOf(project));
+    String flag =
+        Reactor.runOf(project, "other")
+            .prepare(checked, Modules.layout(session, project), Reactor.outputOf(project));
     project.getProperties().setProperty("redflag.argLine", AgentFlag.quoted(flag));
   }
 }

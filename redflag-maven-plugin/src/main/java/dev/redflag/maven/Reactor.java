@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.logging.Log;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * a failing test ends the build before any later goal runs. Safe for use by several threads.
  */
 final class Reactor {
+  private static final String PLUGIN = "dev.redflag:redflag-maven-plugin";
+
   private final MavenSession session;
   private final Log log;
   private final TestExecutions executions;
@@ -29,6 +32,7 @@ final class Reactor {
   private final Set<String> prepared = new HashSet<>();
 
   private final Set<String> checked = new HashSet<>();
+  private final Set<String> skipped = new HashSet<>();
   private @Nullable BuildOptions options;
 
   private Reactor(MavenSession session, Log log) {
@@ -80,7 +84,7 @@ final class Reactor {
   }
 
   private static boolean hasCheckGoal(MavenProject module) {
-    Plugin plugin = module.getPlugin("dev.redflag:redflag-maven-plugin");
+    Plugin plugin = module.getPlugin(PLUGIN);
     return plugin != null
         && plugin.getExecutions().stream()
             .anyMatch(execution -> execution.getGoals().contains("check"));
@@ -96,7 +100,11 @@ final class Reactor {
   /** Removes a module's results of earlier builds. Only the first call for a module does that. */
   synchronized void prepare(MavenProject module) throws BuildException {
     if (prepared.add(module.getBuild().getDirectory())) {
-      for (TestRun run : runsOf(module)) {
+      List<TestRun> stale = new ArrayList<>(runsOf(module));
+      if (prepared.size() == 1) {
+        stale.add(sharedRun(session));
+      }
+      for (TestRun run : stale) {
         try {
           run.clear();
         } catch (IOException e) {
@@ -109,6 +117,36 @@ final class Reactor {
   /** Returns a module's directory for Redflag, {@code target/redflag}. */
   static Path outputOf(MavenProject module) {
     return Path.of(module.getBuild().getDirectory(), "redflag");
+  }
+
+  /** Returns the directory that all test JVMs of the build share. */
+  static TestRun sharedRun(MavenSession session) {
+    return new TestRun(outputOf(Modules.top(session)).resolve("printed"));
+  }
+
+  /** Records that a module is left out on purpose, so that the report is complete without it. */
+  synchronized void skip(MavenProject module) {
+    skipped.add(module.getId());
+  }
+
+  /** Returns the modules that use the plugin, and whose tests did not all run in this build. */
+  private List<String> uncheckedModules() throws BuildException {
+    boolean fromPom =
+        Modules.all(session).stream().anyMatch(module -> module.getPlugin(PLUGIN) != null);
+    boolean filtered =
+        Stream.of("test", "it.test").anyMatch(session.getUserProperties()::containsKey);
+    List<String> names = new ArrayList<>();
+    for (MavenProject module : Modules.all(session)) {
+      boolean expected =
+          Modules.hasTests(module)
+              && !skipped.contains(module.getId())
+              && (!fromPom || module.getPlugin(PLUGIN) != null);
+      boolean ran = prepared.isEmpty() ? !runsOf(module).isEmpty() : executions.ranAll(module);
+      if (expected && (filtered || !ran)) {
+        names.add(module.getArtifactId());
+      }
+    }
+    return names;
   }
 
   static TestRun runOf(MavenProject module, String name) {
@@ -134,7 +172,7 @@ final class Reactor {
         runs.addAll(runsOf(module));
       }
     }
-    return BuildResult.of(runs, chosen);
+    return BuildResult.of(runs, chosen).without(uncheckedModules());
   }
 
   /** Writes the report of all modules into the top-level project, and returns its first page. */
@@ -146,8 +184,7 @@ final class Reactor {
     }
     // The Kotlin, Groovy and Scala plugins do not always register their directories.
     session.getProjects().forEach(module -> roots.add(module.getBasedir().toPath().resolve("src")));
-    MavenProject top = session.getTopLevelProject();
-    top = top == null ? session.getProjects().get(0) : top;
+    MavenProject top = Modules.top(session);
     List<Path> enclosing = Settings.directories(top);
     roots.add(top.getBasedir().toPath());
     return result.writeReport(outputOf(top), roots, enclosing.get(enclosing.size() - 1));

@@ -27,8 +27,8 @@ public abstract class RedflagMojo extends AbstractMojo {
   MojoExecution execution;
 
   /** Turns Redflag off. */
-  @Parameter(property = "redflag.skip", defaultValue = "false")
-  boolean skip;
+  @Parameter(property = "redflag.skip")
+  @Nullable String skip;
 
   /** The race detection algorithm. The default is {@code fasttrack}. */
   @Parameter(property = "redflag.detector")
@@ -50,7 +50,7 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.atomicity")
   @Nullable String atomicity;
 
-  /** Which findings fail the build: {@code project} (the default) or {@code all}. */
+  /** Which findings fail the build: {@code project} (the default), {@code main} or {@code all}. */
   @Parameter(property = "redflag.failOn")
   @Nullable String failOn;
 
@@ -74,6 +74,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.excludes")
   @Nullable List<String> excludes;
 
+  /** Patterns of the tests that are skipped under Redflag, such as {@code CartTest#times*}. */
+  @Parameter(property = "redflag.disabledTests")
+  @Nullable List<String> disabledTests;
+
   /** Suppression files. A relative path is looked for in the module, and then in its parents. */
   @Parameter(property = "redflag.suppressions")
   @Nullable List<String> suppressions;
@@ -96,8 +100,13 @@ public abstract class RedflagMojo extends AbstractMojo {
 
   @Override
   public final void execute() throws MojoFailureException {
+    if (FirstRealm.tryDelegate(this)) {
+      return;
+    }
     try {
-      if (skip || Boolean.parseBoolean(session.getUserProperties().getProperty("redflag.skip"))) {
+      if (BuildOptions.isSkipped(skip)
+          || BuildOptions.isSkipped(session.getUserProperties().getProperty("redflag.skip"))) {
+        Reactor.of(session, getLog()).skip(project);
         getLog().info("Redflag is skipped.");
         project.getProperties().setProperty("redflag.argLine", "");
         if (execution.getGoal().equals("check")) {
@@ -129,6 +138,7 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "failOnSuspected", failOnSuspected);
     put(given, "failTests", failTests);
     put(given, "baseline", baseline);
+    put(given, "disabledTests", joined(disabledTests, ":"));
     put(given, "includes", joined(includes, ":"));
     put(given, "excludes", joined(excludes, ":"));
     put(given, "suppressions", joined(suppressions, File.pathSeparator));

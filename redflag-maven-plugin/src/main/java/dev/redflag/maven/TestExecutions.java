@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.apache.maven.execution.ExecutionEvent;
+import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.PluginParameterExpressionEvaluator;
 import org.apache.maven.plugin.logging.Log;
@@ -25,19 +28,19 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * Safe for use by several threads.
  */
 final class TestExecutions {
-  /** The plugins that run tests. */
+  /**
+   * The kinds of goals that run tests. Other plugins, such as ScalaTest's and Tycho's, count as
+   * Surefire if their goal is named like a test goal and has the parameter {@code argLine}.
+   */
   enum Runner {
-    SUREFIRE("maven-surefire-plugin", "test"),
-    FAILSAFE("maven-failsafe-plugin", "integration-test");
-
-    private final String plugin;
-    private final String goal;
-
-    Runner(String plugin, String goal) {
-      this.plugin = plugin;
-      this.goal = goal;
-    }
+    SUREFIRE,
+    FAILSAFE
   }
+
+  private static final String FAILSAFE_PLUGIN = "org.apache.maven.plugins:maven-failsafe-plugin";
+  private static final Pattern FRAMEWORK_MAIN =
+      Pattern.compile(
+          "ConsoleLauncher|JUnitCore|org\\.testng\\.TestNG|org\\.scalatest\\.tools|<junit");
 
   private record Key(String buildDirectory, Runner runner) {}
 
@@ -46,6 +49,11 @@ final class TestExecutions {
   private final Log log;
   private final Map<Key, BuildOptions> watched = new ConcurrentHashMap<>();
   private final Map<Key, Started> running = new ConcurrentHashMap<>();
+  private final Set<Key> reached = ConcurrentHashMap.newKeySet();
+
+  /** The build directories of the modules in which a runner was not skipped. */
+  private final Set<String> tested = ConcurrentHashMap.newKeySet();
+
   private volatile boolean sawFailedTest;
 
   TestExecutions(Log log) {
@@ -63,27 +71,46 @@ final class TestExecutions {
   }
 
   void started(ExecutionEvent event) {
-    for (Key key : keysOf(event)) {
-      BuildOptions options = watched.get(key);
-      if (options != null) {
-        try {
-          running.put(key, addAgent(event, key.runner(), options));
-        } catch (BuildException | IOException | ExpressionEvaluationException e) {
-          // Fails the build: the tests must not run unchecked.
-          throw new IllegalStateException("Redflag cannot add its agent: " + e.getMessage(), e);
+    try {
+      noteOtherRunner(event);
+      for (Key key : keysOf(event)) {
+        BuildOptions options = watched.get(key);
+        reached.add(key);
+        if (options != null) {
+          Started started = addAgent(event, options);
+          running.put(key, started);
+          if (!isSkipped(event)) {
+            tested.add(key.buildDirectory());
+            if (valueOf(event, "forkMode").equals("never")
+                && Modules.hasTests(event.getProject())) {
+              started.run().markTestsRan(nameOf(event));
+            }
+          }
         }
       }
+    } catch (BuildException | IOException | ExpressionEvaluationException e) {
+      // Fails the build: the tests must not run unchecked.
+      throw new IllegalStateException("Redflag cannot add its agent: " + e.getMessage(), e);
     }
   }
 
-  private static Started addAgent(ExecutionEvent event, Runner runner, BuildOptions options)
+  private static Started addAgent(ExecutionEvent event, BuildOptions options)
       throws BuildException, IOException, ExpressionEvaluationException {
     MojoExecution execution = event.getMojoExecution();
     MavenProject module = event.getProject();
     TestRun run =
         Reactor.runOf(
-            module, runner.goal + "-" + execution.getExecutionId().replaceAll("[^\\w.-]", "_"));
-    String flag = AgentFlag.quoted(run.prepare(options, Reactor.outputOf(module)));
+            module,
+            (execution.getArtifactId()
+                    + "-"
+                    + execution.getGoal()
+                    + "-"
+                    + execution.getExecutionId())
+                .replaceAll("[^\\w.-]", "_"));
+    String flag =
+        AgentFlag.quoted(
+            run.prepare(
+                options, Modules.layout(event.getSession(), module), Reactor.outputOf(module)));
     Xpp3Dom original = execution.getConfiguration();
     Xpp3Dom changed = new Xpp3Dom(original);
     if (changed.getChild("argLine") == null) {
@@ -98,7 +125,8 @@ final class TestExecutions {
   /** Evaluates a parameter as Maven would. Returns an empty string if it has no value. */
   private static String valueOf(ExecutionEvent event, String parameter)
       throws ExpressionEvaluationException {
-    Xpp3Dom element = event.getMojoExecution().getConfiguration().getChild(parameter);
+    Xpp3Dom configuration = event.getMojoExecution().getConfiguration();
+    Xpp3Dom element = configuration == null ? null : configuration.getChild(parameter);
     if (element == null) {
       return "";
     }
@@ -119,9 +147,7 @@ final class TestExecutions {
         try {
           List<Path> written = started.reports().writtenSince();
           if (!written.isEmpty()) {
-            started
-                .run()
-                .markTestsRan(key.runner().plugin + " in " + event.getProject().getArtifactId());
+            started.run().markTestsRan(nameOf(event));
           }
           if (TestReports.showFinding(written)) {
             sawFailedTest = true;
@@ -136,12 +162,53 @@ final class TestExecutions {
   /** Returns the key of an event's execution if it runs tests. */
   private static List<Key> keysOf(ExecutionEvent event) {
     MojoExecution execution = event.getMojoExecution();
-    for (Runner runner : Runner.values()) {
-      if (runner.plugin.equals(execution.getArtifactId())
-          && runner.goal.equals(execution.getGoal())) {
-        return List.of(new Key(event.getProject().getBuild().getDirectory(), runner));
+    String goal = execution.getGoal();
+    if (!goal.matches("(.*-)?test")
+        || !execution.getMojoDescriptor().getParameterMap().containsKey("argLine")) {
+      return List.of();
+    }
+    Runner runner = goal.equals("integration-test") ? Runner.FAILSAFE : Runner.SUREFIRE;
+    return List.of(new Key(event.getProject().getBuild().getDirectory(), runner));
+  }
+
+  /** Returns true if the build ran a module's tests, and reached its integration tests if any. */
+  boolean ranAll(MavenProject module) {
+    String directory = module.getBuild().getDirectory();
+    Plugin failsafe = module.getPlugin(FAILSAFE_PLUGIN);
+    return tested.contains(directory)
+        && (failsafe == null
+            || failsafe.getExecutions().stream()
+                .noneMatch(e -> e.getGoals().contains("integration-test"))
+            || reached.contains(new Key(directory, Runner.FAILSAFE)));
+  }
+
+  private static boolean isSkipped(ExecutionEvent event) throws ExpressionEvaluationException {
+    for (String parameter : List.of("skip", "skipTests", "skipExec", "skipITs")) {
+      if (Boolean.parseBoolean(valueOf(event, parameter))) {
+        return true;
       }
     }
-    return List.of();
+    return false;
+  }
+
+  /**
+   * Notices a goal that starts a test framework without taking the agent's flag, such as {@code
+   * exec:exec}. The check fails unless that JVM got {@code redflag.argLine}.
+   */
+  private void noteOtherRunner(ExecutionEvent event)
+      throws IOException, ExpressionEvaluationException {
+    MojoExecution execution = event.getMojoExecution();
+    String directory = event.getProject().getBuild().getDirectory();
+    if (watched.containsKey(new Key(directory, Runner.SUREFIRE))
+        && List.of("exec", "java", "run").contains(execution.getGoal())
+        && FRAMEWORK_MAIN.matcher(String.valueOf(execution.getConfiguration())).find()
+        && !isSkipped(event)) {
+      tested.add(directory);
+      Reactor.runOf(event.getProject(), "other").markTestsRan(nameOf(event));
+    }
+  }
+
+  private static String nameOf(ExecutionEvent event) {
+    return event.getMojoExecution().getArtifactId() + " in " + event.getProject().getArtifactId();
   }
 }

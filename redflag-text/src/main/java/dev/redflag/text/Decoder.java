@@ -93,4 +93,8 @@ final class Decoder {
     size += more.length;
     limit.check(file, size);
   }
+
+  Charset charset() {
+    return decoder.charset();
+  }
 }

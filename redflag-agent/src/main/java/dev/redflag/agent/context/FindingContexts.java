@@ -1,7 +1,6 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.context.HolderSearch.Holder;
-import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ReportingOptions;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
@@ -17,7 +16,6 @@ import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.Attribution;
 import java.lang.instrument.Instrumentation;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,25 +31,9 @@ public final class FindingContexts {
   /** The names given to arrays and JDK objects, by identity hash. */
   private final Map<Integer, SharedObject> objects = new HashMap<>();
 
-  /**
-   * Prepares to classify findings.
-   *
-   * @param projectCode jars, or directories of jars, that belong to the project
-   */
-  public FindingContexts(Instrumentation instrumentation, List<Path> projectCode) {
-    this(
-        new ProgramClasses(
-            instrumentation,
-            projectCode.stream().map(path -> new BuildLayout.Output(path, null, false)).toList()));
-  }
-
   /** Prepares to classify findings, with what the options say about the project's code. */
   public FindingContexts(Instrumentation instrumentation, ReportingOptions options) {
-    this(new ProgramClasses(instrumentation, options.layout().outputs()));
-  }
-
-  private FindingContexts(ProgramClasses classes) {
-    this.classes = classes;
+    classes = new ProgramClasses(instrumentation, options.layout().outputs());
     misuse = new LibraryMisuse(classes);
     jdkMisuse = new JdkMisuse(classes);
   }

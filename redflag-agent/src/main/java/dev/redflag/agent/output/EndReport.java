@@ -69,8 +69,7 @@ public final class EndReport implements Runnable {
     this.recording = recording;
     this.journal = journal;
     this.findings =
-        new JvmFindings(
-            new FindingContexts(instrumentation, options.reporting().projectCode()), suppressions);
+        new JvmFindings(new FindingContexts(instrumentation, options.reporting()), suppressions);
   }
 
   /** Returns the findings that this report is made of. */

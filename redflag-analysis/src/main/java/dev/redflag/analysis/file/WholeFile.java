@@ -2,6 +2,8 @@ package dev.redflag.analysis.file;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,14 @@ public final class WholeFile {
   /** Writes a file in UTF-8, into a folder that is there. */
   public static <E extends Exception> void write(Path file, Content<E> content)
       throws IOException, E {
+    write(file, StandardCharsets.UTF_8, content);
+  }
+
+  /** Writes a file in an encoding, into a directory that exists. */
+  public static <E extends Exception> void write(Path file, Charset charset, Content<E> content)
+      throws IOException, E {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
-      try (Writer out = Files.newBufferedWriter(file, StandardOpenOption.WRITE)) {
+      try (Writer out = Files.newBufferedWriter(file, charset, StandardOpenOption.WRITE)) {
         content.writeTo(out);
       }
       return;
@@ -42,7 +50,8 @@ public final class WholeFile {
     String mark = Long.toHexString(System.nanoTime()); // random numbers take a while to start
     Path unfinished = target.resolveSibling("." + target.getFileName() + "-" + mark + ".tmp");
     try {
-      try (Writer out = Files.newBufferedWriter(unfinished, StandardOpenOption.CREATE_NEW)) {
+      try (Writer out =
+          Files.newBufferedWriter(unfinished, charset, StandardOpenOption.CREATE_NEW)) {
         content.writeTo(out);
       }
       move(unfinished, target);

@@ -177,7 +177,17 @@ public final class Suppressions {
         return finding.withSuppression(line.stanza().id());
       }
     }
-    return finding;
+    // A stored finding may have been suppressed before the expiry date.
+    return expiredIds().contains(finding.suppression()) ? finding.withSuppression(null) : finding;
+  }
+
+  /** Returns the ids of the sections that have expired. */
+  public List<String> expiredIds() {
+    List<String> ids = new ArrayList<>();
+    for (Suppression line : expired) {
+      ids.add(line.stanza().id());
+    }
+    return ids;
   }
 
   private boolean isAnnotated(Suppression line, Finding finding) {

@@ -14,6 +14,7 @@ import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
+import dev.redflag.report.file.OutputKind;
 import dev.redflag.report.source.SourceRoots;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,6 +124,7 @@ final class AttachCommand implements Callable<Integer> {
     String json = given.remove(Option.JSON);
     if (json != null) {
       OutputFiles.check(json);
+      OutputFiles.checkKind(Path.of(json), OutputKind.JSON);
     }
     Map<Option, String> texts;
     Options options;

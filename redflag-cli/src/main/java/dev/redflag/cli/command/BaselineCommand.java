@@ -2,9 +2,11 @@ package dev.redflag.cli.command;
 
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.suppress.Baseline;
+import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.session.SessionInput;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.report.file.OutputKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +54,7 @@ final class BaselineCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
+    OutputFiles.checkKind(out, OutputKind.BASELINE);
     SessionInput input = new SessionInput(spec.commandLine().getErr());
     Run run = input.read(files);
     try {

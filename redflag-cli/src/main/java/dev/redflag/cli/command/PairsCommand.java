@@ -1,6 +1,7 @@
 package dev.redflag.cli.command;
 
 import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
@@ -8,6 +9,7 @@ import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.ClassPath;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.LoadedClassList;
+import dev.redflag.report.file.OutputKind;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -83,6 +85,7 @@ final class PairsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     PrintWriter err = spec.commandLine().getErr();
+    OutputFiles.checkKind(output, OutputKind.PAIRS);
     Progress progress = new Progress(err, System::nanoTime);
     StaticPairs.Result result;
     try (CodeSource source = new CodeSource(entries())) {

@@ -127,7 +127,11 @@ public final class Launch {
     Run nothing =
         Run.merge(
             List.of(), new Tool(Version.text(), UNWATCHED, System.getProperty("java.vm.version")));
-    boolean written = ReportFiles.write(nothing, options, process.pid());
+    boolean written =
+        ReportFiles.write(
+            nothing.withNotice(Notice.Kind.PARTIAL, "this run was not checked."),
+            options,
+            process.pid());
     return status == 0 && !written ? ExitStatus.WRONG_USE : status;
   }
 
@@ -206,6 +210,10 @@ public final class Launch {
             new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version")));
     if (outcome.attached() == 0) {
       run = run.withNotice(Notice.Kind.NOTHING_CHECKED, whyNoJvm(trial) + ".");
+    }
+    if (trial.buildTool() && trial.status() != 0 && outcome.attached() > 0) {
+      run =
+          run.withNotice(Notice.Kind.PARTIAL, "the build failed, so some tests may not have run.");
     }
     boolean written = ReportFiles.write(run, options, pid);
     if (outcome.attached() == 0) {

@@ -14,6 +14,7 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.report.file.OutputKind;
 import dev.redflag.runtime.format.ContainerFormat;
 import java.io.File;
 import java.io.IOException;
@@ -140,6 +141,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
   private static void checkOutputs(Options options) throws CommandException {
     if (options.json() != null) {
       OutputFiles.check(options.json());
+      OutputFiles.checkKind(Path.of(options.json()), OutputKind.JSON);
     }
     if (options.record() != null) {
       OutputFiles.check(options.record(), ContainerFormat.TRACE);
@@ -147,6 +149,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
     if (options.session() != null) {
       OutputFiles.check(options.session(), ContainerFormat.SESSION);
     }
+    OutputFiles.checkReport(options.report());
     if (options.report() != null) {
       OutputFiles.check(options.report().resolve("index.html").toString());
     }

@@ -3,6 +3,8 @@ package dev.redflag.cli.launch;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.binary.ContainerFiles;
+import dev.redflag.report.file.OutputKind;
+import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +57,29 @@ public final class OutputFiles {
     } catch (IOException e) {
       throw new CommandException(
           ExitStatus.WRONG_USE, "cannot write '" + name + "'; check its path");
+    }
+  }
+
+  /** Refuses to replace a file of another kind. The file may be null. */
+  public static void checkKind(Path file, OutputKind kind) throws CommandException {
+    String objection;
+    try {
+      objection = file == null ? null : kind.objection(file);
+    } catch (IOException e) {
+      objection = "cannot read '" + file + "'; check its path";
+    }
+    if (objection != null) {
+      throw new CommandException(ExitStatus.WRONG_USE, objection);
+    }
+  }
+
+  /** Refuses a report directory in which files of other kinds have the report's names. */
+  public static void checkReport(Path directory) throws CommandException {
+    if (directory != null) {
+      checkKind(directory.resolve("index.html"), OutputKind.HTML);
+      checkKind(directory.resolve(ReportFolder.JSON), OutputKind.JSON);
+      checkKind(directory.resolve(ReportFolder.SARIF), OutputKind.SARIF);
+      checkKind(directory.resolve(ReportFolder.JUNIT), OutputKind.JUNIT);
     }
   }
 }

@@ -1,9 +1,12 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.fleet.StoreAddress;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,7 +31,14 @@ public final class ProgramEnvironment {
 
   /** Returns a builder for the program's process. */
   static ProcessBuilder builder(List<String> command) {
-    ProcessBuilder builder = new ProcessBuilder(command);
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            File.separatorChar == '\\'
+                ? WindowsCommand.resolve(
+                    command,
+                    Path.of("").toAbsolutePath(),
+                    Objects.requireNonNullElse(System.getenv("PATH"), ""))
+                : command);
     restore(builder.environment());
     StoreAddress.hidePassword(builder.environment());
     return builder;

@@ -1,8 +1,10 @@
 package dev.redflag.cli.replay;
 
 import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.report.file.OutputKind;
 import dev.redflag.trace.event.Event;
 import dev.redflag.trace.event.Names;
 import dev.redflag.trace.event.TraceException;
@@ -31,6 +33,7 @@ public final class StdCopy {
 
   /** Writes it; returns the exit status. */
   public int run() throws CommandException {
+    OutputFiles.checkKind(to, OutputKind.STD);
     TraceInput input = new TraceInput(from);
     try {
       WholeFile.write(to, out -> copy(input, out));

@@ -6,8 +6,10 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.report.file.OutputKind;
 import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.junit.JunitReport;
@@ -88,6 +90,10 @@ public final class SessionReport {
   /** Reports; returns the exit status. */
   public int run(PrintWriter out, PrintWriter err) throws CommandException {
     ExitStatus.check(exitCode);
+    OutputFiles.checkReport(outputs.folder());
+    OutputFiles.checkKind(outputs.json(), OutputKind.JSON);
+    OutputFiles.checkKind(outputs.sarif(), OutputKind.SARIF);
+    OutputFiles.checkKind(outputs.junit(), OutputKind.JUNIT);
     SessionInput input = new SessionInput(err);
     Suppressions known = known();
     Run run = suppressed(input.read(sessions), known);

@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.report.file.OutputKind;
 import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.Writer;
@@ -37,6 +38,10 @@ public final class JsonReport {
 
   /** Writes a file, and its folder where that is missing: a reader finds it whole or not at all. */
   public static void write(Run run, Path file) throws IOException {
+    String objection = OutputKind.JSON.objection(file);
+    if (objection != null) {
+      throw new IOException(objection);
+    }
     Files.createDirectories(file.toAbsolutePath().getParent());
     WholeFile.write(file, out -> write(run, new WellFormedWriter(out)));
   }

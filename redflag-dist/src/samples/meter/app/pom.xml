@@ -1,0 +1,16 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>com.acme</groupId>
+    <artifactId>meter</artifactId>
+    <version>1</version>
+  </parent>
+  <artifactId>meter-app</artifactId>
+  <dependencies>
+    <dependency>
+      <groupId>com.acme</groupId>
+      <artifactId>meter-core</artifactId>
+      <version>1</version>
+    </dependency>
+  </dependencies>
+</project>

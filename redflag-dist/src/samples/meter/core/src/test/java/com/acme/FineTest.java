@@ -1,0 +1,8 @@
+package com.acme;
+
+class FineTest {
+  @org.junit.jupiter.api.Test
+  void adds() {
+    new Meter().add();
+  }
+}

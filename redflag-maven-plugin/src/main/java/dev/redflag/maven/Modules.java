@@ -1,0 +1,56 @@
+package dev.redflag.maven;
+
+import dev.redflag.agent.options.BuildLayout;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.maven.artifact.Artifact;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.project.MavenProject;
+
+/** What Maven knows about the modules of a build, including those that {@code -pl} leaves out. */
+final class Modules {
+  private Modules() {}
+
+  static List<MavenProject> all(MavenSession session) {
+    return session.getAllProjects() == null ? session.getProjects() : session.getAllProjects();
+  }
+
+  static MavenProject top(MavenSession session) {
+    MavenProject top = session.getTopLevelProject();
+    return top == null ? session.getProjects().get(0) : top;
+  }
+
+  /** Returns the project's code as the tests of a module see it, also in the local repository. */
+  static BuildLayout layout(MavenSession session, MavenProject tested) {
+    List<BuildLayout.Output> outputs = new ArrayList<>();
+    for (MavenProject module : all(session)) {
+      String name = module.getArtifactId();
+      outputs.add(
+          new BuildLayout.Output(Path.of(module.getBuild().getOutputDirectory()), name, false));
+      outputs.add(
+          new BuildLayout.Output(Path.of(module.getBuild().getTestOutputDirectory()), name, true));
+      List<Artifact> artifacts = new ArrayList<>(tested.getArtifacts());
+      artifacts.add(tested.getArtifact());
+      for (Artifact artifact : artifacts) {
+        if (artifact.getFile() != null
+            && artifact.getGroupId().equals(module.getGroupId())
+            && artifact.getArtifactId().equals(name)) {
+          outputs.add(
+              new BuildLayout.Output(
+                  artifact.getFile().toPath(), name, "tests".equals(artifact.getClassifier())));
+        }
+      }
+    }
+    return new BuildLayout(outputs, Reactor.sharedRun(session).directory());
+  }
+
+  static boolean hasTests(MavenProject module) {
+    return !module.getPackaging().equals("pom")
+        && (Files.isDirectory(module.getBasedir().toPath().resolve("src/test"))
+            || module.getTestCompileSourceRoots().stream()
+                .map(Path::of)
+                .anyMatch(Files::isDirectory));
+  }
+}
