@@ -1,5 +1,6 @@
 package java.redflag;
 
+import dev.redflag.runtime.work.TestControl;
 import dev.redflag.runtime.work.TestListener;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -9,10 +10,13 @@ import org.jspecify.annotations.Nullable;
 public final class TestHook {
   private static volatile @Nullable TestListener listener;
 
+  private static volatile @Nullable TestControl control;
+
   private TestHook() {}
 
   /** Sets the receiver of all events. */
-  public static void install(TestListener receiver) {
+  public static void install(TestListener receiver, TestControl controller) {
+    control = controller;
     listener = receiver;
   }
 
@@ -36,7 +40,11 @@ public final class TestHook {
 
   /** See {@link TestListener#platformFinished}. */
   public static Object platformFinished(Object descriptor, Object result) {
-    return installed().platformFinished(descriptor, result);
+    Object reported = installed().platformFinished(descriptor, result);
+    if (reported == result) {
+      control().platformResult(descriptor, result);
+    }
+    return reported;
   }
 
   /** See {@link TestListener#junit4Started}. */
@@ -52,6 +60,41 @@ public final class TestHook {
   /** See {@link TestListener#testNgSwitched}. */
   public static void testNgSwitched(@Nullable Object result) {
     installed().testNgSwitched(result);
+  }
+
+  /** See {@link TestControl#platformSkip}. */
+  public static Object platformSkip(Object node, Object context, Object result) {
+    return control().platformSkip(node, result);
+  }
+
+  /** See {@link TestControl#junit4Ignores}. */
+  public static boolean junit4Ignores(boolean ignored, Object runner, Object method) {
+    return ignored || control().junit4Ignores(runner, method);
+  }
+
+  /** See {@link TestControl#junit4Failed}. */
+  public static void junit4Failed(Object failure) {
+    control().junit4Failed(failure);
+  }
+
+  /** TestNG is about to call its listeners, before or after it invokes a method. */
+  public static void testNgInvocation(Object phase, Object result) {
+    if (phase.toString().equals("AFTER_INVOCATION")) {
+      control().testNgResult(result, installed().testNgFinishing());
+      return;
+    }
+    RuntimeException skip = control().testNgSkip(result);
+    if (skip != null) {
+      throw skip;
+    }
+  }
+
+  private static TestControl control() {
+    TestControl to = control;
+    if (to == null) {
+      throw new IllegalStateException("no test control is installed");
+    }
+    return to;
   }
 
   private static TestListener installed() {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +32,8 @@ public final class BuildOptions {
   /** The baseline that is used without being configured, if it exists. */
   public static final String DEFAULT_BASELINE = "redflag-baseline.txt";
 
+  private static final String STABLE_RUNS = "stableRuns";
+
   private static final List<Option> INPUT_FILES =
       List.of(
           Option.SUPPRESSIONS,
@@ -45,13 +48,15 @@ public final class BuildOptions {
   private final Options options;
   private final Suppressions suppressions;
   private final Path baseline;
+  private final int stableRuns;
 
-  private BuildOptions(Map<Option, String> texts, Path baseline)
+  private BuildOptions(Map<Option, String> texts, Path baseline, int stableRuns)
       throws OptionException, SuppressionException {
     this.texts = texts;
     this.options = Options.of(texts);
     this.suppressions = Suppressions.read(options.suppressions());
     this.baseline = baseline;
+    this.stableRuns = stableRuns;
     if (!options.rules().isEmpty()) {
       RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     }
@@ -68,7 +73,9 @@ public final class BuildOptions {
       Map<String, String> given, List<Path> directories, boolean writingBaseline)
       throws BuildException {
     try {
-      Map<Option, String> named = byOption(given);
+      Map<String, String> ofAgent = new LinkedHashMap<>(given);
+      int stableRuns = BaselineRuns.stableRuns(ofAgent.remove(STABLE_RUNS));
+      Map<Option, String> named = byOption(ofAgent);
       named.computeIfPresent(Option.CONFIG, (option, path) -> resolve(path, directories));
       Map<Option, String> texts = OptionReader.read(named, name -> null);
       for (Option option : INPUT_FILES) {
@@ -91,7 +98,7 @@ public final class BuildOptions {
       if (writingBaseline) {
         texts.put(Option.FAIL_TESTS, "false");
       }
-      return new BuildOptions(texts, baseline);
+      return new BuildOptions(texts, baseline, writingBaseline ? stableRuns : 0);
     } catch (OptionException | SuppressionException e) {
       throw new BuildException("Redflag: " + e.getMessage() + ".");
     }
@@ -115,7 +122,7 @@ public final class BuildOptions {
 
   /** Returns true if a name is that of an option. */
   public static boolean isOption(String name) {
-    return OptionNames.find(name) != null;
+    return OptionNames.find(name) != null || name.equals(STABLE_RUNS);
   }
 
   /** Resolves each path against the first directory that has it, or else against the last. */
@@ -154,6 +161,11 @@ public final class BuildOptions {
 
   FailurePolicy policy() {
     return options.reporting().policy();
+  }
+
+  /** Returns how many further runs in a row must add nothing; 0 unless a baseline is written. */
+  int stableRuns() {
+    return stableRuns;
   }
 
   boolean verbose() {

@@ -2,7 +2,6 @@ package dev.redflag.build;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -10,7 +9,10 @@ import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
 import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
+import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.text.FirstNames;
@@ -20,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The merged findings of some test runs, and what a build does with them. */
 public final class BuildResult {
@@ -93,20 +97,47 @@ public final class BuildResult {
     return !text.shown().isEmpty();
   }
 
-  /** Returns the findings in full, one block per variable. */
-  public String findings() {
-    return text.blocks();
+  /** Returns the races in full that no failing test has printed. */
+  public String findings(PrintedRaces printed) {
+    return text.shown().stream()
+        .filter(printed::tryClaim)
+        .map(FindingText::of)
+        .collect(Collectors.joining());
   }
 
-  /** Returns the findings with one line per variable. */
+  /** Returns the races in brief. */
   public String list() {
-    return text.list();
+    return RaceSummary.of(text.shown());
+  }
+
+  /**
+   * Returns what to do about the races that fail the build, if there are any.
+   *
+   * @param baseline the command that writes the baseline
+   */
+  public String nextSteps(String baseline) {
+    return verdict() != Verdict.RACE
+        ? ""
+        : "Next, choose one:\n"
+            + "  fix       follow the line \"Fix:\" of each race\n"
+            + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
+            + "  baseline  accept today's races and fail on new ones: "
+            + baseline
+            + "\n";
+  }
+
+  /** Returns the lines that a baseline needs for the findings that it does not cover yet. */
+  Set<String> baselineLines() {
+    return Set.copyOf(
+        Baseline.of(run.findings().stream().filter(f -> !f.suppressed()).toList())
+            .lines()
+            .toList());
   }
 
   /** Returns one line per dependency, the notices and the summary line. */
   public String summary() {
     return text.dependencies()
-        + text.notices()
+        + RaceSummary.wrap(text.notices())
         + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())
         + text.summary(Plural.of(jvms, "JVM"))
         + "\n";
@@ -123,12 +154,7 @@ public final class BuildResult {
     if (verdict == Verdict.RACE) {
       Run failing =
           run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
-      List<Finding> leads = RaceGroup.of(failing.findings()).stream().map(RaceGroup::lead).toList();
-      throw new BuildException(
-          "Redflag found "
-              + ScheduleFindings.count(leads)
-              + ":\n"
-              + new RunText(failing, options.policy()).list().stripTrailing());
+      throw new BuildException(RaceSummary.of(RaceGroup.of(failing.findings())).stripTrailing());
     }
     if (verdict == Verdict.INCOMPLETE || (verdict == Verdict.NOTHING_CHECKED && !moduleOnly)) {
       throw new BuildException(

@@ -83,7 +83,9 @@ class MavenPluginIT {
   void aBaselineCoversKnownRacesButNotNewOnes() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     assertThat(Maven.run(sample, "verify", "redflag:baseline").passed())
-        .contains("[INFO] Redflag: the baseline now covers these findings")
+        .contains(
+            "[INFO] Redflag: the baseline now covers these findings",
+            "the baseline is stable after 6 runs")
         .doesNotContain("[WARNING] Redflag");
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     String counter = "src/main/java/com/acme/Counter.java";
@@ -145,10 +147,12 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
-  void aTestNgTestIsNamedAndTheCheckFails() throws Exception {
+  void aTestNgTestFails() throws Exception {
     Sample sample = Maven.withPlugin("testng");
     assertThat(Maven.run(sample, "verify").failed())
         .contains("Redflag found 1 data race", "Test: " + RACES);
+    assertThat(sample.read("target/surefire-reports/TEST-com.acme.CounterTest.xml"))
+        .contains("failures=\"1\"");
     assertThat(sample.namedTests(Maven.REPORT)).containsExactly(RACES);
   }
 

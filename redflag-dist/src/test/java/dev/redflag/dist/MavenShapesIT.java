@@ -42,7 +42,7 @@ class MavenShapesIT {
 
     Path baseline = sample.file("redflag-baseline.txt");
     Files.writeString(baseline, "Field a.Old.x\r\n", StandardCharsets.UTF_16);
-    Maven.run(sample, "verify", "redflag:baseline").passed();
+    Maven.run(sample, "verify", "redflag:baseline", "-Dredflag.stableRuns=0").passed();
     assertThat(Files.readString(baseline, StandardCharsets.UTF_16))
         .isEqualTo("Field a.Old.x\r\nField com.acme.Meter.total\r\n");
   }

@@ -105,8 +105,9 @@ record Sample(Path directory) {
           Element test = (Element) cases.item(i);
           assertThat(test.getElementsByTagName("error").getLength()).as(file.toString()).isZero();
           if (test.getElementsByTagName("failure").item(0) instanceof Element failure) {
-            assertThat(failure.getAttribute("message"))
-                .containsPattern("WARNING: (DATA RACE|(POSSIBLE )?DEADLOCK|ATOMICITY VIOLATION)");
+            assertThat(failure.getTextContent())
+                .containsPattern(
+                    "WARNING: (DATA RACE|(POSSIBLE )?DEADLOCK|ATOMICITY VIOLATION)|an earlier failure shows it");
             failed.add(test.getAttribute("name").replace("()", ""));
           }
         }

@@ -1,6 +1,7 @@
 package dev.redflag.gradle;
 
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.TestRun;
 import java.io.File;
@@ -126,6 +127,38 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
         throw new UncheckedIOException(e);
       }
       ((Test) task).addTestListener(new TestsRan(run, "task " + task.getPath()));
+    }
+  }
+
+  /** The last action of the test task. It repeats the tests if a baseline is being written. */
+  static final class Repeat implements Action<Task> {
+    private final AgentArguments arguments;
+
+    Repeat(AgentArguments arguments) {
+      this.arguments = arguments;
+    }
+
+    @Override
+    public void execute(Task task) {
+      ProjectSettings chosen = arguments.settings.get();
+      if (chosen.skip() || !chosen.writingBaseline()) {
+        return;
+      }
+      BaselineRuns.Tests again =
+          number -> {
+            try {
+              ((Test) task).executeTests();
+              return true;
+            } catch (org.gradle.api.tasks.VerificationException e) {
+              return false;
+            }
+          };
+      try {
+        TestRun run = new TestRun(arguments.results.get().getAsFile().toPath());
+        BaselineRuns.repeat(run, chosen.options(), again, task.getLogger()::lifecycle);
+      } catch (BuildException e) {
+        throw ProjectSettings.failure(e);
+      }
     }
   }
 

@@ -83,6 +83,7 @@ final class CheckedProjects {
               new AgentArguments(settings, resultsOf(project, test), outputs);
           test.getJvmArgumentProviders().add(arguments);
           test.doFirst("redflag", new AgentArguments.Prepare(arguments));
+          test.doLast("redflag", new AgentArguments.Repeat(arguments));
           test.finalizedBy(writeReport);
         });
     TaskCollection<Test> standard = tests.matching(test -> test.getName().equals("test"));

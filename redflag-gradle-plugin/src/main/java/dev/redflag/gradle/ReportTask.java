@@ -2,6 +2,7 @@ package dev.redflag.gradle;
 
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
+import dev.redflag.report.session.PrintedRaces;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +45,11 @@ public abstract class ReportTask extends ResultsTask {
       return;
     }
     String text =
-        (settings.writingBaseline() ? result.list() : result.findings())
+        (settings.writingBaseline()
+                ? result.list()
+                : result.findings(new PrintedRaces(null))
+                    + result.list()
+                    + result.nextSteps("gradle redflagBaseline"))
             + result.summary()
             + "Redflag report: "
             + page.toUri();

@@ -4,6 +4,7 @@ import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.TestRun;
+import dev.redflag.report.session.PrintedRaces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -201,9 +202,12 @@ final class Reactor {
         log.info("Redflag: no test ran, so nothing was checked.");
         return;
       }
-      // A test that failed has already shown its finding.
       String findings =
-          (executions.sawFailedTest() || writesBaseline()) ? result.list() : result.findings();
+          writesBaseline()
+              ? result.list()
+              : result.findings(new PrintedRaces(sharedRun(session).directory()))
+                  + result.list()
+                  + result.nextSteps("mvn verify redflag:baseline");
       log.info("");
       boolean accepted = writesBaseline() && !session.getResult().hasExceptions();
       if (accepted && result.hasFindings()) {

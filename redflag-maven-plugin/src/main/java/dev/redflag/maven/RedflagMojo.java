@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Component;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,10 @@ public abstract class RedflagMojo extends AbstractMojo {
 
   @Parameter(defaultValue = "${mojoExecution}", readonly = true, required = true)
   MojoExecution execution;
+
+  @SuppressWarnings("deprecation") // the replacement needs an index of Sisu components
+  @Component
+  BuildPluginManager plugins;
 
   /** Turns Redflag off. */
   @Parameter(property = "redflag.skip")
@@ -78,6 +84,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.disabledTests")
   @Nullable List<String> disabledTests;
 
+  /** How many runs in a row must add nothing before the baseline is written. The default is 5. */
+  @Parameter(property = "redflag.stableRuns")
+  @Nullable String stableRuns;
+
   /** Suppression files. A relative path is looked for in the module, and then in its parents. */
   @Parameter(property = "redflag.suppressions")
   @Nullable List<String> suppressions;
@@ -115,6 +125,7 @@ public abstract class RedflagMojo extends AbstractMojo {
         return;
       }
       Reactor reactor = Reactor.of(session, getLog());
+      reactor.executions().repeatWith(plugins);
       Map<String, String> given = Settings.merge(configured(), session, project, execution);
       run(reactor, BuildOptions.of(given, Settings.directories(project), reactor.writesBaseline()));
     } catch (BuildException e) {
@@ -139,6 +150,7 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "failTests", failTests);
     put(given, "baseline", baseline);
     put(given, "disabledTests", joined(disabledTests, ":"));
+    put(given, "stableRuns", stableRuns);
     put(given, "includes", joined(includes, ":"));
     put(given, "excludes", joined(excludes, ":"));
     put(given, "suppressions", joined(suppressions, File.pathSeparator));

@@ -1,6 +1,7 @@
 package dev.redflag.maven;
 
 import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.TestRun;
@@ -8,17 +9,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.model.Plugin;
+import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.PluginConfigurationException;
+import org.apache.maven.plugin.PluginManagerException;
 import org.apache.maven.plugin.PluginParameterExpressionEvaluator;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.component.configurator.expression.ExpressionEvaluationException;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the agent to each execution of Surefire and Failsafe, just before it starts.
@@ -47,14 +55,13 @@ final class TestExecutions {
   private record Started(TestRun run, TestReports reports, Xpp3Dom configuration) {}
 
   private final Log log;
+  private volatile @Nullable BuildPluginManager plugins;
   private final Map<Key, BuildOptions> watched = new ConcurrentHashMap<>();
   private final Map<Key, Started> running = new ConcurrentHashMap<>();
   private final Set<Key> reached = ConcurrentHashMap.newKeySet();
 
   /** The build directories of the modules in which a runner was not skipped. */
   private final Set<String> tested = ConcurrentHashMap.newKeySet();
-
-  private volatile boolean sawFailedTest;
 
   TestExecutions(Log log) {
     this.log = log;
@@ -63,11 +70,6 @@ final class TestExecutions {
   /** Checks a module's later executions of a runner with these options. */
   void watch(MavenProject module, Runner runner, BuildOptions options) {
     watched.put(new Key(module.getBuild().getDirectory(), runner), options);
-  }
-
-  /** Returns true if a test has failed with a finding as its message. */
-  boolean sawFailedTest() {
-    return sawFailedTest;
   }
 
   void started(ExecutionEvent event) {
@@ -143,19 +145,57 @@ final class TestExecutions {
     for (Key key : keysOf(event)) {
       Started started = running.remove(key);
       if (started != null) {
+        if (event.getType() == ExecutionEvent.Type.MojoSucceeded) {
+          repeatForBaseline(event, started.run(), Objects.requireNonNull(watched.get(key)));
+        }
         event.getMojoExecution().setConfiguration(started.configuration());
         try {
           List<Path> written = started.reports().writtenSince();
           if (!written.isEmpty()) {
             started.run().markTestsRan(nameOf(event));
           }
-          if (TestReports.showFinding(written)) {
-            sawFailedTest = true;
-          }
+
         } catch (IOException e) {
           log.error("Redflag cannot read the test reports in " + started.reports().directory(), e);
         }
       }
+    }
+  }
+
+  void repeatWith(BuildPluginManager manager) {
+    plugins = manager;
+  }
+
+  /** Repeats an execution at once, while the servers of an integration test still run. */
+  private void repeatForBaseline(ExecutionEvent event, TestRun run, BuildOptions options) {
+    Xpp3Dom configuration = event.getMojoExecution().getConfiguration();
+    String argLine = configuration.getChild("argLine").getValue();
+    if (configuration.getChild("summaryFile") != null) { // Failsafe judges only the first run
+      configuration
+          .getChild("summaryFile")
+          .setValue(run.directory().resolve("summary.xml").toString());
+    }
+    BaselineRuns.Tests again =
+        number -> {
+          // Surefire skips an execution whose configuration it has already run.
+          configuration.getChild("argLine").setValue(argLine + " -DredflagRun=" + number);
+          try {
+            Objects.requireNonNull(plugins)
+                .executeMojo(event.getSession(), event.getMojoExecution());
+            return true;
+          } catch (MojoFailureException e) {
+            return false;
+          } catch (MojoExecutionException
+              | PluginConfigurationException
+              | PluginManagerException e) {
+            throw new IllegalStateException(
+                "Redflag cannot repeat the tests: " + e.getMessage(), e);
+          }
+        };
+    try {
+      BaselineRuns.repeat(run, options, again, log::info);
+    } catch (BuildException e) {
+      throw new IllegalStateException(e.getMessage(), e);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.redflag.maven;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,18 +30,5 @@ record TestReports(Path directory, Map<Path, FileTime> files) {
         .filter(now -> !now.getValue().equals(files.get(now.getKey())))
         .map(Map.Entry::getKey)
         .toList();
-  }
-
-  /** Returns true if one of these reports has a test that failed with a finding. */
-  static boolean showFinding(List<Path> reports) throws IOException {
-    for (Path report : reports) {
-      if (report.toString().endsWith(".txt")
-          && !report.toString().endsWith("-output.txt")
-          && new String(Files.readAllBytes(report), StandardCharsets.ISO_8859_1)
-              .contains("WARNING: DATA RACE")) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -61,7 +61,7 @@ public final class AgentRun {
             options.reporting().quiet()
                 ? new Coverage()
                 : new Coverage(new Warnings(options.verbose())),
-            new TestFailures(options.reporting().failTests()));
+            new TestFailures(options, RunNotices::add));
     Values.leaveOut(!options.values());
     SessionJournal journal = openJournal(options);
     SessionFile session = options.launch() == null ? null : SessionFile.enter(options.launch());
@@ -94,6 +94,7 @@ public final class AgentRun {
           new Guarded(
               () -> {
                 finish.run();
+                context.tests().noteUnfinishedTest();
                 report.run();
               }));
     } catch (OptionException | RuntimeException | Error e) {

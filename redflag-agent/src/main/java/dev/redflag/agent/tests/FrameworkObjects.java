@@ -9,14 +9,12 @@ import org.jspecify.annotations.Nullable;
  * because the agent cannot see the class loader of the tests.
  */
 final class FrameworkObjects {
-  private static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
-  private static final String METHOD_SOURCE =
-      "org.junit.platform.engine.support.descriptor.MethodSource";
-  private static final String CLASS_SOURCE =
-      "org.junit.platform.engine.support.descriptor.ClassSource";
+  static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
+  static final String METHOD_SOURCE = "org.junit.platform.engine.support.descriptor.MethodSource";
+  static final String CLASS_SOURCE = "org.junit.platform.engine.support.descriptor.ClassSource";
   private static final String DESCRIPTION = "org.junit.runner.Description";
-  private static final String TESTNG_RESULT = "org.testng.ITestResult";
-  private static final String TESTNG_METHOD = "org.testng.ITestNGMethod";
+  static final String TESTNG_RESULT = "org.testng.ITestResult";
+  static final String TESTNG_METHOD = "org.testng.ITestNGMethod";
 
   private FrameworkObjects() {}
 
@@ -83,17 +81,17 @@ final class FrameworkObjects {
         .invoke(notifier, reported);
   }
 
-  private static @Nullable Object call(Object receiver, String type, String name)
+  static @Nullable Object call(Object receiver, String type, String name)
       throws ReflectiveOperationException {
     Method method = type(receiver, type).getMethod(name);
     return method.invoke(receiver);
   }
 
-  private static Class<?> type(Object near, String name) throws ClassNotFoundException {
+  static Class<?> type(Object near, String name) throws ClassNotFoundException {
     return Class.forName(name, false, near.getClass().getClassLoader());
   }
 
-  private static @Nullable Object orNull(@Nullable Object optional) {
+  static @Nullable Object orNull(@Nullable Object optional) {
     return optional instanceof Optional<?> value ? value.orElse(null) : null;
   }
 }

@@ -6,16 +6,21 @@ import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.report.session.PrintedRaces;
+import dev.redflag.report.session.TestJvmMark;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.text.Plural;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,26 +34,60 @@ public final class TestFailures {
   private final Map<TestCase, List<Race>> ofRunning = new HashMap<>();
   private volatile boolean enabled;
 
-  /**
-   * Creates an empty collection.
-   *
-   * @param enabled whether tests fail from the start
-   */
-  public TestFailures(boolean enabled) {
-    this.enabled = enabled;
+  private final Options options;
+  private final BiConsumer<Notice.Kind, String> notices;
+  private final PrintedRaces printed;
+  private boolean started;
+  private boolean marked;
+
+  /** Creates an empty collection for a JVM with these options, and a receiver of its notices. */
+  public TestFailures(Options options, BiConsumer<Notice.Kind, String> notices) {
+    this.options = options;
+    this.notices = notices;
+    this.enabled = options.reporting().failTests();
+    this.printed = new PrintedRaces(options.reporting().layout().shared());
   }
 
-  /** Creates an empty collection for a JVM with these options. */
-  public TestFailures(Options options) {
-    this(options.reporting().failTests());
+  TestControls controls() {
+    return new TestControls(options.reporting().disabledTests(), notices);
   }
 
   void enable() {
-    enabled = true;
+    enabled = !options.reporting().spareTests();
   }
 
   synchronized void start(TestCase test) {
     ofRunning.put(test, new ArrayList<>());
+    if (!started) {
+      started = true;
+      markTestJvm();
+    }
+  }
+
+  private void markTestJvm() {
+    try {
+      if (options.launch() != null && TestJvmMark.leave(options.launch())) {
+        marked = true;
+      }
+    } catch (IOException e) {
+      // The launch is over and its directory is gone, so nobody reads this JVM's result.
+    }
+  }
+
+  /**
+   * Makes the run incomplete if a test JVM ends during a test, as it does on a build tool's signal.
+   */
+  public synchronized void noteUnfinishedTest() {
+    ofRunning.keySet().stream()
+        .filter(test -> marked && test.isRunningTest())
+        .findFirst()
+        .ifPresent(
+            test ->
+                notices.accept(
+                    Notice.Kind.INCOMPLETE,
+                    "a test JVM ended while "
+                        + test.name()
+                        + " was running, so the remaining tests were not checked."));
   }
 
   /** Adds a finding that fails the run to each of its tests that is still running. */
@@ -72,16 +111,24 @@ public final class TestFailures {
     }
     List<RaceGroup> groups =
         RaceGroup.of(Findings.merge(races.stream().map(Race::finding).toList()));
-    AssertionError error = new AssertionError((Object) message(groups));
+    AssertionError error =
+        new RaceFailure(
+            message(groups), System.getProperty("sun.java.command", "").contains("surefire"));
     String lead = groups.get(0).lead().id();
     races.stream()
         .filter(race -> race.finding().id().equals(lead))
         .findFirst()
-        .ifPresent(race -> error.setStackTrace(traceOf(race.record(), test)));
+        .ifPresent(
+            race -> {
+              StackTraceElement[] trace = traceOf(race.record(), test);
+              boolean full = error.toString().contains("\n");
+              error.setStackTrace(
+                  Arrays.copyOfRange(trace, full ? 0 : trace.length - 1, trace.length));
+            });
     return error;
   }
 
-  private static String message(List<RaceGroup> groups) {
+  private String message(List<RaceGroup> groups) {
     StringBuilder out = new StringBuilder();
     Finding first = groups.get(0).lead();
     out.append(first.kind().title()).append(" on ");
@@ -90,9 +137,16 @@ public final class TestFailures {
     if (groups.size() > 1) {
       out.append(" and ").append(Plural.of(groups.size() - 1, "more variable"));
     }
-    for (RaceGroup group : groups.subList(0, Math.min(groups.size(), SHOWN))) {
-      out.append('\n').append(FindingText.withoutRules(group));
+    List<RaceGroup> fresh = new ArrayList<>();
+    for (RaceGroup group : groups) {
+      if (fresh.size() < SHOWN && printed.tryClaim(group)) {
+        fresh.add(group);
+      }
     }
+    if (fresh.isEmpty()) {
+      out.append("; an earlier failure shows it in full (finding " + first.shortId() + ")");
+    }
+    fresh.forEach(group -> out.append('\n').append(FindingText.withoutRules(group)));
     return out.toString();
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class TestTracker implements TestListener {
   private record Running(TestCase test, @Nullable Work before) {}
 
-  private interface Step<T> {
+  interface Step<T> {
     @Nullable T run(ThreadState t) throws ReflectiveOperationException;
   }
 
@@ -94,6 +94,11 @@ final class TestTracker implements TestListener {
     }
   }
 
+  @Override
+  public @Nullable AssertionError testNgFinishing() {
+    return onPlatform ? null : unobserved(t -> finish(t, t));
+  }
+
   private boolean start(ThreadState t, Object key, @Nullable String name, boolean container) {
     if (name == null) {
       return false;
@@ -119,7 +124,7 @@ final class TestTracker implements TestListener {
   }
 
   /** Runs a step with the hooks off, so that its locks do not order the program's threads. */
-  private static <T> @Nullable T unobserved(Step<T> step) {
+  static <T> @Nullable T unobserved(Step<T> step) {
     ThreadState t = Threads.current();
     boolean before = t.enterRuntime();
     try {

@@ -166,6 +166,11 @@ public record Finding(
     return suppression != null;
   }
 
+  /** Returns the end of the id, which commands accept for it. Related ids often begin alike. */
+  public String shortId() {
+    return id.substring(Math.max(0, id.length() - 6));
+  }
+
   /** Whether it was known when a baseline was made. */
   public boolean known() {
     return BASELINE.equals(suppression);

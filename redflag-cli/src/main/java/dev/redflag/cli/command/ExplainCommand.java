@@ -39,7 +39,7 @@ final class ExplainCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "ID",
-      description = "A finding's id or a prefix of it, or a pattern such as lost-update.")
+      description = "A finding's id, its start or its end, or a pattern such as lost-update.")
   private String id;
 
   @Parameters(

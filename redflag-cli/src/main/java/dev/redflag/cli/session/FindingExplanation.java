@@ -8,6 +8,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.text.FindingText;
+import dev.redflag.text.FirstNames;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +32,7 @@ public final class FindingExplanation {
     return FindingText.unfolded(f) + "\n" + text(f.raceClass(), f);
   }
 
-  /** Returns the one finding whose id begins so. */
+  /** Returns the one finding whose id begins or ends so. */
   public static Finding find(Run run, String id) throws CommandException {
     List<Finding> found = new ArrayList<>();
     for (Finding f : run.findings()) {
@@ -39,13 +40,19 @@ public final class FindingExplanation {
         found.add(f);
       }
     }
+    if (found.size() != 1 && run.findings().stream().anyMatch(f -> f.id().endsWith(id))) {
+      found = run.findings().stream().filter(f -> f.id().endsWith(id)).toList();
+    }
     if (found.size() != 1) {
       throw new CommandException(
           ExitStatus.WRONG_USE,
           (found.isEmpty() ? "no finding has" : found.size() + " findings have")
               + " an id that begins with '"
               + id
-              + "'; redflag report lists them");
+              + (found.isEmpty()
+                  ? "'; redflag report lists them"
+                  : "'; name one by the end of its id: "
+                      + FirstNames.of(found.stream().map(Finding::shortId).toList())));
     }
     return found.get(0);
   }

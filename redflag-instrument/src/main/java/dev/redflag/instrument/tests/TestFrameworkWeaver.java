@@ -20,13 +20,26 @@ public final class TestFrameworkWeaver {
   private static final String DESCRIPTOR = "Lorg/junit/platform/engine/TestDescriptor;";
   private static final String RESULT = "org/junit/platform/engine/TestExecutionResult";
   private static final String DESCRIPTION = "Lorg/junit/runner/Description;";
+  private static final String HOOK = "java/redflag/TestHook";
+  private static final String NODE = "org/junit/platform/engine/support/hierarchical/Node";
   private static final String OBJECT = "Ljava/lang/Object;";
 
   private TestFrameworkWeaver() {}
 
   /** Returns true if the class with this internal name needs hooks. */
   public static boolean concerns(String className) {
-    return className.equals(PLATFORM) || className.equals(JUNIT4) || className.equals(TESTNG);
+    return switch (className) {
+      case PLATFORM,
+          JUNIT4,
+          TESTNG,
+          "org/junit/platform/engine/support/hierarchical/NodeTestTask",
+          "org/junit/runners/BlockJUnit4ClassRunner",
+          "org/testng/internal/invokers/BaseInvoker",
+          "org/testng/internal/BaseInvoker",
+          "org/testng/internal/Invoker" ->
+          true;
+      default -> false;
+    };
   }
 
   /** Returns the class with its hooks. */
@@ -64,7 +77,50 @@ public final class TestFrameworkWeaver {
           atStart(out, code -> call(code, "junit4Finished", "V", 0, 1));
       case "setCurrentTestResult(Lorg/testng/ITestResult;)V" ->
           atStart(out, code -> call(code, "testNgSwitched", "V", 0));
-      default -> out;
+      case "fireTestFailure(Lorg/junit/runner/notification/Failure;)V" ->
+          atStart(out, code -> call(code, "junit4Failed", "V", 1));
+      case "isIgnored(Lorg/junit/runners/model/FrameworkMethod;)Z" -> withIgnoreHook(out);
+      case "runInvokedMethodListeners(Lorg/testng/internal/invokers/InvokedMethodListenerMethod;Lorg/testng/IInvokedMethod;Lorg/testng/ITestResult;)V" ->
+          atStart(out, code -> call(code, "testNgInvocation", "V", 1, 3));
+      default -> withSkipHook(out);
+    };
+  }
+
+  private static MethodVisitor withIgnoreHook(MethodVisitor out) {
+    return new MethodVisitor(Opcodes.ASM9, out) {
+      @Override
+      public void visitInsn(int opcode) {
+        if (opcode == Opcodes.IRETURN) {
+          out.visitVarInsn(Opcodes.ALOAD, 0);
+          out.visitVarInsn(Opcodes.ALOAD, 1); // ignored, runner, method
+          out.visitMethodInsn(
+              Opcodes.INVOKESTATIC, HOOK, "junit4Ignores", "(Z" + OBJECT + OBJECT + ")Z", false);
+        }
+        super.visitInsn(opcode);
+      }
+    };
+  }
+
+  private static MethodVisitor withSkipHook(MethodVisitor out) {
+    return new MethodVisitor(Opcodes.ASM9, out) {
+      @Override
+      public void visitMethodInsn(
+          int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        boolean asks = owner.equals(NODE) && name.equals("shouldBeSkipped");
+        if (asks) {
+          out.visitInsn(Opcodes.DUP2);
+        }
+        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        if (asks) { // node, context, result
+          out.visitMethodInsn(
+              Opcodes.INVOKESTATIC,
+              HOOK,
+              "platformSkip",
+              "(" + OBJECT.repeat(3) + ")" + OBJECT,
+              false);
+          out.visitTypeInsn(Opcodes.CHECKCAST, NODE + "$SkipResult");
+        }
+      }
     };
   }
 
@@ -83,6 +139,6 @@ public final class TestFrameworkWeaver {
       code.visitVarInsn(Opcodes.ALOAD, local);
     }
     String descriptor = "(" + OBJECT.repeat(locals.length) + ")" + returnType;
-    code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/redflag/TestHook", hook, descriptor, false);
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, hook, descriptor, false);
   }
 }

@@ -76,7 +76,11 @@ final class FindingSection {
   private void body(Finding f, boolean open) throws IOException {
     html.markup("<div class=\"body\">\n");
     List<String> tests = f.context().tests();
-    if (!tests.isEmpty()) {
+    if (tests.size() > 3) {
+      html.markup("<details class=\"tail\"><summary>" + tests.size() + " tests</summary>\n");
+      html.element("p", String.join(", ", tests));
+      html.markup("</details>\n");
+    } else if (!tests.isEmpty()) {
       html.element("p", (tests.size() == 1 ? "Test: " : "Tests: ") + String.join(", ", tests));
     }
     String reason = f.reason() == null ? "" : " (" + f.reason() + ")";

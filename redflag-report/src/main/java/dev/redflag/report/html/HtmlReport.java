@@ -1,11 +1,10 @@
 package dev.redflag.report.html;
 
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.WellFormedWriter;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -81,9 +80,9 @@ public final class HtmlReport {
   private void page(int page, Html html) throws IOException {
     int first = page * A_PAGE;
     List<RaceGroup> here = groups.subList(first, Math.min(shown(), first + A_PAGE));
-    List<Finding> open =
-        groups.stream().map(group -> group.findings().get(0)).filter(f -> !f.suppressed()).toList();
-    html.begin("Redflag: " + ScheduleFindings.count(open));
+    List<RaceGroup> open =
+        groups.stream().filter(group -> !group.findings().get(0).suppressed()).toList();
+    html.begin("Redflag: " + RaceSummary.count(open));
     html.markup("<p>").text(Plural.of(run.open(), "finding") + ", grouped by variable or object. ");
     html.text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
     html.text(", JVM " + run.tool().jdk() + ".").markup("</p>\n");

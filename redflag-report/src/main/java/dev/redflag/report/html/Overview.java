@@ -23,6 +23,9 @@ final class Overview {
   /** Rows of a table that are shown before it folds. */
   private static final int OPEN_ROWS = 8;
 
+  /** A longer table of tests is folded as a whole, so that the races stay on the first screen. */
+  private static final int OPEN_TESTS = 3;
+
   /**
    * One line of a table.
    *
@@ -92,7 +95,11 @@ final class Overview {
     html.markup("</dl>\n<div class=\"tables\">\n");
     for (Map.Entry<String, List<Row>> table : tables.entrySet()) {
       List<Row> all = table.getValue();
-      if (!all.isEmpty()) {
+      if (table.getKey().equals("Test") && all.size() > OPEN_TESTS) {
+        html.markup("<details><summary>" + all.size() + " tests</summary>\n");
+        table(html, table.getKey(), all, link);
+        html.markup("</details>\n");
+      } else if (!all.isEmpty()) {
         html.markup("<div>\n");
         table(html, table.getKey(), all.subList(0, Math.min(all.size(), OPEN_ROWS)), link);
         if (all.size() > OPEN_ROWS) {

@@ -78,7 +78,7 @@ public record RunText(Run run, FailurePolicy policy) {
   public String dependencies() {
     Map<String, List<Finding>> byJar = new TreeMap<>();
     for (Finding f : run.findings()) {
-      if (!f.suppressed() && !policy.shows(f)) {
+      if (!f.suppressed() && !policy.shows(f) && f.context().origin() == Origin.DEPENDENCY) {
         String jar = Objects.requireNonNullElse(f.context().jar(), "a dependency");
         byJar.computeIfAbsent(jar, key -> new ArrayList<>()).add(f);
       }
@@ -118,7 +118,9 @@ public record RunText(Run run, FailurePolicy policy) {
   public String notices() {
     StringBuilder out = new StringBuilder();
     for (Notice notice : run.notices()) {
-      out.append("Redflag: ").append(Printable.of(notice.text())).append('\n');
+      if (notice.kind() != Notice.Kind.SKIPPED_TEST) {
+        out.append("Redflag: ").append(Printable.of(notice.text())).append('\n');
+      }
     }
     return out.toString();
   }
@@ -151,10 +153,13 @@ public record RunText(Run run, FailurePolicy policy) {
   public String summary(String place) {
     long inDependencies = 0;
     long suspected = 0;
+    long inTests = 0;
     for (Finding f : run.findings()) {
       if (!f.suppressed() && !policy.fails(f)) {
         if (f.context().origin() == Origin.DEPENDENCY && !policy.dependencies()) {
           inDependencies++;
+        } else if (!policy.shows(f)) {
+          inTests++;
         } else {
           suspected++;
         }
@@ -164,18 +169,25 @@ public record RunText(Run run, FailurePolicy policy) {
     if (inDependencies > 0) {
       passing.add(inDependencies + " in dependencies");
     }
+    if (inTests > 0) {
+      passing.add(inTests + " in test code");
+    }
     if (suspected > 0) {
       passing.add(suspected + " suspected");
     }
+    long skipped = run.notices().stream().filter(n -> n.kind() == Notice.Kind.SKIPPED_TEST).count();
     FastCoverage fast = run.coverage().fast();
     String verb =
-        inDependencies + suspected == 1 ? " does not fail the run" : " do not fail the run";
+        inDependencies + inTests + suspected == 1
+            ? " does not fail the run"
+            : " do not fail the run";
     return "Redflag: "
         + Plural.of(run.open(), "finding")
         + " ("
         + run.suppressed()
         + " suppressed) in "
         + place
+        + (skipped == 0 ? "" : "; " + Plural.of(skipped, "test") + " skipped")
         + (fast == null ? "" : "; " + fast.phrase())
         + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
   }

@@ -71,7 +71,7 @@ class JsonReportTest {
   @Test
   void leavesNothingBesideTheFile() throws IOException {
     Path file = folder.resolve("run.json");
-    Files.writeString(file, "an older one");
+    Files.writeString(file, "{\"schema\": 1, \"findings\": []}");
     JsonReport.write(Samples.run(), file);
     assertThat(JsonInput.read(file)).isEqualTo(Samples.run());
     try (Stream<Path> files = Files.list(folder)) {

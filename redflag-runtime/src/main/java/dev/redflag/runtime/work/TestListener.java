@@ -26,6 +26,9 @@ public interface TestListener {
   /** TestNG makes an {@code ITestResult} the thread's current one, or clears it. */
   void testNgSwitched(@Nullable Object result);
 
+  /** TestNG has invoked a method. Returns the error that its test must fail with, if any. */
+  @Nullable AssertionError testNgFinishing();
+
   /** From now on, a test that causes a race fails. */
   void failRacingTests();
 }

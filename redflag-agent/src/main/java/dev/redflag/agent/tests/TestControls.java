@@ -1,0 +1,206 @@
+package dev.redflag.agent.tests;
+
+import static dev.redflag.agent.tests.FrameworkObjects.call;
+import static dev.redflag.agent.tests.FrameworkObjects.orNull;
+import static dev.redflag.agent.tests.FrameworkObjects.type;
+import static dev.redflag.agent.tests.TestTracker.unobserved;
+
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.runtime.work.TestControl;
+import dev.redflag.text.Glob;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Skips the tests that are disabled under Redflag, and adds a hint if a test fails by itself. */
+final class TestControls implements TestControl {
+  private static final String ANNOTATION = "dev.redflag.junit.DisabledUnderRedflag";
+  private static final String REASON = "disabled under Redflag";
+  private static final String JUNIT4_FAILURE = "org.junit.runner.notification.Failure";
+  private static final String RESULT = FrameworkObjects.TESTNG_RESULT;
+  private static final int TESTNG_FAILURE = 2;
+
+  private final List<String> patterns;
+  private final BiConsumer<Notice.Kind, String> notices;
+  private final AtomicBoolean hinted = new AtomicBoolean();
+
+  TestControls(List<String> patterns, BiConsumer<Notice.Kind, String> notices) {
+    this.notices = notices;
+    this.patterns = patterns;
+  }
+
+  @Override
+  public Object platformSkip(Object node, Object result) {
+    Object skipped =
+        unobserved(
+            t -> {
+              if (!type(result, FrameworkObjects.DESCRIPTOR).isInstance(node)
+                  || Boolean.TRUE.equals(result.getClass().getMethod("isSkipped").invoke(result))
+                  || !isDisabledNode(node)) {
+                return null;
+              }
+              noteSkippedNodes(node);
+              return result.getClass().getMethod("skip", String.class).invoke(null, REASON);
+            });
+    return skipped == null ? result : skipped;
+  }
+
+  private boolean isDisabledNode(Object node) throws ReflectiveOperationException {
+    Object source = orNull(call(node, FrameworkObjects.DESCRIPTOR, "getSource"));
+    String kind = source == null ? "" : source.getClass().getName();
+    boolean method = kind.equals(FrameworkObjects.METHOD_SOURCE);
+    if (source == null || !(method || kind.equals(FrameworkObjects.CLASS_SOURCE))) {
+      return false;
+    }
+    try {
+      return call(source, kind, "getJavaClass") instanceof Class<?> c
+          && isDisabled(c, method ? (Method) call(source, kind, "getJavaMethod") : null);
+    } catch (NoSuchMethodException | java.lang.reflect.InvocationTargetException e) {
+      // The platform is older than 1.7, or the engine's tests are not Java methods.
+      return matches(String.valueOf(FrameworkObjects.platformName(node)));
+    }
+  }
+
+  private void noteSkippedNodes(Object node) throws ReflectiveOperationException {
+    if (call(node, FrameworkObjects.DESCRIPTOR, "getChildren") instanceof Set<?> children
+        && !children.isEmpty()) {
+      for (Object child : children) {
+        noteSkippedNodes(child);
+      }
+    } else {
+      noteSkipped(FrameworkObjects.platformName(node));
+    }
+  }
+
+  @Override
+  public void platformResult(Object descriptor, Object result) {
+    unobserved(
+        t ->
+            result.getClass().getMethod("getStatus").invoke(result).toString().equals("FAILED")
+                && hint(
+                    FrameworkObjects.platformName(descriptor),
+                    orNull(result.getClass().getMethod("getThrowable").invoke(result))));
+  }
+
+  @Override
+  public boolean junit4Ignores(Object runner, Object method) {
+    return Boolean.TRUE.equals(
+        unobserved(
+            t -> {
+              Object testClass =
+                  Objects.requireNonNull(
+                      call(runner, "org.junit.runners.ParentRunner", "getTestClass"));
+              return trySkip(
+                  call(testClass, "org.junit.runners.model.TestClass", "getJavaClass"),
+                  call(method, "org.junit.runners.model.FrameworkMethod", "getMethod"));
+            }));
+  }
+
+  @Override
+  public void junit4Failed(Object failure) {
+    unobserved(
+        t ->
+            hint(
+                FrameworkObjects.junit4Name(
+                    Objects.requireNonNull(call(failure, JUNIT4_FAILURE, "getDescription"))),
+                call(failure, JUNIT4_FAILURE, "getException")));
+  }
+
+  @Override
+  public @Nullable RuntimeException testNgSkip(Object result) {
+    return unobserved(
+        t -> {
+          Object method = call(result, RESULT, "getMethod");
+          if (method == null
+              || !Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"))) {
+            return null;
+          }
+          Object member =
+              Objects.requireNonNull(
+                  call(method, FrameworkObjects.TESTNG_METHOD, "getConstructorOrMethod"));
+          return trySkip(
+                  call(method, FrameworkObjects.TESTNG_METHOD, "getRealClass"),
+                  member.getClass().getMethod("getMethod").invoke(member))
+              ? (RuntimeException)
+                  type(result, "org.testng.SkipException")
+                      .getConstructor(String.class)
+                      .newInstance(REASON)
+              : null;
+        });
+  }
+
+  @Override
+  public void testNgResult(Object result, @Nullable AssertionError error) {
+    unobserved(
+        t -> {
+          boolean failed = Objects.equals(call(result, RESULT, "getStatus"), TESTNG_FAILURE);
+          Object thrown = call(result, RESULT, "getThrowable");
+          if (error == null) {
+            return failed && hint(FrameworkObjects.testNgName(result), thrown);
+          }
+          Object method = call(result, RESULT, "getMethod");
+          // A failed configuration method would make TestNG skip the tests, and leave them
+          // unchecked.
+          if (method != null
+              && Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"))) {
+            if (failed && thrown instanceof Throwable own) {
+              error.initCause(own);
+            }
+            type(result, RESULT).getMethod("setThrowable", Throwable.class).invoke(result, error);
+            type(result, RESULT).getMethod("setStatus", int.class).invoke(result, TESTNG_FAILURE);
+          }
+          return false;
+        });
+  }
+
+  private boolean trySkip(@Nullable Object testClass, @Nullable Object testMethod) {
+    if (testClass instanceof Class<?> c
+        && testMethod instanceof Method method
+        && isDisabled(c, method)) {
+      noteSkipped(c.getName() + "#" + method.getName());
+      return true;
+    }
+    return false;
+  }
+
+  private boolean isDisabled(Class<?> c, @Nullable Method method) {
+    return isAnnotated(c)
+        || matches(c.getName())
+        || (method != null
+            && (isAnnotated(method) || matches(c.getName() + "#" + method.getName())));
+  }
+
+  private static boolean isAnnotated(AnnotatedElement element) {
+    return Stream.of(element.getAnnotations())
+        .anyMatch(a -> a.annotationType().getName().equals(ANNOTATION));
+  }
+
+  private boolean matches(String name) {
+    return patterns.stream()
+        .anyMatch(pattern -> Glob.matches(pattern, name) || Glob.matches("*." + pattern, name));
+  }
+
+  private void noteSkipped(@Nullable String test) {
+    notices.accept(Notice.Kind.SKIPPED_TEST, test + " is " + REASON + ".");
+  }
+
+  /** Adds the hint for the first test that fails without a finding, and returns true if it did. */
+  private boolean hint(@Nullable String test, @Nullable Object thrown) {
+    if (test == null || thrown instanceof RaceFailure || hinted.getAndSet(true)) {
+      return false;
+    }
+    notices.accept(
+        Notice.Kind.HINT,
+        test
+            + " failed without a finding. The agent slows tests down, which can break a test that depends on timing."
+            + " To compare, run it without the agent (-Dredflag.skip in Maven, -Predflag.skip in Gradle)."
+            + " To skip it under the agent only, use @DisabledUnderRedflag or the option disabledTests.");
+    return true;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.redflag.build;
+
+import dev.redflag.text.Plural;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats tests for a baseline, because a race need not occur in every run. */
+public final class BaselineRuns {
+  private static final int DEFAULT_STABLE_RUNS = 5;
+  private static final int MAX_RUNS_PER_STABLE_RUN = 10;
+
+  private BaselineRuns() {}
+
+  /** Runs the tests once more. Their JVMs add their findings to those of the earlier runs. */
+  @FunctionalInterface
+  public interface Tests {
+    /** Returns false if a test failed. */
+    boolean run(int number);
+  }
+
+  /** Reads the value of {@code stableRuns}, which is null if it is not given. */
+  static int stableRuns(@Nullable String value) throws BuildException {
+    if (value != null && !value.strip().matches("[0-9]{1,4}")) {
+      throw new BuildException(
+          "Redflag: option 'stableRuns' is '" + value + "', but must be a number from 0 to 9999.");
+    }
+    return value == null ? DEFAULT_STABLE_RUNS : Integer.parseInt(value.strip());
+  }
+
+  /** Repeats tests that have run once, until several runs in a row add nothing to the baseline. */
+  public static void repeat(TestRun run, BuildOptions options, Tests tests, Consumer<String> log)
+      throws BuildException {
+    BuildResult first = BuildResult.of(List.of(run), options);
+    int wanted = options.stableRuns();
+    if (first.isEmpty() || wanted == 0) {
+      return;
+    }
+    Set<String> known = new HashSet<>(first.baselineLines());
+    int runs = 1;
+    int stable = 0;
+    while (stable < wanted && runs < wanted * MAX_RUNS_PER_STABLE_RUN) {
+      runs++;
+      boolean passed = tests.run(runs);
+      int before = known.size();
+      known.addAll(BuildResult.of(List.of(run), options).baselineLines());
+      int added = known.size() - before;
+      stable = added == 0 ? stable + 1 : 0;
+      log.accept(
+          "Redflag: baseline run "
+              + runs
+              + " added "
+              + (added == 0
+                  ? "nothing (" + stable + " of " + wanted + " in a row)"
+                  : Plural.of(added, "line"))
+              + (passed ? "." : "; a test failed."));
+    }
+    log.accept(
+        "Redflag: the baseline is "
+            + (stable < wanted ? "still growing" : "stable")
+            + " after "
+            + Plural.of(runs, "run")
+            + ".");
+  }
+}

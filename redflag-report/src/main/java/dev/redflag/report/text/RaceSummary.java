@@ -1,0 +1,74 @@
+package dev.redflag.report.text;
+
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.text.Plural;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The end of a build's log: its races in lines of at most 100 columns. */
+@NullMarked
+public final class RaceSummary {
+  /** Leaves room for the prefix of Maven's log. */
+  private static final int WIDTH = 90;
+
+  private RaceSummary() {}
+
+  /** Returns a count such as "4 races, 24 tests". A race is one variable or shared object. */
+  public static String count(List<RaceGroup> groups) {
+    List<Finding> leads = groups.stream().map(RaceGroup::lead).toList();
+    long tests =
+        groups.stream()
+            .flatMap(g -> g.findings().stream())
+            .flatMap(f -> f.context().tests().stream())
+            .distinct()
+            .count();
+    return ScheduleFindings.count(leads) + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
+  }
+
+  /** Returns the count, and two lines for each race. */
+  public static String of(List<RaceGroup> groups) {
+    StringBuilder out =
+        new StringBuilder(groups.isEmpty() ? "" : "Redflag found " + count(groups) + ":\n");
+    int number = 0;
+    for (RaceGroup group : groups) {
+      Finding lead = group.lead();
+      List<String> tests = lead.context().tests();
+      String name = Printable.of(RaceGroup.subject(lead));
+      int room = WIDTH - 8;
+      out.append("  ").append(++number).append(". ");
+      out.append(name.length() <= room ? name : "..." + name.substring(name.length() - room + 3))
+          .append('\n');
+      String where =
+          tests.size() == 1
+              ? tests.get(0).replaceFirst("^[^#]*\\.", "")
+              : Plural.of(tests.size(), "test");
+      out.append(
+          wrap(
+              "     "
+                  + lead.raceClass().key()
+                  + (lead.context().inTestCode() ? " in test code" : "")
+                  + ", finding "
+                  + lead.shortId()
+                  + (tests.isEmpty() ? "" : ", " + Printable.of(where))));
+    }
+    return out.toString();
+  }
+
+  /** Breaks long lines at spaces. A word that is longer than a line stays whole. */
+  public static String wrap(String text) {
+    StringBuilder out = new StringBuilder();
+    for (String line : text.lines().toList()) {
+      String rest = line;
+      while (rest.length() > WIDTH && rest.lastIndexOf(' ', WIDTH) > 8) {
+        int space = rest.lastIndexOf(' ', WIDTH);
+        out.append(rest, 0, space).append('\n');
+        rest = "    " + rest.substring(space);
+      }
+      out.append(rest).append('\n');
+    }
+    return out.toString();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.redflag.runtime.work;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which tests are skipped, and sees their results. The arguments are framework objects. */
+@NullMarked
+public interface TestControl {
+  /** Returns the {@code SkipResult} of a node of the JUnit Platform, given the engine's own. */
+  Object platformSkip(Object node, Object result);
+
+  /** The JUnit Platform reports a result that no finding has changed. */
+  void platformResult(Object descriptor, Object result);
+
+  /** Returns true if a JUnit 4 runner must ignore a {@code FrameworkMethod}. */
+  boolean junit4Ignores(Object runner, Object method);
+
+  /** JUnit 4 reports a {@code Failure}. */
+  void junit4Failed(Object failure);
+
+  /** TestNG is about to invoke a method. Returns the exception that skips it, or null. */
+  @Nullable RuntimeException testNgSkip(Object result);
+
+  /** TestNG has invoked a method. The error, if there is one, must become its result. */
+  void testNgResult(Object result, @Nullable AssertionError error);
+}
