@@ -162,7 +162,8 @@ public final class History {
 
   /** Remembers an access. Called by the owner only. */
   public void add(long epoch, int site, CallChain chain, String[] locks) {
-    Entry entry = new Entry(Epoch.at(epoch, site), chain, locks, work);
+    Entry entry =
+        new Entry(Epoch.at(epoch, site), chain, locks, work == null ? null : work.atAccess());
     Remembered.ACCESSES.add(entry);
     Entry[] old = entries;
     Entry[] ring = old == null ? new Entry[Math.min(4, CAPACITY)] : old;

@@ -14,6 +14,10 @@ public final class TestCase {
   private final long start;
 
   private volatile boolean running = true;
+  private final long startNanos = System.nanoTime();
+
+  /** Written before {@link #running} becomes false. */
+  private long endNanos;
 
   /** Updated by several threads without a lock: a lost update records one more stack trace. */
   private int submissions;
@@ -41,7 +45,15 @@ public final class TestCase {
 
   /** Records that the test has finished. */
   public void finish() {
+    endNanos = System.nanoTime();
     running = false;
+  }
+
+  /**
+   * Returns true if this is a test, not a container, and it finished before another one started.
+   */
+  public boolean endedBefore(TestCase other) {
+    return !container && !running && other.startNanos - endNanos >= 0;
   }
 
   /** Counts a task submission, and returns true if its stack trace should be recorded. */

@@ -16,7 +16,9 @@ public final class Work {
      * The test started the thread. This is weak evidence: a shared pool's threads are started by
      * whichever test needs them first.
      */
-    THREAD_START
+    THREAD_START,
+    /** The test started the thread, and was still running when the thread made an access. */
+    THREAD_OF_RUNNING_TEST
   }
 
   private final TestCase test;
@@ -27,6 +29,13 @@ public final class Work {
     this.test = test;
     this.source = source;
     this.submission = submission;
+  }
+
+  /** Returns the work to remember with an access that the thread makes now. */
+  public Work atAccess() {
+    return source == Source.THREAD_START && test.isRunningTest()
+        ? new Work(test, Source.THREAD_OF_RUNNING_TEST, null)
+        : this;
   }
 
   /** Returns the test. */
@@ -41,7 +50,7 @@ public final class Work {
 
   /** Returns true if the thread runs the test itself, or one of its tasks. */
   public boolean isCertain() {
-    return source != Source.THREAD_START;
+    return source == Source.TEST || source == Source.TASK;
   }
 
   /** Returns the stack trace of the task's submission, or null if it was not recorded. */

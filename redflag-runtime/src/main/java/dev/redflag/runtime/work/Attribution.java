@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tests that caused a race.
  *
- * <p>A test is named if one of the two threads ran it or one of its tasks. If that names no running
- * test, weaker evidence is used, in this order: a running test started the thread; the thread has
- * synchronized with exactly one running test, as a worker of a pool does whose queue is not
- * modelled; a finished test started the thread and left it running.
+ * <p>If a thread that a finished test left behind races with a later test, only the finished test
+ * is named. Otherwise, a test is named if one of the two threads ran it or one of its tasks. If
+ * that names no running test, weaker evidence is used, in this order: a running test started the
+ * thread; the thread has synchronized with exactly one running test, as a worker of a pool does
+ * whose queue is not modelled; a finished test started the thread and left it running.
  *
  * @param current what the thread of the current access worked for
  * @param earlier what the thread of the earlier access worked for, if that is still known
@@ -33,6 +34,12 @@ public record Attribution(@Nullable Work current, @Nullable Work earlier, List<T
       return NONE;
     }
     Work current = t.history.work;
+    TestCase outlived = outlivedTest(t, current, earlier);
+    if (outlived != null) {
+      List<TestCase> only = new ArrayList<>(1);
+      only.add(outlived);
+      return new Attribution(current, earlier, only);
+    }
     Work[] both = {current, earlier};
     List<TestCase> tests = new ArrayList<>(2);
     for (Work work : both) {
@@ -56,6 +63,26 @@ public record Attribution(@Nullable Work current, @Nullable Work earlier, List<T
       }
     }
     return new Attribution(current, earlier, tests);
+  }
+
+  /**
+   * Returns the finished test whose own thread made one of the accesses, or null. That thread must
+   * not have worked for the other access's test, as a thread of a shared pool does.
+   */
+  private static @Nullable TestCase outlivedTest(
+      ThreadState t, @Nullable Work current, @Nullable Work earlier) {
+    if (current == null || earlier == null) {
+      return null;
+    }
+    if (earlier.source() == Work.Source.THREAD_OF_RUNNING_TEST
+        && earlier.test().endedBefore(current.test())) {
+      return earlier.test();
+    }
+    boolean leftBehind =
+        current.source() == Work.Source.THREAD_START
+            && current.test().endedBefore(earlier.test())
+            && !t.knows(earlier.test().start());
+    return leftBehind ? current.test() : null;
   }
 
   /** Returns the test that a thread most likely works for, judged by that thread alone. */
