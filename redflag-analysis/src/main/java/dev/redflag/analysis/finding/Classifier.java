@@ -443,7 +443,22 @@ final class Classifier {
                 : "the write publishes a mutable object");
   }
 
+  /**
+   * Returns true if the write was seen to store the value that was there. A later read proves
+   * nothing, because it finds the written value in any case.
+   */
+  private boolean storesUnchangedValue() {
+    String value = write.value();
+    boolean readBefore = current.write() && !earlier.write() && !record.caught();
+    return value != null
+        && (value.equals(write.replaced()) || (readBefore && value.equals(earlier.value())));
+  }
+
   private Classification torn() {
+    if ((type.equals("J") || type.equals("D")) && storesUnchangedValue()) {
+      return new Classification(
+          RaceClass.SAME_VALUE_WRITE, write.value() + " is stored over " + write.value());
+    }
     return type.equals("J") || type.equals("D")
         ? new Classification(
             RaceClass.TORN_VALUE, "the field is a " + (type.equals("J") ? "long" : "double"))

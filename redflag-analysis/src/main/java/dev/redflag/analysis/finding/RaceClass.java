@@ -42,7 +42,7 @@ public enum RaceClass {
   /** Two threads write the same constant. */
   SAME_VALUE_WRITE(
       "same-value-write",
-      "both threads write the same value, which does not make the race harmless",
+      "a write stores the same value again, which does not make the race harmless",
       "make the field volatile, or guard it and the data that depends on it with one lock",
       false),
   /** A long or double that may be seen half written. */

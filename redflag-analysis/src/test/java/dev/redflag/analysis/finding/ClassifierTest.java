@@ -53,6 +53,38 @@ class ClassifierTest {
         .raceClass();
   }
 
+  private static AccessRecord withValue(boolean write, String value) {
+    AccessRecord a = access(write, write ? "set" : "get", "J", 0);
+    return new AccessRecord(
+        write,
+        a.site(),
+        a.thread(),
+        a.threadCreation(),
+        a.stack(),
+        true,
+        a.locks(),
+        null,
+        null,
+        value,
+        null);
+  }
+
+  private static RaceClass classOfValues(AccessRecord current, AccessRecord earlier) {
+    return Findings.of(
+            new RaceRecord("fasttrack", LocationKind.FIELD, "a.B.c", -1, true, current, earlier), 1)
+        .raceClass();
+  }
+
+  @Test
+  void aStoreOfTheValueThatWasReadBeforeIsNotTorn() {
+    assertThat(classOfValues(withValue(true, "180"), withValue(false, "180")))
+        .isEqualTo(RaceClass.SAME_VALUE_WRITE);
+    assertThat(classOfValues(withValue(true, "200"), withValue(false, "180")))
+        .isEqualTo(RaceClass.TORN_VALUE);
+    assertThat(classOfValues(withValue(false, "180"), withValue(true, "180")))
+        .isEqualTo(RaceClass.TORN_VALUE);
+  }
+
   @Test
   void withoutFactsTheGeneralClassesRemain() {
     assertThat(classOf(access(true, "run", "Z", 0), access(false, "stop", "Z", 0)))
