@@ -19,6 +19,9 @@ public final class Command {
    * @param flag the flag that loads the agent
    */
   static ProcessBuilder withAgent(List<String> words, String flag) {
+    for (String warning : ClassArchiveFlags.warnings(words, System.getenv())) {
+      System.err.println("Redflag: " + warning);
+    }
     if (JavaCommand.isJava(words.get(0))) {
       List<String> changed = new ArrayList<>(words);
       changed.add(1, flag);

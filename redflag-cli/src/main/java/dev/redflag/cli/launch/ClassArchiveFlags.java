@@ -1,0 +1,64 @@
+package dev.redflag.cli.launch;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the JVM flags that write or require a class archive. With an agent, they stop the JVM
+ * before the agent can say anything, and the JVM's own message does not name them.
+ */
+@NullMarked
+final class ClassArchiveFlags {
+  private static final Pattern FLAG =
+      Pattern.compile(
+          "-XX:(AOTMode=on|ArchiveClassesAtExit|\\+AutoCreateSharedArchive"
+              + "|\\+RecordDynamicDumpInfo)\\b");
+
+  private static final List<String> VARIABLES =
+      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JAVA_OPTS");
+
+  private ClassArchiveFlags() {}
+
+  /** Returns a warning for each such flag in a command, its argument files or its environment. */
+  static List<String> warnings(List<String> command, Map<String, String> environment) {
+    List<String> texts = new ArrayList<>();
+    for (String word : command) {
+      texts.add(word.startsWith("@") ? contentOf(word.substring(1)) : word);
+    }
+    for (String variable : VARIABLES) {
+      texts.add(environment.getOrDefault(variable, ""));
+    }
+    String all = String.join(" ", texts);
+    if (all.contains("-XX:+AllowArchivingWithJavaAgent")) {
+      return List.of();
+    }
+    Set<String> warnings = new TreeSet<>();
+    for (Matcher flag = FLAG.matcher(all); flag.find(); ) {
+      warnings.add(
+          "the JVM cannot start with both an agent and "
+              + flag.group()
+              + ". Remove that flag when you run Redflag; it only shortens the start-up.");
+    }
+    return List.copyOf(warnings);
+  }
+
+  private static String contentOf(String file) {
+    try {
+      Path path = Path.of(file);
+      return Files.isRegularFile(path) ? Files.readString(path, StandardCharsets.ISO_8859_1) : "";
+    } catch (IOException | InvalidPathException e) {
+      return ""; // The command reports a file that it needs and cannot read.
+    }
+  }
+}
