@@ -343,6 +343,12 @@
       </properties>
     </profile>
     <profile>
+      <id>jcstress</id>
+      <modules>
+        <module>redflag-stress</module>
+      </modules>
+    </profile>
+    <profile>
       <id>full</id>
       <properties>
         <jdk.scope>all</jdk.scope>

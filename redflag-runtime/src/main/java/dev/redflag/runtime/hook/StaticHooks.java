@@ -35,8 +35,8 @@ public final class StaticHooks {
     }
     TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
     if (statics != null) {
-      int field = Slot.ordinal(SiteBindings.slot(site));
-      if (FAST_PATH.isRedundantRead(Threads.current(), statics, field)) {
+      long slot = SiteBindings.slot(site); // The binding thread stores it after the shadow.
+      if (slot > 0 && FAST_PATH.isRedundantRead(Threads.current(), statics, Slot.ordinal(slot))) {
         return;
       }
     }
@@ -56,8 +56,8 @@ public final class StaticHooks {
     }
     TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
     if (statics != null) {
-      int field = Slot.ordinal(SiteBindings.slot(site));
-      if (FAST_PATH.isRedundantWrite(Threads.current(), statics, field)) {
+      long slot = SiteBindings.slot(site); // The binding thread stores it after the shadow.
+      if (slot > 0 && FAST_PATH.isRedundantWrite(Threads.current(), statics, Slot.ordinal(slot))) {
         return;
       }
     }

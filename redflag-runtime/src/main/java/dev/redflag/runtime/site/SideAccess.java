@@ -14,9 +14,7 @@ public final class SideAccess {
   /** The read sets of an object's fields, or null where it has none. */
   public static ReadSets find(Object side, int site) {
     long offset = offset(side, site);
-    return offset <= 0 // a site that another thread binds just now
-        ? null
-        : (ReadSets) Memory.U.getReferenceAcquire(owner(side), offset);
+    return offset <= 0 ? null : (ReadSets) Memory.U.getReferenceAcquire(owner(side), offset);
   }
 
   /** The read sets of an object's fields, made now where it has none. */

@@ -80,9 +80,20 @@ public final class SiteBindings {
     return BINDINGS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
   }
 
-  /** Returns the offset at which the objects that a bound site accesses keep their read sets. */
+  /**
+   * Returns the offset at which the objects that a bound site accesses keep their read sets.
+   *
+   * <p>The caller has seen the site's slot, but with a plain load. A processor with weak memory
+   * ordering, or the JIT compiler, may load the offset before that, while it is still 0.
+   */
   @ForceInline
   public static long sideOffset(int site) {
+    long offset = SIDES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
+    return offset != 0 ? offset : publishedSideOffset(site);
+  }
+
+  @DontInline
+  private static synchronized long publishedSideOffset(int site) {
     return SIDES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
   }
 
