@@ -430,6 +430,55 @@
                   <version>2.1.8</version>
                   <outputDirectory>${libraries}/hdr-histogram/silent</outputDirectory>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.agrona</groupId>
+                  <artifactId>agrona</artifactId>
+                  <version>1.23.1</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-common</artifactId>
+                  <version>4.1.118.Final</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-buffer</artifactId>
+                  <version>4.1.118.Final</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-resolver</artifactId>
+                  <version>4.1.118.Final</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport</artifactId>
+                  <version>4.1.118.Final</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-classes-epoll</artifactId>
+                  <version>4.1.118.Final</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-native-unix-common</artifactId>
+                  <version>4.1.118.Final</version>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-native-epoll</artifactId>
+                  <version>4.1.118.Final</version>
+                  <classifier>linux-x86_64</classifier>
+                  <outputDirectory>${libraries}/scenarios</outputDirectory>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>

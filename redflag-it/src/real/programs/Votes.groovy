@@ -21,7 +21,7 @@ class Votes {
     }
     def seen = pool.invokeAll(ballots).collect { it.get() }.countBy { it }
     pool.shutdown()
-    println votes.byParty.collectEntries { party, voters -> [party, voters.sort().sum()] }
+    println votes.byParty.collectEntries { party, voters -> [party, voters.sort().sum()] }.sort()
     println seen.sort()
   }
 }

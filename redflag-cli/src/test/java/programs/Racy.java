@@ -16,7 +16,9 @@ public class Racy {
     one.join();
     two.join();
     System.out.println("ran" + System.getProperty("kept", ""));
-    if (args.length > 1) {
+    if (args.length > 1 && args[1].equals("kill")) {
+      Killed.now();
+    } else if (args.length > 1) {
       Runtime.getRuntime().halt(Integer.parseInt(args[0]));
     }
     System.exit(args.length == 0 ? 0 : Integer.parseInt(args[0]));

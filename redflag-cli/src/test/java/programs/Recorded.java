@@ -24,7 +24,7 @@ public class Recorded {
     one.join();
     System.out.println(recorded.shared);
     if (args.length > 0) {
-      Runtime.getRuntime().halt(0);
+      Killed.now();
     }
   }
 }

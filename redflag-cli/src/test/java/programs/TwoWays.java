@@ -14,7 +14,7 @@ public final class TwoWays {
     thread.join();
     System.out.println(arguments[0]);
     if (arguments.length > 1) {
-      Runtime.getRuntime().halt(3);
+      Killed.now();
     }
   }
 

@@ -1446,6 +1446,18 @@ public final class Hook {
     UnmodelledHooks.record(channel, acquiringCall);
   }
 
+  /** Before and after a call that may be of a native I/O method of a library. */
+  @Hidden
+  public static void nativeIo(String method, int role) {
+    UnmodelledHooks.recordNativeIo(method, role);
+  }
+
+  /** In the JDK, before it accesses the memory of a segment. */
+  @Hidden
+  public static void segmentResolved(Object session, Object base, long offset, int width) {
+    HandleHooks.segmentResolved(session, base, offset, width);
+  }
+
   /** Before code of the JDK waits on a monitor, or any code parks or unparks a thread. */
   @Hidden
   public static void jdkWaits() {

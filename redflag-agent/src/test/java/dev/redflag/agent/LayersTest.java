@@ -90,6 +90,8 @@ class LayersTest {
           .should()
           .haveSimpleName("Hook")
           .orShould()
+          .haveSimpleName("JvmHook")
+          .orShould()
           .haveSimpleName("SiteHook")
           .orShould()
           .haveSimpleName("EscapeHook")

@@ -35,7 +35,7 @@ class RuleVersionsTest {
             continue;
           }
           for (RuleTargets.Missing missing : RuleTargets.missing(rows, classFile(image, name))) {
-            if (versions.requires(missing.target(), jdk.feature())) {
+            if (versions.requires(missing.target(), jdk.feature(), System.getProperty("os.name"))) {
               lacking.add("JDK " + jdk.feature() + " lacks " + missing.target());
             }
           }
@@ -61,8 +61,20 @@ class RuleVersionsTest {
   @Test
   void aRuleForSomeVersionsIsRequiredOfThoseOnly() {
     RuleVersions versions = RuleVersions.builtIn();
-    assertThat(versions.requires("java.lang.VirtualThread", 17)).isFalse();
-    assertThat(versions.requires("java.lang.VirtualThread", 26)).isTrue();
-    assertThat(versions.requires("java.lang.Thread", 17)).isTrue();
+    assertThat(versions.requires("java.lang.VirtualThread", 17, "Linux")).isFalse();
+    assertThat(versions.requires("java.lang.VirtualThread", 26, "Linux")).isTrue();
+    assertThat(versions.requires("java.lang.Thread", 17, "Linux")).isTrue();
+  }
+
+  @Test
+  void aRuleForOnePlatformIsRequiredOfThatOnly() {
+    RuleVersions versions = RuleVersions.builtIn();
+    String unix = "sun.nio.ch.UnixAsynchronousSocketChannelImpl";
+    String windows = "sun.nio.ch.WindowsAsynchronousSocketChannelImpl";
+    assertThat(versions.requires(unix, 17, "Linux")).isTrue();
+    assertThat(versions.requires(unix, 17, "Mac OS X")).isTrue();
+    assertThat(versions.requires(unix, 17, "Windows 11")).isFalse();
+    assertThat(versions.requires(windows, 17, "Windows 11")).isTrue();
+    assertThat(versions.requires(windows, 17, "Mac OS X")).isFalse();
   }
 }

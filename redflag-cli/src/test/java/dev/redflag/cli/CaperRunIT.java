@@ -107,10 +107,10 @@ class CaperRunIT {
   }
 
   @Test
-  void aRunThatIsHaltedKeepsWhatItSaw() throws Exception {
+  void aRunThatIsKilledKeepsWhatItSaw() throws Exception {
     Path file = folder.resolve("two.pairs");
     redflag("pairs", "-cp", PROGRAMS, "-o", file, "programs.TwoWays");
-    assertThat(caper(file, "one", "halt").status()).isEqualTo(3);
+    assertThat(caper(file, "one", "kill").status()).isEqualTo(137);
     assertThat(folder.resolve("two.pairs.seen")).doesNotExist();
     assertThat(caper(file, "other").stderr())
         .startsWith(

@@ -114,9 +114,9 @@ class RecordIT {
   }
 
   @Test
-  void ofAHaltedJvmThePrefixIsThere() throws IOException {
+  void ofAKilledJvmThePrefixIsThere() throws IOException {
     Path trace = folder.resolve("%p.trace");
-    agent(trace, "programs.Recorded", "halt");
+    agent(trace, "programs.Recorded", "kill");
     Path file;
     try (Stream<Path> files = Files.list(folder)) {
       file = files.findFirst().orElseThrow();

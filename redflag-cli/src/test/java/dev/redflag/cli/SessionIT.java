@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Session files as a user has them: of the plain agent, of a JVM that is halted, of several. */
+/** Session files as a user has them: of the plain agent, of a JVM that is killed, of several. */
 @ParameterizedClass
 @MethodSource("jdks")
 class SessionIT {
@@ -67,8 +67,8 @@ class SessionIT {
   }
 
   @Test
-  void ofAHaltedJvmEachFindingIsThere() throws IOException {
-    assertThat(agent("7", "halt").status()).isEqualTo(7);
+  void ofAKilledJvmEachFindingIsThere() throws IOException {
+    assertThat(agent("7", "kill").status()).isEqualTo(137);
     Outcome report = redflag("report", "--exit-code", "66", only().toString());
     assertThat(report.status()).as(report.stderr()).isEqualTo(66);
     assertThat(report.stdout()).contains("Variable: programs.Racy.shared (static field)");

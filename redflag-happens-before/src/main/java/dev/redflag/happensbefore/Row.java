@@ -43,4 +43,9 @@ public record Row(
   public String place() {
     return file + ":" + line;
   }
+
+  /** Returns this row for another class. */
+  public Row forClass(String other) {
+    return new Row(file, line, number, other, methods, point, actions, text);
+  }
 }

@@ -74,6 +74,11 @@ public final class RuleSet {
     return new RuleSet().add(API_FILE, resource("/dev/redflag/rules/" + API_FILE));
   }
 
+  /** Returns the built-in rules for third-party libraries. */
+  public static RuleSet ofLibraries() {
+    return new RuleSet().add("libraries.rules", resource("/dev/redflag/rules/libraries.rules"));
+  }
+
   /** No rules. */
   public static RuleSet empty() {
     return new RuleSet();

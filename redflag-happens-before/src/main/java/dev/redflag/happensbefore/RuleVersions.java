@@ -29,11 +29,18 @@ public final class RuleVersions {
     return ranges.keySet();
   }
 
-  /** Returns true if a JDK of this feature version must have the class, method or point. */
-  public boolean requires(String target, int feature) {
+  /**
+   * Returns true if a JDK must have the class, method or point.
+   *
+   * @param os the name of its operating system, as in the property {@code os.name}
+   */
+  public boolean requires(String target, int feature, String os) {
     String range = ranges.get(target);
     if (range == null) {
       return true;
+    }
+    if (range.equals("windows") || range.equals("unix")) {
+      return range.equals("windows") == os.startsWith("Windows");
     }
     int dash = range.indexOf('-');
     if (dash < 0) {

@@ -145,6 +145,12 @@ public enum Verb {
   MAY_RELEASE(1),
   /** May acquire on an object at the end: races across this edge are suspected, not proved. */
   MAY_ACQUIRE(1),
+  /** Calls a mock (first) of a class (second). Concurrent calls do not race. */
+  CALL_MOCK(2),
+  /** Stubs the next call of a mock, which races with calls by other threads. */
+  STUB_NEXT_CALL(1),
+  /** Stubs the thread's last call of a mock, which races with calls by other threads. */
+  STUB_LAST_CALL(1),
   /** Mutes the rules of the methods called inside. */
   MUTE(0),
   /** The class's own monitors order, as its documentation says. */

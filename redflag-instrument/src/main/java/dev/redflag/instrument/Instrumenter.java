@@ -11,6 +11,7 @@ import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Optimization;
+import dev.redflag.instrument.config.PlainAtomicPackages;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.link.RelocatableClass;
@@ -58,6 +59,8 @@ public final class Instrumenter {
   /** Null if classes are not cached. */
   private final ClassCache cache;
 
+  private final PlainAtomicPackages plainAtomics;
+
   /** An instrumenter that knows nothing of JDK methods, and leaves out nothing. */
   public Instrumenter(Scope scope, ShadowLayout layout, Coverage coverage) {
     this(scope, layout, coverage, CallTables.NONE, Pruning.OFF);
@@ -65,7 +68,17 @@ public final class Instrumenter {
 
   public Instrumenter(
       Scope scope, ShadowLayout layout, Coverage coverage, CallTables tables, Pruning pruning) {
-    this(scope, layout, coverage, tables, pruning, new AnnotatedCode(List.of()), null, false, null);
+    this(
+        scope,
+        layout,
+        coverage,
+        tables,
+        pruning,
+        new AnnotatedCode(List.of()),
+        null,
+        false,
+        null,
+        new PlainAtomicPackages());
   }
 
   private Instrumenter(
@@ -77,7 +90,9 @@ public final class Instrumenter {
       AnnotatedCode annotated,
       Selection selection,
       boolean fast,
-      ClassCache cache) {
+      ClassCache cache,
+      PlainAtomicPackages plainAtomics) {
+    this.plainAtomics = plainAtomics;
     this.scope = scope;
     this.layout = layout;
     this.coverage = coverage;
@@ -92,7 +107,16 @@ public final class Instrumenter {
   /** This instrumenter, which also notes the annotations of the classes that it weaves. */
   public Instrumenter noting(AnnotatedCode annotations) {
     return new Instrumenter(
-        scope, layout, coverage, tables, pruning, annotations, selection, fast, cache);
+        scope,
+        layout,
+        coverage,
+        tables,
+        pruning,
+        annotations,
+        selection,
+        fast,
+        cache,
+        plainAtomics);
   }
 
   /**
@@ -101,25 +125,61 @@ public final class Instrumenter {
    */
   public Instrumenter selecting(Selection accesses) {
     return new Instrumenter(
-        scope, layout, coverage, tables, Pruning.OFF, annotated, accesses, fast, cache);
+        scope,
+        layout,
+        coverage,
+        tables,
+        Pruning.OFF,
+        annotated,
+        accesses,
+        fast,
+        cache,
+        plainAtomics);
   }
 
   /** Returns an instrumenter that takes classes from a cache, and stores them there. */
   public Instrumenter caching(ClassCache classes) {
     return new Instrumenter(
-        scope, layout, coverage, tables, pruning, annotated, selection, fast, classes);
+        scope,
+        layout,
+        coverage,
+        tables,
+        pruning,
+        annotated,
+        selection,
+        fast,
+        classes,
+        plainAtomics);
   }
 
   /** Returns an instrumenter for fast mode. */
   public Instrumenter forFastMode() {
     return new Instrumenter(
-        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, true, cache);
+        scope,
+        layout,
+        coverage,
+        tables,
+        Pruning.OFF,
+        annotated,
+        selection,
+        true,
+        cache,
+        plainAtomics);
   }
 
   /** An instrumenter that leaves out nothing; for classes whose own methods order threads. */
   public Instrumenter withoutPruning() {
     return new Instrumenter(
-        scope, layout, coverage, tables, Pruning.OFF, annotated, selection, fast, cache);
+        scope,
+        layout,
+        coverage,
+        tables,
+        Pruning.OFF,
+        annotated,
+        selection,
+        fast,
+        cache,
+        plainAtomics);
   }
 
   /**
@@ -182,6 +242,7 @@ public final class Instrumenter {
             verdict == Scope.Verdict.WHOLE && selection == null,
             loggingScope(hiddenUses),
             place(className, calls));
+    plan.checkAtomicCalls(plainAtomics.contains(host.getClassLoader(), className));
     try {
       return link(weave(bytes, plan, false, hiddenUses), record);
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
@@ -228,10 +289,15 @@ public final class Instrumenter {
     boolean checks = selected == null ? checked : !selected.isEmpty();
     ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks);
     boolean members = redefined == null ? addMembers : hasMembers(redefined, record);
+    if (checks) {
+      plainAtomics.examine(loader, shape.className(), bytes);
+    }
+    boolean atomics = checks && plainAtomics.contains(loader, shape.className());
     ClassCache.Lookup lookup = null;
     if (cache != null && selected == null) {
       ClassContext context = new ClassContext(shape, loader, record);
-      String key = cache.key(context.internalName(), bytes, settings(context, checks, members));
+      String key =
+          cache.key(context.internalName(), bytes, settings(context, checks, members, atomics));
       lookup = cache.find(key, context, tables.arrays());
       if (lookup.woven() != null) {
         return link(lookup.woven(), record);
@@ -240,6 +306,7 @@ public final class Instrumenter {
     List<Integer> hiddenUses = new ArrayList<>();
     ClassPlan plan =
         new ClassPlan(reader, shape, loader, record, checks, loggingScope(hiddenUses), pruning);
+    plan.checkAtomicCalls(atomics);
     WovenClass woven =
         weave(bytes, selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
     if (lookup != null) {
@@ -317,9 +384,9 @@ public final class Instrumenter {
   }
 
   /** Returns what, besides the options, decides how a class is instrumented. */
-  private String settings(ClassContext context, boolean checks, boolean members) {
+  private String settings(ClassContext context, boolean checks, boolean members, boolean atomics) {
     StringBuilder text = new StringBuilder();
-    text.append(checks ? 'c' : '-').append(members ? 'm' : '-');
+    text.append(checks ? 'c' : '-').append(members ? 'm' : '-').append(atomics ? 'a' : '-');
     text.append(context.isLoadedByJdk() ? 'j' : '-').append(fast ? 'f' : '-');
     for (Optimization optimization : Optimization.values()) {
       text.append(pruning.has(optimization) ? 'o' : '-');

@@ -86,7 +86,7 @@ final class Sampler {
   static Sampler install(Instrumentation instrumentation) {
     ModuleAccess.open(instrumentation);
     Sampler made = new Sampler(instrumentation);
-    JvmEnd.register(new Guarded(made::end));
+    JvmEnd.register(new Guarded(made::end), () -> {});
     return made;
   }
 

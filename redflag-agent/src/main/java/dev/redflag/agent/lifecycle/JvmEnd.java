@@ -2,6 +2,7 @@ package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.text.Plural;
+import java.redflag.JvmHook;
 import java.util.ArrayList;
 import java.util.List;
 import jdk.internal.access.SharedSecrets;
@@ -60,9 +61,21 @@ public final class JvmEnd {
     }
   }
 
-  /** Registers the work. Where the JVM has no such sequence, it runs as a shutdown hook. */
-  public static void register(Runnable report) {
+  /**
+   * Registers the work. If the JVM has no such sequence, it runs as a shutdown hook. It also runs
+   * before {@link Runtime#halt}, which skips the sequence.
+   *
+   * @param onAbort runs first if the JVM halts with a status other than 0
+   */
+  public static void register(Runnable report, Runnable onAbort) {
     Runnable work = new Guarded(() -> runBounded(report));
+    JvmHook.beforeHalt(
+        status -> {
+          if (status != 0) {
+            new Guarded(onAbort).run();
+          }
+          work.run();
+        });
     for (int slot = LAST_SLOT; slot >= FIRST_SLOT; slot--) {
       try {
         SharedSecrets.getJavaLangAccess().registerShutdownHook(slot, false, work);

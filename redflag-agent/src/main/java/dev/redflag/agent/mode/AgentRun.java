@@ -15,6 +15,7 @@ import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.SessionJournal;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.transform.JvmHooks;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.SuppressionException;
@@ -89,14 +90,17 @@ public final class AgentRun {
       if (options.mbean()) {
         registerMBean(report);
       }
+      JvmHooks hooks = JvmHooks.register(instrumentation);
       Runnable finish = mode.starter().start(context);
+      hooks.ensureApplied();
       JvmEnd.register(
           new Guarded(
               () -> {
                 finish.run();
                 context.tests().noteUnfinishedTest();
                 report.run();
-              }));
+              }),
+          report::markAborted);
     } catch (OptionException | RuntimeException | Error e) {
       if (session != null) {
         // The launcher already counts this JVM as checked, so it must not pass.

@@ -24,7 +24,7 @@ import java.nio.file.Path;
 /**
  * The report of this JVM: the summary line, the JSON file, the counters. Made once, at the JVM's
  * end or where the first finding ends it; the session's file is also written as findings come,
- * since a JVM that is halted makes no report.
+ * since a JVM that is killed makes no report.
  */
 public final class EndReport implements Runnable {
   /** Findings after which the session's file is written at the end only. */
@@ -82,6 +82,13 @@ public final class EndReport implements Runnable {
     int written = options.reporting().policy().fails(latest) ? eagerFailures++ : eagerWrites++;
     if (session != null && !made && (written < EAGER || Evidence.of(latest).occurred())) {
       writeSession(run(false));
+    }
+  }
+
+  /** Records that the JVM is being halted with an error status, as after a timeout. */
+  public void markAborted() {
+    if (session != null) {
+      session.markAborted();
     }
   }
 

@@ -75,15 +75,18 @@ final class DeadlockWatchdog implements Runnable {
     }
   }
 
-  /** Returns whether any thread is blocked. */
-  private boolean poll() {
+  /**
+   * Returns whether any thread is blocked. The lock makes the check at exit wait for a deadlock
+   * that the watchdog is still publishing, which the final report would otherwise miss.
+   */
+  private synchronized boolean poll() {
     List<RaceRecord> found = new ArrayList<>();
     boolean anyBlocked = examine(found);
-    found.forEach(Races::publish); // without the lock, because it may end the JVM
+    found.forEach(Races::publish);
     return anyBlocked;
   }
 
-  private synchronized boolean examine(List<RaceRecord> found) {
+  private boolean examine(List<RaceRecord> found) {
     List<ThreadState> threads = Threads.all();
     Map<ThreadState, Integer> now = new HashMap<>();
     threads.stream()

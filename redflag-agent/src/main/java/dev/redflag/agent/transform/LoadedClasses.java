@@ -62,6 +62,7 @@ public final class LoadedClasses {
     String name = c.getName().replace('.', '/');
     if (CodeOrigin.isJdk(name, c.getModule(), c.getClassLoader())) {
       return HookTransformer.concerns(jdkWeaver, name)
+          || JvmHooks.CLASSES.contains(c)
           || (libraries != null && libraries.concernsLoaded(c));
     }
     return !(c.getClassLoader() instanceof AgentLoader) && instrumentation.isModifiableClass(c);

@@ -78,8 +78,7 @@ class InstalledBytecodeIT {
             .option("-XX:+UnlockDiagnosticVMOptions", "-XX:+BytecodeVerificationLocal"),
         "cache=off",
         names);
-    for (String mode :
-        List.of("cache=off", "cache=off,mode=fast", "detector=caper", "detector=datacollider")) {
+    for (String mode : List.of("cache=off", "cache=off,mode=fast", "detector=datacollider")) {
       verify(ForkedJvm.of(jdk).agent(spy, names.toString()), mode, names);
     }
   }

@@ -26,6 +26,14 @@ public final class Advice {
   /** The first rule that matches applies. */
   private static final List<Rule> RULES =
       List.of(
+          Rule.of(
+              ".*\\$MockitoMock",
+              "stub the mock before another thread can call it, or first wait for that thread's"
+                  + " calls; to change an answer later, let it read an AtomicReference"),
+          Rule.of(
+              "java\\.lang\\.foreign\\.MemorySegment",
+              "give each thread its own range of the segment, use the atomic modes of a VarHandle,"
+                  + " or guard every use with one lock"),
           Rule.replace(
               "HashMap", "a ConcurrentHashMap (or ConcurrentHashMap.newKeySet() for a set)"),
           Rule.replace("TreeMap", "a ConcurrentSkipListMap"),

@@ -65,6 +65,11 @@ public final class ClassContext {
     return shape.hasFinalizer();
   }
 
+  /** Returns true if the class declares a native method of this name. */
+  public boolean declaresNative(String method) {
+    return shape.nativeMethods().contains(method);
+  }
+
   /** Whether a name denotes this class. */
   public boolean isOwn(String owner) {
     return owner.equals(shape.internalName);

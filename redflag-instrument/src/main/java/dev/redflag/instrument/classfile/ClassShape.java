@@ -5,7 +5,9 @@ import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.site.ClassRecord;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -35,7 +37,7 @@ public final class ClassShape {
   private boolean defaultMethod;
   private boolean code;
   private boolean finalizer;
-  private boolean nativeMethod;
+  private final Set<String> nativeMethods = new HashSet<>();
   private boolean synchronizes;
 
   /** How many methods it declares that compare its objects. */
@@ -130,7 +132,9 @@ public final class ClassShape {
         initializer |= name.equals("<clinit>") && descriptor.equals("()V");
         defaultMethod |= isInterface() && (methodAccess & Opcodes.ACC_STATIC) == 0;
       }
-      nativeMethod |= (methodAccess & Opcodes.ACC_NATIVE) != 0;
+      if ((methodAccess & Opcodes.ACC_NATIVE) != 0) {
+        nativeMethods.add(name);
+      }
       synchronizes |= isInstanceMember(methodAccess, Opcodes.ACC_SYNCHRONIZED);
       ofMethod.method = name;
       return ofMethod;
@@ -167,8 +171,9 @@ public final class ClassShape {
     return synchronizes && !"java/lang/Record".equals(superName);
   }
 
-  boolean hasNativeMethod() {
-    return nativeMethod;
+  /** Returns the names of the native methods. */
+  Set<String> nativeMethods() {
+    return nativeMethods;
   }
 
   /** Whether nothing in the class can be woven: no code and no field. */

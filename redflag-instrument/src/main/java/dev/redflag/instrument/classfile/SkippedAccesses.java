@@ -1,5 +1,7 @@
 package dev.redflag.instrument.classfile;
 
+import dev.redflag.runtime.doubt.NativeIo;
+import dev.redflag.runtime.hook.NativeSegmentChecks;
 import dev.redflag.runtime.thread.SingleThread;
 import dev.redflag.runtime.thread.YoungObjects;
 import org.jspecify.annotations.NullMarked;
@@ -18,8 +20,11 @@ public final class SkippedAccesses {
 
   /** Examines a class that is being loaded. */
   public static void restrictFor(ClassShape shape, ClassReader reader) {
-    if (shape.hasFinalizer() || shape.hasNativeMethod()) {
+    if (shape.hasFinalizer() || !shape.nativeMethods().isEmpty()) {
       SingleThread.end();
+    }
+    for (String method : shape.nativeMethods()) {
+      NativeIo.declare(shape.className() + '.' + method);
     }
     char[] buffer = new char[reader.getMaxStringLength()];
     for (int i = 1; i < reader.getItemCount(); i++) {
@@ -30,6 +35,7 @@ public final class SkippedAccesses {
       String name = reader.readUTF8(offset, buffer);
       switch (name) {
         case "addShutdownHook", "addNotificationListener", "upcallStub" -> SingleThread.end();
+        case "reinterpret", "withTargetLayout" -> NativeSegmentChecks.expectForeignPointers();
         case "handle", "register" -> {
           String descriptor = reader.readUTF8(offset + 2, buffer);
           if (descriptor.endsWith("/SignalHandler;") || descriptor.endsWith("$Cleanable;")) {

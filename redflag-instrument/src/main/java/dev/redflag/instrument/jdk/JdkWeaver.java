@@ -76,6 +76,7 @@ public final class JdkWeaver {
   public boolean concerns(String internalName) {
     return rulesOf(internalName) != null
         || quiet.isQuiet(internalName)
+        || SegmentWeaver.concerns(internalName)
         || internalName.equals(WaitPoints.PARKING);
   }
 
@@ -127,6 +128,9 @@ public final class JdkWeaver {
    * @param entryField whether to apply {@link EntryFieldWeaver} too; the class must have rules
    */
   public RelocatableClass weaveRelocatable(String internalName, byte[] bytes, boolean entryField) {
+    if (SegmentWeaver.concerns(internalName)) {
+      return RelocatableClass.withoutPlaceholders(SegmentWeaver.weave(bytes));
+    }
     if (rulesOf(internalName) == null && !quiet.isQuiet(internalName)) {
       boolean waits = internalName.equals(WaitPoints.PARKING) || waits(bytes);
       return RelocatableClass.withoutPlaceholders(

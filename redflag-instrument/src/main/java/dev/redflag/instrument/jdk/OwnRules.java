@@ -41,6 +41,7 @@ public final class OwnRules {
   public OwnRules(Consumer<String> warnings) {
     this.warnings = warnings;
     add(RuleSet.ofApi());
+    add(RuleSet.ofLibraries());
   }
 
   /** Adds rules; they hold for classes that are woven from now on. */
@@ -53,7 +54,20 @@ public final class OwnRules {
 
   private synchronized List<Row> rowsOf(String internalName) {
     List<Row> own = rows.get(internalName);
+    int netty = own == null ? internalName.lastIndexOf("/netty/channel/") : -1;
+    if (netty >= 0) {
+      return shaded(rows.get("io" + internalName.substring(netty)), internalName);
+    }
     return own == null ? List.of() : List.copyOf(own);
+  }
+
+  /** Returns the rows of a class for a copy of it in another package. */
+  private static List<Row> shaded(List<Row> original, String internalName) {
+    List<Row> moved = new ArrayList<>();
+    for (Row row : original == null ? List.<Row>of() : original) {
+      moved.add(row.forClass(internalName.replace('/', '.')));
+    }
+    return moved;
   }
 
   /** Whether methods of a class may order threads by a rule of the user, of a jar, or their own. */

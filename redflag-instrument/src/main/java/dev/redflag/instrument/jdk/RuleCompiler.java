@@ -80,6 +80,9 @@ final class RuleCompiler {
         case DISCONNECT -> b.disconnect(path(row, a, 0));
         case RECEIVE -> b.receive(path(row, a, 0), false, a.condition(), exceptions(a));
         case RECEIVE_END -> b.receive(path(row, a, 0), true, a.condition(), exceptions(a));
+        case CALL_MOCK -> b.callMock(path(row, a, 0), path(row, a, 1));
+        case STUB_NEXT_CALL -> b.stubMock(path(row, a, 0), false);
+        case STUB_LAST_CALL -> b.stubMock(path(row, a, 0), true);
         case MAY_RELEASE -> b.mayRelease(path(row, a, 0));
         case MAY_ACQUIRE -> b.mayAcquire(path(row, a, 0), a.condition(), describe(row, a));
         case READ -> {

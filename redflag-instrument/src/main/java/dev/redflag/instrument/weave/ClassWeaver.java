@@ -135,7 +135,6 @@ public final class ClassWeaver extends ClassVisitor {
       List<Coverage.Lightened> lightened,
       int flags) {
     RecordedMethod.Reader reader = plan.reader();
-    plan.code(bytes);
     WovenClassWriter writer = new WovenClassWriter(reader);
     ClassWeaver weaver =
         new ClassWeaver(

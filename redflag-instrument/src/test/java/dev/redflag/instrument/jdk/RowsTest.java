@@ -77,6 +77,9 @@ class RowsTest {
 
   /** {@code StructuredTaskScope} is a class with code of its own only in JDK 21. */
   private static boolean canBeChecked(Row row) {
+    if (row.className().startsWith("sun.nio.ch.Windows")) {
+      return false; // RuleVersionsTest checks it on that platform.
+    }
     boolean onlyIn21 = row.className().matches(".*\\.StructuredTaskScope(\\$.*)?");
     return !onlyIn21 || JDKS.stream().anyMatch(jdk -> jdk.feature == 21);
   }

@@ -35,6 +35,11 @@ public final class BufferAddress {
     return DIRECT.isInstance(attached) ? attached : buffer;
   }
 
+  /** Returns the absolute address of a byte of a direct buffer. */
+  public static long address(Object buffer, long index) {
+    return Memory.U.getLong(buffer, ADDRESS) + index;
+  }
+
   /** The index of a buffer's byte in that. */
   public static long index(Object buffer, long index) {
     if (Memory.U.getReference(buffer, ARRAY) != null) {

@@ -22,7 +22,9 @@ public final class HandleTarget {
     BYTES,
     /** Several bytes of a {@code ByteBuffer} from an index on. */
     BUFFER,
-    /** Bytes of a {@code MemorySegment} from an offset on. */
+    /** Memory outside the heap at an absolute address. */
+    ADDRESS,
+    /** Bytes of a {@code MemorySegment}, whose address a hook inside the JDK provides. */
     SEGMENT,
     /** Not known. */
     UNKNOWN
@@ -33,6 +35,8 @@ public final class HandleTarget {
   static final HandleTarget OFFSETS = new HandleTarget(Kind.OFFSET, null, null, 0, 0);
 
   static final HandleTarget SEGMENTS = new HandleTarget(Kind.SEGMENT, null, null, 0, 0);
+
+  static final HandleTarget ADDRESSES = new HandleTarget(Kind.ADDRESS, null, null, 0, 0);
 
   public final Kind kind;
 
@@ -54,6 +58,11 @@ public final class HandleTarget {
     this.owner = owner == null ? null : new WeakReference<>(owner);
     this.bytes = bytes;
     this.mode = mode;
+  }
+
+  /** Returns the locations at the offsets of an array, or at absolute addresses if it is null. */
+  public static HandleTarget ofMemory(Object array) {
+    return array == null ? ADDRESSES : OFFSETS;
   }
 
   /** The same locations, always accessed in one mode. */

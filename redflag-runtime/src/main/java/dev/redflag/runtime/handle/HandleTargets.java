@@ -56,7 +56,8 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
   }
 
   /**
-   * The locations of an access by a VarHandle, MethodHandle, Field or Unsafe, with its coordinates.
+   * The locations of an access by a VarHandle, MethodHandle, Field, Unsafe or segment, with its
+   * coordinates.
    */
   public static HandleTarget of(Object handle, Object target, long offset) {
     if (handle instanceof VarHandle
@@ -64,9 +65,15 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
         || handle instanceof MethodHandle && mayAccess(handle)) {
       return of(handle);
     }
-    return handle instanceof MethodHandle || target == null
-        ? HandleTarget.NOTHING
-        : target.getClass().isArray() ? HandleTarget.OFFSETS : at(target, offset);
+    if (handle instanceof MethodHandle) {
+      return HandleTarget.NOTHING;
+    }
+    if (handle.getClass().getName().startsWith("jdk.internal.foreign.")) {
+      return HandleTarget.SEGMENTS;
+    }
+    return target == null || target.getClass().isArray()
+        ? HandleTarget.ofMemory(target)
+        : at(target, offset);
   }
 
   private static HandleTarget of(Object handle) {
@@ -130,9 +137,11 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
           name.endsWith("$ArrayHandle") ? HandleTarget.Kind.BYTES : HandleTarget.Kind.BUFFER;
       return new HandleTarget(kind, null, null, size(handle.varType()), 0);
     }
-    return SegmentAddress.isKnown() && SegmentAddress.isOfSegment(handle)
-        ? HandleTarget.SEGMENTS
-        : HandleTarget.NOTHING;
+    boolean ofSegment =
+        name.endsWith(".IndirectVarHandle")
+            ? of(reference(handle, "target")).kind == HandleTarget.Kind.SEGMENT
+            : name.contains("Segment");
+    return ofSegment ? HandleTarget.SEGMENTS : HandleTarget.NOTHING;
   }
 
   private static int size(Class<?> primitive) {

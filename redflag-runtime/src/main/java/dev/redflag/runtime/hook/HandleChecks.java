@@ -88,7 +88,7 @@ final class HandleChecks {
           checkElements(t, memory, from, place.bytes, mode, write, site);
         }
       }
-      case SEGMENT, UNKNOWN -> {}
+      case ADDRESS, SEGMENT, UNKNOWN -> {}
     }
     if (held != null) {
       held.describe(heldBefore, place);

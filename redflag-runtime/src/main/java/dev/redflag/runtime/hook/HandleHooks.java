@@ -7,14 +7,15 @@ import dev.redflag.runtime.handle.BoundHandles;
 import dev.redflag.runtime.handle.BufferAddress;
 import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.handle.HandleTargets;
-import dev.redflag.runtime.handle.SegmentAddress;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.site.Binding;
+import dev.redflag.runtime.sync.AddressCells;
 import dev.redflag.runtime.sync.Cells;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.SegmentAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.invoke.MethodHandle;
@@ -83,12 +84,58 @@ public final class HandleHooks {
     try {
       leave(t);
       HandleTarget place = place(t, handle, target, index, site);
-      if (place != null) {
+      if (place != null && place.kind == HandleTarget.Kind.SEGMENT) {
+        SegmentAccess access = SegmentAccess.of(t);
+        int m = mode(handle, place, mode);
+        access.pendingMode = AccessModes.isPlain(m) || onlyReads(m) ? 0 : m;
+        access.pendingSite = site;
+      } else if (place != null) {
         before(t, handle, place, target, index, mode(handle, place, mode), site);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
       Faults.caught("access by handle", error);
+    }
+  }
+
+  /** Called by the JDK just before it accesses the memory of a segment. */
+  public static void segmentResolved(Object session, Object base, long offset, int width) {
+    ThreadState t = Threads.current();
+    if (!ON || t.inRuntime) {
+      return;
+    }
+    try {
+      SegmentAccess access = SegmentAccess.of(t);
+      access.session = session;
+      access.base = base;
+      access.offset = offset;
+      access.width = width;
+      int mode = access.pendingMode;
+      if (mode != 0) {
+        access.pendingMode = 0;
+        mode |= width << AccessModes.WIDTH_SHIFT;
+        before(t, access, HandleTarget.ofMemory(base), base, offset, mode, access.pendingSite);
+      }
+    } catch (Throwable error) {
+      Faults.lostOrder(error);
+      Faults.caught("access to a memory segment", error);
+    }
+  }
+
+  private static void afterSegment(ThreadState t, boolean wrote, int mode, int site) {
+    SegmentAccess access = SegmentAccess.of(t);
+    Object session = access.session;
+    Object base = access.base;
+    access.session = null;
+    access.base = null;
+    if (session == null) {
+      return;
+    }
+    if (base != null || !AccessModes.isPlain(mode)) {
+      int sized = mode | access.width << AccessModes.WIDTH_SHIFT;
+      after(t, wrote, access, HandleTarget.ofMemory(base), base, access.offset, sized, site);
+    } else if (AccessChecks.isOn() && (mode & AccessModes.UNCHECKED) == 0) {
+      NativeSegmentChecks.check(t, session, access.offset, access.width, !onlyReads(mode), site);
     }
   }
 
@@ -173,7 +220,7 @@ public final class HandleHooks {
     return switch (place.kind) {
       case INSTANCE -> place.field.field.descriptor().length() > 1;
       case ELEMENT -> !target.getClass().getComponentType().isPrimitive();
-      case STATIC, OFFSET, BYTES, BUFFER, SEGMENT, UNKNOWN -> false;
+      case STATIC, OFFSET, BYTES, BUFFER, ADDRESS, SEGMENT, UNKNOWN -> false;
     };
   }
 
@@ -249,7 +296,11 @@ public final class HandleHooks {
       if (place != null) {
         int m = mode(handle, place, mode);
         boolean changed = wrote || (m & AccessModes.COMPARES) == 0;
-        after(t, changed, handle, place, target, index, m, site);
+        if (place.kind == HandleTarget.Kind.SEGMENT) {
+          afterSegment(t, changed, m, site);
+        } else {
+          after(t, changed, handle, place, target, index, m, site);
+        }
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
@@ -373,8 +424,7 @@ public final class HandleHooks {
       case BYTES ->
           target instanceof byte[] array && index >= 0 && index <= array.length - place.bytes;
       case BUFFER -> BufferAddress.isBuffer(target) && index >= 0;
-      case SEGMENT -> SegmentAddress.isSegment(target);
-      case OFFSET -> true;
+      case OFFSET, ADDRESS, SEGMENT -> true;
       case UNKNOWN -> false;
     };
   }
@@ -413,12 +463,15 @@ public final class HandleHooks {
         return cell(target, HandleTargets.indexOf(target, index), make);
       }
       case BUFFER -> {
-        return cell(BufferAddress.memory(target), BufferAddress.index(target, index), make);
+        Object memory = BufferAddress.memory(target);
+        return memory instanceof byte[]
+            ? cell(memory, BufferAddress.index(target, index), make)
+            : AddressCells.of(BufferAddress.address(target, index), make);
       }
-      case SEGMENT -> {
-        return cell(SegmentAddress.memory(target), SegmentAddress.index(target, index), make);
+      case ADDRESS -> {
+        return AddressCells.of(index, make);
       }
-      case UNKNOWN -> {
+      case SEGMENT, UNKNOWN -> {
         return null;
       }
     }

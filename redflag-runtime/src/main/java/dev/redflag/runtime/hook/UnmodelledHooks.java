@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.doubt.NativeIo;
 import dev.redflag.runtime.doubt.PossibleEdges;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
@@ -35,6 +36,25 @@ public final class UnmodelledHooks {
       }
     } catch (Throwable error) {
       Faults.caught("call without a rule", error);
+    } finally {
+      t.inRuntime = outer;
+    }
+  }
+
+  /** Records a call that may be of a native I/O method, in one of the roles of {@link NativeIo}. */
+  public static void recordNativeIo(String method, int role) {
+    if (!CallHooks.isActive() || NativeIo.isJava(method)) {
+      return;
+    }
+    ThreadState t = Threads.current();
+    if (t.inRuntime) {
+      return;
+    }
+    boolean outer = t.enterRuntime();
+    try {
+      NativeIo.record(t, method, role);
+    } catch (Throwable error) {
+      Faults.caught("call of a native method", error);
     } finally {
       t.inRuntime = outer;
     }

@@ -90,6 +90,10 @@ public final class Races {
     detector = name;
   }
 
+  static String detector() {
+    return detector;
+  }
+
   /** Sets where records go. Without one they are only tallied. */
   public static void sink(RaceSink to) {
     sink = to;

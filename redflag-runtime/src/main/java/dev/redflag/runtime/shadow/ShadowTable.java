@@ -27,6 +27,12 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
   /** Shadows of the memory of direct buffers, by the buffer that was allocated: one a byte. */
   public static final ShadowTable DIRECT = new ShadowTable(true, OF_BUFFER, Holds.ELEMENTS);
 
+  /** The size of the parts in which the memory of native segments is shadowed. */
+  public static final int PAGE_BYTES = 1 << 12;
+
+  /** Shadows of the memory of native segments, by an object that stands for a page: one a byte. */
+  public static final ShadowTable PAGES = new ShadowTable(true, PAGE_BYTES, Holds.ELEMENTS);
+
   /** How many fields of an object of a class that was not woven can have a shadow. */
   public static final int UNWOVEN_LOCATIONS = 256;
 
@@ -35,9 +41,9 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
    */
   public static final ShadowTable UNWOVEN = new ShadowTable(false, UNWOVEN_LOCATIONS, Holds.FIELDS);
 
-  private static final ShadowTable[] ALL = {DIRECT, ARRAYS, STATES, UNWOVEN};
+  private static final ShadowTable[] ALL = {DIRECT, PAGES, ARRAYS, STATES, UNWOVEN};
 
-  private static final ShadowTable[] SOFT = {DIRECT, ARRAYS, STATES};
+  private static final ShadowTable[] SOFT = {DIRECT, PAGES, ARRAYS, STATES};
 
   /**
    * The part of the heap that shadows of arrays may take and be held where they cannot be taken.

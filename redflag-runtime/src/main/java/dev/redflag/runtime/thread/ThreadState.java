@@ -163,6 +163,9 @@ public final class ThreadState {
   /** The checked call on an atomic variable that is under way; null if there is none. */
   public AtomicCall atomicCall;
 
+  /** Null until the thread accesses a memory segment. */
+  SegmentAccess segmentAccess;
+
   /** Details of the race that the detector has just found in this thread. */
   public final PriorAccess prior = new PriorAccess();
 

@@ -159,7 +159,7 @@ final class IneffectiveRules implements Runnable {
     int feature = Runtime.version().feature();
     RuleVersions versions = RuleVersions.builtIn();
     for (RuleTargets.Missing missing : all) {
-      if (versions.requires(missing.target(), feature)) {
+      if (versions.requires(missing.target(), feature, System.getProperty("os.name", ""))) {
         fit = false;
         RunNotices.add(
             Notice.Kind.WARNING,

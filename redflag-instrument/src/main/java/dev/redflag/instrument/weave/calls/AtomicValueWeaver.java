@@ -7,10 +7,8 @@ import static dev.redflag.runtime.hook.AtomicValueHooks.WRITE;
 
 import dev.redflag.instrument.weave.emit.Arguments;
 import dev.redflag.instrument.weave.emit.Body;
-import dev.redflag.instrument.weave.emit.ClassPlan;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
-import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
@@ -32,9 +30,6 @@ final class AtomicValueWeaver {
   private static final Set<String> ARRAYS = Set.of("IntegerArray", "LongArray", "ReferenceArray");
   private static final Set<String> WRITES = Set.of("set", "lazySet", "setRelease", "setOpaque");
 
-  /** Packages in which a class names a plain method. Guarded by itself. */
-  private static final Set<String> PLAIN_PACKAGES = new HashSet<>();
-
   private AtomicValueWeaver() {}
 
   static void weave(Body body, MethodInsnNode call) {
@@ -54,7 +49,6 @@ final class AtomicValueWeaver {
     Type[] arguments = Type.getArgumentTypes(call.desc);
     int coordinates = arguments.length - (write ? 1 : 0);
     if (coordinates == 0 || (coordinates == 1 && arguments[0].getSort() == Type.INT)) {
-      notePackage(body.classPlan);
       emit(body, call, coordinates == 1, write ? PLAIN_WRITE : PLAIN_READ);
     }
   }
@@ -64,7 +58,7 @@ final class AtomicValueWeaver {
     boolean indexed = ARRAYS.contains(type);
     boolean known = indexed ? call.desc.startsWith("(I") : SCALARS.contains(type);
     boolean write = WRITES.contains(call.name);
-    if (known && (write || readsOrUpdates(call.name)) && isNearPlainCalls(body.classPlan)) {
+    if (known && (write || readsOrUpdates(call.name)) && body.classPlan.checksAtomicCalls()) {
       emit(body, call, indexed, write ? WRITE : READ_OR_UPDATE);
     }
   }
@@ -75,26 +69,6 @@ final class AtomicValueWeaver {
         || name.endsWith("Value")
         || name.startsWith("compareAnd")
         || name.startsWith("weakCompareAnd");
-  }
-
-  private static boolean isNearPlainCalls(ClassPlan plan) {
-    synchronized (PLAIN_PACKAGES) {
-      if (PLAIN_PACKAGES.contains(packageOf(plan))) {
-        return true;
-      }
-    }
-    return plan.namesPlainMethods();
-  }
-
-  private static void notePackage(ClassPlan plan) {
-    synchronized (PLAIN_PACKAGES) {
-      PLAIN_PACKAGES.add(packageOf(plan));
-    }
-  }
-
-  private static String packageOf(ClassPlan plan) {
-    String name = plan.context().internalName();
-    return name.substring(0, name.lastIndexOf('/') + 1);
   }
 
   private static void emit(Body body, MethodInsnNode call, boolean indexed, int kind) {

@@ -35,6 +35,7 @@ public final class CallDispatcher {
     }
     countIfUnmodelled(insn);
     PossibleEdgeWeaver.weave(body, insn);
+    NativeIoWeaver.weave(body, insn);
     HandleWeaver.weave(body, insn);
     InitializationWeaver.weave(body, insn);
     CallWeaver.weave(body, insn);

@@ -66,6 +66,13 @@ final class HandleWeaver {
 
   /** Weaves a call if it is such an access. */
   static void weave(Body body, MethodInsnNode insn) {
+    if (insn.owner.equals("java/lang/foreign/MemorySegment") && body.isChecked()) {
+      switch (insn.name) {
+        case "get", "getAtIndex" -> access(body, insn, AccessModes.READ, 0);
+        case "set", "setAtIndex" -> access(body, insn, AccessModes.WRITE, 0);
+        default -> {}
+      }
+    }
     if (insn.getOpcode() != INVOKEVIRTUAL) {
       return;
     }

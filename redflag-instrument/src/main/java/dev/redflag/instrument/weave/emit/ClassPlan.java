@@ -7,7 +7,6 @@ import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.link.Placeholders;
 import dev.redflag.runtime.site.ClassRecord;
-import java.nio.charset.StandardCharsets;
 import org.objectweb.asm.tree.MethodNode;
 
 /** What is to be checked in the class that is being woven. */
@@ -26,10 +25,7 @@ public final class ClassPlan {
   /** The accesses that are checked, where not all are; else null. */
   private Accesses selected;
 
-  /** The class file, until {@link #namesPlainMethods()} has searched it. */
-  private byte[] unsearched;
-
-  private boolean namesPlainMethods;
+  private boolean checksAtomicCalls;
   private boolean inlinesWords = true;
 
   /** Some accesses of a class. */
@@ -158,19 +154,14 @@ public final class ClassPlan {
     return scope;
   }
 
-  /** Whether the class may call {@code getPlain} or {@code setPlain}; found when first asked. */
-  public boolean namesPlainMethods() {
-    if (unsearched != null) {
-      String text = new String(unsearched, StandardCharsets.ISO_8859_1); // with the constant pool
-      namesPlainMethods = text.contains("\1\0\10getPlain") || text.contains("\1\0\10setPlain");
-      unsearched = null;
-    }
-    return namesPlainMethods;
+  /** Returns true if the atomic accesses of the atomic classes are checked too. */
+  public boolean checksAtomicCalls() {
+    return checksAtomicCalls;
   }
 
-  /** Takes the class file of the class that is about to be woven. */
-  public void code(byte[] bytes) {
-    unsearched = bytes;
+  /** Sets whether the atomic accesses of the atomic classes are checked too. */
+  public void checkAtomicCalls(boolean check) {
+    checksAtomicCalls = check;
   }
 
   /** The optimizations that are enabled for the class. */

@@ -142,6 +142,7 @@ public enum Hooks {
   REFERENCE_MADE("referenceMade", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
   ATOMIC_CALLING("atomicCalling", "(Ljava/lang/Object;III)V"),
   ATOMIC_CALLED("atomicCalled", "()V"),
+  NATIVE_IO("nativeIo", "(Ljava/lang/String;I)V"),
   POSSIBLE_EDGE("possibleEdge", "(Ljava/lang/Object;Ljava/lang/String;)V"),
   MONITOR_ENTERING("monitorEntering", "(Ljava/lang/Object;)V"),
   MONITOR_ENTERED("monitorEntered", "(Ljava/lang/Object;I)V"),

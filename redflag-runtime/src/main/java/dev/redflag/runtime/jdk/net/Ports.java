@@ -53,7 +53,21 @@ final class Ports {
     if (type == null) {
       type = superclassNamed(socket, ASYNCHRONOUS);
     }
-    return type == null ? null : Memory.U.getReferenceVolatile(socket, Memory.offset(type, field));
+    if (type == null) {
+      return nettyAddress(socket, field.equals("localAddress") ? "local" : "remote");
+    }
+    return Memory.U.getReferenceVolatile(socket, Memory.offset(type, field));
+  }
+
+  /** Reads an address of a channel of Netty's native transports, in whatever package it is. */
+  private static @Nullable Object nettyAddress(Object channel, String field) {
+    for (Class<?> type = channel.getClass(); type != null; type = type.getSuperclass()) {
+      String name = type.getName();
+      if (name.endsWith(".AbstractEpollChannel") || name.endsWith(".AbstractKQueueChannel")) {
+        return Memory.U.getReferenceVolatile(channel, Memory.offset(type, field));
+      }
+    }
+    return null;
   }
 
   /** Compares names, so that a program without sockets never loads these classes. */

@@ -429,6 +429,18 @@ public final class RuleBuilder {
     return atEnd(new PossibleSteps.Acquire(path, call), condition);
   }
 
+  /** A mock of a class is about to be called. */
+  public RuleBuilder callMock(Path mock, Path type) {
+    before(new MockSteps.Call(mock, type));
+    return this;
+  }
+
+  /** A mock is about to be stubbed, for the thread's last call or for its next one. */
+  public RuleBuilder stubMock(Path mock, boolean lastCall) {
+    before(new MockSteps.Stub(mock, lastCall));
+    return this;
+  }
+
   private RuleBuilder atEnd(Step step, Condition condition, String... exceptions) {
     after(condition, step, null);
     for (String exception : exceptions) {

@@ -44,6 +44,8 @@ public final class StateChecks {
   /** The name of a direct buffer's bytes in reports, whichever type of buffer accesses them. */
   private static final String DIRECT_BYTES = "java.nio.ByteBuffer";
 
+  private static final String SEGMENT_BYTES = "java.lang.foreign.MemorySegment";
+
   private StateChecks() {}
 
   /** Stores the name of a state in its shadow, if a race may be reported after the hook is over. */
@@ -102,6 +104,13 @@ public final class StateChecks {
       ThreadState t, TableShadow shadow, boolean write, int from, int to, int site) {
     nameIfNeeded(t, shadow, DIRECT_BYTES);
     checkRange(t, shadow, null, DIRECT_BYTES, write, from, to, site);
+  }
+
+  /** Checks an access to some bytes of a page of a native memory segment. */
+  public static void checkSegmentBytes(
+      ThreadState t, TableShadow shadow, boolean write, int from, int to, int site) {
+    nameIfNeeded(t, shadow, SEGMENT_BYTES);
+    checkRange(t, shadow, null, SEGMENT_BYTES, write, from, to, site);
   }
 
   /** Reports races on the elements of {@code array}, or under {@code name} if the array is null. */

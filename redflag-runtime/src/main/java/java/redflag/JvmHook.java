@@ -1,0 +1,39 @@
+package java.redflag;
+
+import dev.redflag.runtime.hook.HaltListener;
+import dev.redflag.runtime.thread.Threads;
+import jdk.internal.vm.annotation.Hidden;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The hooks in {@link Runtime} and {@link System}, which every mode has. */
+@NullMarked
+public final class JvmHook {
+  private static volatile @Nullable HaltListener beforeHalt;
+
+  private JvmHook() {}
+
+  /** Sets the listener for a halt. */
+  public static void beforeHalt(HaltListener listener) {
+    beforeHalt = listener;
+  }
+
+  /** Called when the program halts the JVM, after its permission has been checked. */
+  @Hidden
+  public static void onHalt(int status) {
+    HaltListener listener = beforeHalt;
+    if (listener != null && !Threads.current().inRuntime) {
+      listener.onHalt(status);
+    }
+  }
+
+  /**
+   * Returns the security manager that applies to the current thread. The agent works in the
+   * program's threads, but not on the program's behalf, so none applies meanwhile. A privileged
+   * block would not be enough, because a custom security manager need not respect it.
+   */
+  @Hidden
+  public static @Nullable Object applicable(@Nullable Object securityManager) {
+    return securityManager == null || Threads.current().inRuntime ? null : securityManager;
+  }
+}
