@@ -48,7 +48,7 @@ public final class MockHistory extends IdentityEntry {
       String thread,
       History history,
       @Nullable Work work,
-      String[] locks,
+      List<String> locks,
       CallChain chain) {
 
     static Use now(ThreadState t, boolean stubs) {
@@ -60,7 +60,7 @@ public final class MockHistory extends IdentityEntry {
           t.name(),
           t.history,
           t.history.work,
-          Stacks.locks(t),
+          Arrays.asList(Stacks.locks(t)),
           new CallChain());
     }
 
@@ -199,7 +199,7 @@ public final class MockHistory extends IdentityEntry {
         AccessRecords.creation(use.history),
         Arrays.copyOfRange(frames, top, frames.length),
         true,
-        use.locks,
+        use.locks.toArray(new String[0]),
         site.operation());
   }
 
