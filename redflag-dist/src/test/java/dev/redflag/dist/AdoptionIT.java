@@ -36,7 +36,7 @@ class AdoptionIT {
         .containsOnlyOnce("WARNING: DATA RACE")
         .contains(
             "Failures: 20", "Redflag found 1 data race, 1 test:", "mvn verify redflag:baseline");
-    assertThat(log.lines().count() - passing.lines().count()).isLessThan(160);
+    assertThat(log.lines().count() - passing.lines().count()).isLessThan(150);
   }
 
   @ParameterizedTest

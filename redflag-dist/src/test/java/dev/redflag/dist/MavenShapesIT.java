@@ -24,6 +24,9 @@ class MavenShapesIT {
     Maven.run(sample, "verify", "-pl", "app").failed();
     assertThat(sample.failedTests()).containsExactly("races");
     assertThat(sample.read("app/" + SARIF)).contains("\"executionSuccessful\": false");
+
+    assertThat(Maven.run(sample, "verify", "-f", "app/pom.xml").failed())
+        .contains("Redflag found 1 data race");
   }
 
   @Test
@@ -60,6 +63,17 @@ class MavenShapesIT {
         "<plugin><groupId>org.scalatest</groupId><artifactId>scalatest-maven-plugin</artifactId><version>2.2.0</version><configuration><skipTests>false</skipTests><jUnitClasses>com.acme.CounterTest</jUnitClasses></configuration><executions><execution><goals><goal>test</goal></goals></execution></executions></plugin></plugins>");
     Maven.run(sample, "verify", "-DskipTests").failed();
     assertThat(sample.findings(Maven.REPORT, "project")).isNotEmpty();
+  }
+
+  @Test
+  void aRunnerThatCannotBeCheckedFailsTheBuild() throws Exception {
+    Sample sample = Maven.withPlugin("junit4");
+    sample.replace(
+        "pom.xml",
+        "</plugins>",
+        "<plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version><configuration><executable>java</executable><classpathScope>test</classpathScope><arguments><argument>-cp</argument><classpath/><argument>org.junit.runner.JUnitCore</argument><argument>com.acme.CounterTest</argument></arguments></configuration><executions><execution><phase>test</phase><goals><goal>exec</goal></goals></execution></executions></plugin></plugins>");
+    assertThat(Maven.run(sample, "verify", "-DskipTests").failed())
+        .contains("tests ran (exec-maven-plugin in junit4), but no JVM was checked");
   }
 
   @Test

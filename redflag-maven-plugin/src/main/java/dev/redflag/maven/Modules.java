@@ -4,7 +4,9 @@ import dev.redflag.agent.options.BuildLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.MavenProject;
@@ -25,22 +27,29 @@ final class Modules {
   /** Returns the project's code as the tests of a module see it, also in the local repository. */
   static BuildLayout layout(MavenSession session, MavenProject tested) {
     List<BuildLayout.Output> outputs = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
+    MavenProject top = top(session);
+    if (Settings.directories(top).size() > 1) {
+      ids.addAll(EnclosingModules.of(top));
+    }
     for (MavenProject module : all(session)) {
       String name = module.getArtifactId();
       outputs.add(
           new BuildLayout.Output(Path.of(module.getBuild().getOutputDirectory()), name, false));
       outputs.add(
           new BuildLayout.Output(Path.of(module.getBuild().getTestOutputDirectory()), name, true));
-      List<Artifact> artifacts = new ArrayList<>(tested.getArtifacts());
-      artifacts.add(tested.getArtifact());
-      for (Artifact artifact : artifacts) {
-        if (artifact.getFile() != null
-            && artifact.getGroupId().equals(module.getGroupId())
-            && artifact.getArtifactId().equals(name)) {
-          outputs.add(
-              new BuildLayout.Output(
-                  artifact.getFile().toPath(), name, "tests".equals(artifact.getClassifier())));
-        }
+      ids.add(module.getGroupId() + ":" + name);
+    }
+    List<Artifact> artifacts = new ArrayList<>(tested.getArtifacts());
+    artifacts.add(tested.getArtifact());
+    for (Artifact artifact : artifacts) {
+      if (artifact.getFile() != null
+          && ids.contains(artifact.getGroupId() + ":" + artifact.getArtifactId())) {
+        outputs.add(
+            new BuildLayout.Output(
+                artifact.getFile().toPath(),
+                artifact.getArtifactId(),
+                "tests".equals(artifact.getClassifier())));
       }
     }
     return new BuildLayout(outputs, Reactor.sharedRun(session).directory());

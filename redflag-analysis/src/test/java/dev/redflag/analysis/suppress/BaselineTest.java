@@ -6,12 +6,17 @@ import static dev.redflag.analysis.Races.onObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.RaceClass;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BaselineTest {
   private static final String MAP = "java.util.HashMap";
@@ -74,5 +79,32 @@ class BaselineTest {
     List<Finding> findings =
         List.of(onField("a.B.g", "a.B.m", "a.B.m"), onField("a.B.h", "a.B.m", "a.B.m"));
     assertThat(Baseline.extend(old, findings)).isEqualTo(old + "\nField a.B.h\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"UTF-8", "windows-1252", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
+  void aFileIsExtendedInItsEncoding(String encoding, @TempDir Path directory) throws IOException {
+    String existing = "# caf\u00e9\r\nField a.Old.x";
+    Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
+    FindingAccess access =
+        new FindingAccess(
+            true, "t", List.of(), true, List.of(), true, List.of(), null, null, null, null, null);
+    Baseline.extend(
+        file,
+        List.of(
+            new Finding(
+                "0",
+                "a.B.f",
+                Finding.Kind.FIELD,
+                -1,
+                Finding.Confidence.PROVED,
+                RaceClass.values()[0],
+                1,
+                1,
+                false,
+                access,
+                access)));
+    assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
   }
 }
