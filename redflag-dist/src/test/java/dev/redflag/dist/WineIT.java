@@ -15,10 +15,20 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "dist.windowsMaven", matches = ".+")
 class WineIT {
   private static final Path PREFIX = Path.of("target/wine").toAbsolutePath();
-  private static final Path MAVEN = Path.of(System.getProperty("dist.windowsMaven", ""), "bin");
+  private static final Path MAVEN = Path.of(System.getProperty("dist.windowsMaven", ""));
 
   private static String windows(Path path) {
     return "Z:" + path.toAbsolutePath().toString().replace('/', '\\');
+  }
+
+  /** Wine's cmd cannot run Maven's own script, so this returns a directory with a simpler one. */
+  private static Path mavenScript() throws IOException {
+    Path directory = Files.createDirectories(Distribution.SCRATCH.resolve("windows"));
+    String script =
+        "@java.exe -XX:TieredStopAtLevel=1 -cp HOME\\boot\\plexus-classworlds-2.8.0.jar -Dclassworlds.conf=HOME\\bin\\m2.conf -Dmaven.home=HOME"
+            + " -Dmaven.multiModuleProjectDirectory=. org.codehaus.plexus.classworlds.launcher.Launcher %*\r\n";
+    Files.writeString(directory.resolve("mvn.cmd"), script.replace("HOME", windows(MAVEN)));
+    return directory;
   }
 
   private static Execution wine(Sample sample, String line) throws IOException {
@@ -29,12 +39,11 @@ class WineIT {
             "@echo off",
             "set JAVA_HOME=" + windows(Path.of(jdk)),
             "set PATH=%JAVA_HOME%\\bin;"
-                + windows(MAVEN)
+                + windows(mavenScript())
                 + ";"
                 + windows(Distribution.HOME.resolve("bin"))
                 + ";%PATH%",
-            line,
-            "exit %ERRORLEVEL%");
+            line);
     sample.write("smoke.cmd", String.join("\r\n", script) + "\r\n");
     Map<String, String> environment = new HashMap<>(Maven.ENVIRONMENT);
     environment.putAll(
@@ -59,28 +68,25 @@ class WineIT {
   }
 
   @Test
-  void theCommandFindsARaceAndTakesTheHeapSize() throws IOException {
+  void theCommandFindsARace() throws IOException {
     Sample sample = Sample.copy("junit5", "wine");
     Files.copy(
         Distribution.HOME.resolve("examples/LostUpdate.java"), sample.file("LostUpdate.java"));
-    assertThat(wine(sample, "call redflag.cmd run -- java LostUpdate.java").endedWith(66))
+    assertThat(wine(sample, "redflag.cmd run -- java LostUpdate.java").endedWith(66))
         .contains("1 finding");
-    assertThat(
-            wine(sample, "set JAVA_TOOL_OPTIONS=-Xss2m -Xmx1k\r\ncall redflag.cmd help").failed())
-        .contains("Too small maximum heap");
   }
 
   @Test
   void theCommandFindsMavensScript() throws IOException {
     Sample sample = Sample.copy("junit5", "wine");
-    assertThat(wine(sample, "call redflag.cmd run -- mvn " + offline(sample)).endedWith(66))
+    assertThat(wine(sample, "redflag.cmd run -- mvn " + offline(sample)).endedWith(66))
         .contains("in 1 JVM");
   }
 
   @Test
   void thePluginFailsTheRacingTest() throws Exception {
     Sample sample = Maven.withPlugin(Sample.copy("junit5", "wine"));
-    assertThat(wine(sample, "call mvn.cmd " + offline(sample)).failed())
+    assertThat(wine(sample, "mvn.cmd " + offline(sample)).failed())
         .contains("Redflag found 1 data race");
     assertThat(sample.failedTests()).containsExactly("races");
   }

@@ -5,9 +5,8 @@ import static dev.redflag.analysis.Races.onField;
 import static dev.redflag.analysis.Races.onObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.Races;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingAccess;
-import dev.redflag.analysis.finding.RaceClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,24 +86,7 @@ class BaselineTest {
   void aFileIsExtendedInItsEncoding(String encoding, @TempDir Path directory) throws IOException {
     String existing = "# caf\u00e9\r\nField a.Old.x";
     Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
-    FindingAccess access =
-        new FindingAccess(
-            true, "t", List.of(), true, List.of(), true, List.of(), null, null, null, null, null);
-    Baseline.extend(
-        file,
-        List.of(
-            new Finding(
-                "0",
-                "a.B.f",
-                Finding.Kind.FIELD,
-                -1,
-                Finding.Confidence.PROVED,
-                RaceClass.values()[0],
-                1,
-                1,
-                false,
-                access,
-                access)));
+    Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")));
     assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
   }
 }

@@ -2,9 +2,8 @@ package dev.redflag.analysis.suppress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.Races;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingAccess;
-import dev.redflag.analysis.finding.RaceClass;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -20,22 +19,7 @@ class ExpiryTest {
             directory.resolve("races.txt"),
             "[for-now]\nreason = later\nexpires = 2030-01-01\nField a.B.f\n");
     Suppressions.Sources sources = new Suppressions.Sources(List.of(file), null, false);
-    FindingAccess access =
-        new FindingAccess(
-            true, "t", List.of(), true, List.of(), true, List.of(), null, null, null, null, null);
-    Finding race =
-        new Finding(
-            "0",
-            "a.B.f",
-            Finding.Kind.FIELD,
-            -1,
-            Finding.Confidence.PROVED,
-            RaceClass.values()[0],
-            1,
-            1,
-            false,
-            access,
-            access);
+    Finding race = Races.onField("a.B.f", "a.B.get", "a.B.put");
 
     Finding stored = Suppressions.read(sources, LocalDate.of(2030, 1, 1)).apply(race);
     assertThat(stored.suppressed()).isTrue();
