@@ -27,6 +27,7 @@ public final class Races {
 
   private static final Map<Key, Tally> TALLIES = new LinkedHashMap<>();
   private static volatile RaceSink sink;
+  private static volatile boolean paused;
   private static volatile String detector = "";
 
   /** Repetitions of a race at each of which its missing earlier stack is looked for. */
@@ -92,6 +93,11 @@ public final class Races {
 
   static String detector() {
     return detector;
+  }
+
+  /** Stops or resumes the reporting of races, for code that runs as it never would on its own. */
+  public static void pause(boolean value) {
+    paused = value;
   }
 
   /** Sets where records go. Without one they are only tallied. */
@@ -299,7 +305,7 @@ public final class Races {
       boolean write,
       Object holder,
       Moment moment) {
-    if (Faults.isOrderLost() || AssumedOrder.covers(t.prior.word)) {
+    if (paused || Faults.isOrderLost() || AssumedOrder.covers(t.prior.word)) {
       return;
     }
     PriorAccess prior = t.prior;

@@ -1,0 +1,172 @@
+package dev.redflag.runtime.mode.explore.hook;
+
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.Points;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.schedule.Deaths;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+import org.jspecify.annotations.Nullable;
+
+/** The scheduling points: accesses, calls, monitors and loops. */
+public final class PointHooks {
+  /** The iterations without another step after which a loop is a scheduling point. */
+  private static final int LOOP_ITERATIONS = 10_000;
+
+  private PointHooks() {}
+
+  /** Returns the current thread if it is controlled and executes the program's code. */
+  static @Nullable ProgramThread controlled() {
+    ProgramThread me = ProgramThreads.current();
+    return (me != null && isControlled(me)) ? me : null;
+  }
+
+  /** Returns true if the current thread is controlled and executes the program's code. */
+  static boolean isControlled(ProgramThread me) {
+    if (me.unstarted) {
+      ThreadHooks.awaitFirstTurn(me);
+    }
+    return me.controlled && !me.detectorState().inRuntime;
+  }
+
+  /** Returns the current thread if it is controlled, and throws if it must leave. */
+  private static @Nullable ProgramThread atPoint() {
+    ProgramThread me = ProgramThreads.current();
+    if (me == null) {
+      return null;
+    }
+    boolean controlled = isControlled(me);
+    Turns.checkExit(me, false);
+    return controlled ? me : null;
+  }
+
+  private static void step(
+      ProgramThread me, Point point, @Nullable Object target, @Nullable Object monitor) {
+    me.point = point;
+    if (!me.held.isPinned() || (monitor != null && isHeldByOther(me, monitor))) {
+      Turns.step(me, point.operation, target, monitor);
+      Turns.checkExit(me, monitor != null);
+    }
+  }
+
+  private static boolean isHeldByOther(ProgramThread me, Object monitor) {
+    SchedulerLock.lock();
+    try {
+      Scheduler scheduler = Turns.schedulerOf(me);
+      return scheduler != null && scheduler.isHeldByOther(monitor, me);
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  /** Runs before a volatile access, or a static call that synchronizes. */
+  public static void onPoint(String text) {
+    ProgramThread me = atPoint();
+    if (me != null) {
+      Point point = Points.of(text);
+      step(me, point, point.subject, null);
+      if (point.operation == Operation.CALL) {
+        Deaths.await(); // The method may count or list threads.
+      }
+    }
+  }
+
+  /** Runs before a plain access. */
+  public static void onAccess(String text) {
+    if (Points.anyRacy() && Points.of(text).racy) {
+      onPoint(text);
+    }
+  }
+
+  /** Runs before a call on an object that may be a synchronizer or a JDK collection. */
+  public static void onCall(@Nullable Object receiver, String text) {
+    ProgramThread me = receiver == null ? null : atPoint();
+    if (me == null || receiver == null) {
+      return;
+    }
+    Point point = Points.of(text);
+    Receivers.Kind kind = Receivers.kindOf(receiver.getClass());
+    if (kind != Receivers.Kind.PLAIN || point.racy) {
+      boolean locks = Receivers.takesMonitor(kind, point.subject);
+      step(me, point, receiver, locks ? receiver : null);
+      if (kind == Receivers.Kind.THREAD) {
+        Deaths.await();
+      }
+    }
+  }
+
+  /** Runs before a call that may block, to record where the thread is. */
+  public static void onBlockingCall(String text) {
+    ProgramThread me = controlled();
+    if (me != null) {
+      me.point = Points.of(text);
+    }
+  }
+
+  /** Runs before a backward jump. */
+  public static void onLoop(String text) {
+    ProgramThread me = atPoint();
+    if (me == null) {
+      return;
+    }
+    me.pinnedIterations += me.held.isPinned() ? 1 : 0;
+    me.iterations += me.held.isPinned() ? 0 : 1;
+    if (me.iterations >= LOOP_ITERATIONS || me.pinnedIterations >= 100 * LOOP_ITERATIONS) {
+      me.pinnedIterations = 0;
+      me.point = Points.of(text);
+      Turns.step(me, Operation.LOOP, null, null);
+      Turns.checkExit(me, false);
+    }
+  }
+
+  /** Runs before {@code Thread.yield} and {@code Thread.onSpinWait}. */
+  public static void onYield() {
+    ProgramThread me = controlled();
+    if (me != null) {
+      Turns.step(me, Operation.YIELD, null, null);
+      Turns.checkExit(me, false);
+    }
+  }
+
+  /**
+   * Runs before {@code monitorenter}.
+   *
+   * @param text the point, or null if the thread stops only if the monitor is taken
+   */
+  public static void onMonitorEnter(@Nullable Object monitor, @Nullable String text) {
+    ProgramThread me = ProgramThreads.current();
+    if (me == null || monitor == null) {
+      return;
+    }
+    boolean controlled = isControlled(me) && !me.held.contains(monitor);
+    if (text != null) {
+      Turns.checkExit(me, false);
+    }
+    if (controlled && text != null) {
+      step(me, Points.of(text), monitor, monitor);
+    } else if (controlled && isHeldByOther(me, monitor)) {
+      Turns.step(me, Operation.LOCK, monitor, monitor);
+      Turns.checkExit(me, true);
+    }
+    me.held.push(monitor, false);
+  }
+
+  /** Runs at the start of a class initializer, or of a method that the JVM has synchronized. */
+  public static void onPin(@Nullable Object monitor) {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null) {
+      me.held.push(monitor, true);
+    }
+  }
+
+  /** Runs after {@code monitorexit}, and at the end of a method that called {@link #onPin}. */
+  public static void onExit() {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null) {
+      me.held.pop();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.redflag.runtime.mode.explore.hook;
+
+import java.lang.ref.WeakReference;
+import org.jspecify.annotations.Nullable;
+
+/** Classifies the receivers of calls by the JDK class that implements them. */
+final class Receivers {
+  /** How calls on an object affect other threads. */
+  enum Kind {
+    /** They do not synchronize. */
+    PLAIN,
+    /** They synchronize without the object's monitor. */
+    CONCURRENT,
+    /** They take the object's monitor. */
+    SYNCHRONIZED,
+    /** The object is a thread or a thread group. */
+    THREAD
+  }
+
+  private static final String[] CONCURRENT = {
+    "java.util.concurrent.",
+    "java.lang.invoke.VarHandle",
+    "java.util.Collections$Synchronized",
+    "java.util.Vector$",
+    "java.util.Hashtable$",
+    "java.util.Timer",
+    "java.lang.Runtime",
+    "sun.misc.Unsafe",
+    "jdk.internal.misc.Unsafe"
+  };
+
+  private static final String[] SYNCHRONIZED = {
+    "java.util.Vector", "java.util.Hashtable", "java.lang.StringBuffer", "java.io.Piped"
+  };
+
+  private record Entry(WeakReference<Class<?>> type, Kind kind) {}
+
+  /** A cache by identity hash. Entries are immutable, so it needs no synchronization. */
+  private static final @Nullable Entry[] CACHE = new Entry[1 << 9];
+
+  private Receivers() {}
+
+  static Kind kindOf(Class<?> type) {
+    int slot = System.identityHashCode(type) & (CACHE.length - 1);
+    Entry entry = CACHE[slot];
+    if (entry == null || !entry.type.refersTo(type)) {
+      entry = new Entry(new WeakReference<>(type), classify(type));
+      CACHE[slot] = entry;
+    }
+    return entry.kind;
+  }
+
+  /** Returns true if the JVM may take the receiver's monitor before any hook runs. */
+  static boolean takesMonitor(Kind kind, String method) {
+    return kind == Kind.SYNCHRONIZED
+        || (kind == Kind.THREAD && (method.endsWith(".start") || method.endsWith(".join")));
+  }
+
+  private static Kind classify(Class<?> type) {
+    if (Thread.class.isAssignableFrom(type) || ThreadGroup.class.isAssignableFrom(type)) {
+      return Kind.THREAD;
+    }
+    for (Class<?> c = type; c != null; c = c.getSuperclass()) {
+      if (startsWithAny(c.getName(), CONCURRENT)) {
+        return Kind.CONCURRENT;
+      } else if (startsWithAny(c.getName(), SYNCHRONIZED)) {
+        return Kind.SYNCHRONIZED;
+      }
+    }
+    return Kind.PLAIN;
+  }
+
+  private static boolean startsWithAny(String name, String[] prefixes) {
+    for (String prefix : prefixes) {
+      if (name.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,29 @@
+package dev.redflag.runtime.mode.explore.hook;
+
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the agent run a program or a test many times, where a launcher would run it once. */
+public interface Takeover {
+  /** Returns true if the class that a launcher is about to run will be explored instead. */
+  boolean claimsMainClass(Class<?> mainClass);
+
+  /** Explores the claimed main class. */
+  void runMain(String[] arguments);
+
+  /** Reports that JUnit Jupiter prepares a test within a context. */
+  void onJupiterPrepare(Object descriptor, Object parentContext);
+
+  /** Returns true if a Jupiter test was run here, so that the caller must not run it. */
+  boolean tryRunJupiter(Object descriptor, Object context, Object executor) throws Throwable;
+
+  /** Runs the statement of a JUnit 4 test. */
+  void runJunit4(Object statement, Object description) throws Throwable;
+
+  /** Runs a JUnit 3 test. */
+  void runJunit3(Object testCase) throws Throwable;
+
+  /** Invokes a method for TestNG, and returns its result. */
+  @Nullable Object runTestNg(Method method, @Nullable Object instance, @Nullable Object[] arguments)
+      throws ReflectiveOperationException;
+}

@@ -1,0 +1,191 @@
+package dev.redflag.runtime.mode.explore.hook;
+
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Exit;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Task;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.schedule.Deaths;
+import dev.redflag.runtime.mode.explore.schedule.Handover;
+import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.thread.Threads;
+import org.jspecify.annotations.Nullable;
+
+/** The life of a thread: its start, its state, its idle time in a pool, and its end. */
+public final class ThreadHooks {
+  /** The name prefixes of threads that the JDK starts once per JVM, and needs afterwards. */
+  private static final String[] SERVICES = {
+    "jdk.internal.misc.InnocuousThread", "jdk.internal.misc.CarrierThread", "java.awt."
+  };
+
+  private static volatile boolean tracking;
+
+  /** Guarded by the scheduler's lock. */
+  private static long activity;
+
+  private ThreadHooks() {}
+
+  /** Models every thread that starts from now on. Older ones belong to the test runner. */
+  public static void track() {
+    tracking = true;
+  }
+
+  /** Returns a number that changes whenever a thread starts or a free thread is woken. */
+  public static long activity() {
+    SchedulerLock.lock();
+    try {
+      return activity;
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  /** Counts the start or the wake-up of a thread. The caller holds the lock. */
+  static void countActivity() {
+    activity++;
+  }
+
+  /** Runs before a thread is started natively. */
+  public static void onStart(Thread thread) {
+    if (!tracking || Threads.current().inRuntime || ProgramThreads.find(thread) != null) {
+      return;
+    }
+    ProgramThread me = ProgramThreads.current();
+    if (me != null && (me.exit == Exit.ABORT || me.exit == Exit.RETIRE)) {
+      throw new ScheduleAborted(); // A pool is replacing its worker.
+    }
+    boolean service = isService(thread);
+    SchedulerLock.lock();
+    try {
+      ProgramThread child = ProgramThreads.add(thread, service);
+      Scheduler scheduler = Turns.schedulerOf(me);
+      activity += service ? 0 : 1;
+      if (scheduler != null && service) {
+        scheduler.addHelper(child);
+      } else if (scheduler != null && me != null) {
+        scheduler.addChild(me, child);
+      }
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  private static boolean isService(Thread thread) {
+    for (String prefix : SERVICES) {
+      if (thread.getClass().getName().startsWith(prefix)) {
+        return true;
+      }
+    }
+    ThreadGroup group = thread.getThreadGroup();
+    return group != null && group.getName().equals("system");
+  }
+
+  /** Runs at the start of every method {@code run()}, one of which is the first of each thread. */
+  public static void onRun() {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null && me.unstarted) {
+      awaitFirstTurn(me);
+      Turns.checkExit(me, false);
+    }
+  }
+
+  static void awaitFirstTurn(ProgramThread me) {
+    me.unstarted = false;
+    Handover.await(me);
+  }
+
+  /** Runs as the last code of a thread. */
+  public static void onEnd() {
+    Thread thread = Thread.currentThread();
+    ProgramThread me = ProgramThreads.current();
+    if (me == null && Turns.active() == null) {
+      return;
+    }
+    SchedulerLock.lock();
+    try {
+      Deaths.add(thread);
+      WakeHooks.tryNotify(thread, true, me);
+      Scheduler scheduler = Turns.schedulerOf(me);
+      if (me != null) {
+        me.status = Status.ENDED;
+        me.controlled = false;
+        ProgramThreads.remove(me);
+        if (scheduler != null) {
+          scheduler.remove(me);
+        }
+      }
+    } finally {
+      SchedulerLock.unlock();
+    }
+    Turns.dispatch(null);
+  }
+
+  /** Runs after a thread's last instruction. The JVM needs the thread's monitor to end it. */
+  public static void onEnding() {
+    ProgramThread me = PointHooks.controlled();
+    if (me != null) {
+      Turns.step(me, Operation.END, me.thread, me.thread);
+    }
+  }
+
+  /** Runs before a worker waits for a task. The queue is null in a {@code ForkJoinPool}. */
+  public static void onAwaitTask(@Nullable Object queue) {
+    ProgramThread me = ProgramThreads.current();
+    if (me == null) {
+      return;
+    } else if (me.exit == Exit.RETIRE) {
+      throw new ScheduleAborted();
+    }
+    if (queue == null) {
+      me.awaitedTask = Task.FORKED;
+    } else {
+      me.awaitedTask = queue.getClass().getName().contains("Delay") ? Task.DELAYED : Task.QUEUED;
+    }
+  }
+
+  /** Runs when a worker has stopped waiting for a task. */
+  public static void onTask() {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null) {
+      me.awaitedTask = Task.NONE;
+    }
+  }
+
+  /** Returns the interrupt status of a thread, which it may have cleared to wait for its turn. */
+  public static boolean isInterrupted(boolean real, Thread thread) {
+    ProgramThread model = real ? null : ProgramThreads.find(thread);
+    return real || (model != null && model.interruptPending);
+  }
+
+  /** Returns the state that a thread would have if it did not wait for its turn. */
+  public static Thread.State stateOf(Thread.State real, Thread thread) {
+    ProgramThread model = ProgramThreads.find(thread);
+    if (model == null || !model.controlled || Threads.current().inRuntime) {
+      return real;
+    }
+    SchedulerLock.lock();
+    try {
+      Scheduler scheduler = Turns.schedulerOf(model);
+      Object monitor = model.monitor;
+      if (scheduler == null || model.status == Status.STALLED) {
+        return real;
+      } else if (model.status.isBlocked()) {
+        boolean timed = model.deadline != ProgramThread.NEVER || model.status == Status.SLEEPING;
+        return timed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
+      }
+      boolean blocked = monitor != null && scheduler.isHeldByOther(monitor, model);
+      return blocked ? Thread.State.BLOCKED : Thread.State.RUNNABLE;
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  /** Returns true if the current thread executes the program's code under the scheduler. */
+  public static boolean isControlled() {
+    return PointHooks.controlled() != null;
+  }
+}

@@ -1,0 +1,111 @@
+package dev.redflag.runtime.mode.explore.schedule;
+
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The threads that have ended in the model. Their last hook runs while they are still alive, so a
+ * thread that could observe the difference first waits for their real end.
+ */
+public final class Deaths {
+  /** Bounds the list while no schedule runs. */
+  private static final int MAX_THREADS = 4_096;
+
+  /** Guarded by the {@link SchedulerLock}. */
+  private static final List<Thread> ENDED = new ArrayList<>();
+
+  /** The number of threads at the list's start that are known to be dead. */
+  private static int dead;
+
+  private Deaths() {}
+
+  /** Adds a thread. The caller holds the scheduler's lock. */
+  public static void add(Thread thread) {
+    if (ENDED.size() == MAX_THREADS) {
+      ENDED.subList(0, MAX_THREADS / 2).clear();
+      dead = Math.max(0, dead - MAX_THREADS / 2);
+    }
+    ENDED.add(thread);
+  }
+
+  /** Returns true if an object is a thread that has ended in the model, and may still be alive. */
+  public static boolean isDying(Object object) {
+    SchedulerLock.lock();
+    try {
+      for (int i = ENDED.size() - 1; i >= dead; i--) {
+        if (ENDED.get(i) == object) {
+          return true;
+        }
+      }
+      return false;
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  /** Waits for the real end of all these threads. This creates no happens-before edge. */
+  public static void await() {
+    Thread[] dying;
+    SchedulerLock.lock();
+    try {
+      if (dead == ENDED.size()) {
+        return;
+      }
+      dying = ENDED.subList(dead, ENDED.size()).toArray(new Thread[0]);
+      dead = ENDED.size();
+    } finally {
+      SchedulerLock.unlock();
+    }
+    for (Thread thread : dying) {
+      await(thread, 0);
+    }
+  }
+
+  /**
+   * Waits for the real end of a thread. This creates no happens-before edge.
+   *
+   * @param millis the longest wait, or 0 for no limit
+   */
+  static void await(Thread thread, long millis) {
+    ThreadState state = Threads.current();
+    boolean outer = state.enterRuntime();
+    boolean interrupted = false;
+    try {
+      long end = System.nanoTime() + millis * VirtualClock.NANOS_PER_MILLI;
+      while (thread.isAlive() && (millis == 0 || System.nanoTime() - end < 0)) {
+        try {
+          thread.join(millis);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      state.inRuntime = outer;
+    }
+    if (interrupted) {
+      Handover.setInterrupted();
+    }
+  }
+
+  /** Orders the current thread after all these threads, as a join does, and forgets them. */
+  static void joinAll() {
+    await();
+    Thread[] ended;
+    SchedulerLock.lock();
+    try {
+      ended = ENDED.toArray(new Thread[0]);
+      ENDED.clear();
+      dead = 0;
+    } finally {
+      SchedulerLock.unlock();
+    }
+    for (Thread thread : ended) {
+      if (thread.isAlive()) { // The detector's rule for a false result creates the edge.
+        await(thread, 0);
+      }
+    }
+  }
+}

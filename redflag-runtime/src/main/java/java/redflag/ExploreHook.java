@@ -1,0 +1,262 @@
+package java.redflag;
+
+import dev.redflag.runtime.hook.SyncHooks;
+import dev.redflag.runtime.mode.explore.hook.ClockHooks;
+import dev.redflag.runtime.mode.explore.hook.FailureHooks;
+import dev.redflag.runtime.mode.explore.hook.PointHooks;
+import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
+import dev.redflag.runtime.mode.explore.hook.WaitHooks;
+import dev.redflag.runtime.mode.explore.hook.WakeHooks;
+import dev.redflag.runtime.thread.Threads;
+import java.time.Duration;
+import jdk.internal.vm.annotation.Hidden;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry points for the code that exploration inserts. A replacement takes the receiver of the
+ * call that it replaces as its first argument.
+ */
+@NullMarked
+public final class ExploreHook {
+  private static final Duration LONGEST_SLEEP = Duration.ofMillis(Long.MAX_VALUE);
+
+  private ExploreHook() {}
+
+  // ---- points -----------------------------------------------------------------------------------
+
+  /** See {@link PointHooks#onPoint}. */
+  public static void point(String point) {
+    PointHooks.onPoint(point);
+  }
+
+  /** See {@link PointHooks#onAccess}. */
+  public static void access(String point) {
+    PointHooks.onAccess(point);
+  }
+
+  /** See {@link PointHooks#onCall}. */
+  public static void call(@Nullable Object receiver, String point) {
+    PointHooks.onCall(receiver, point);
+  }
+
+  /** See {@link PointHooks#onBlockingCall}. */
+  public static void blockingCall(String point) {
+    PointHooks.onBlockingCall(point);
+  }
+
+  /** See {@link PointHooks#onLoop}. */
+  public static void loop(String point) {
+    PointHooks.onLoop(point);
+  }
+
+  /** See {@link PointHooks#onYield}. */
+  public static void yielding() {
+    PointHooks.onYield();
+  }
+
+  /** See {@link PointHooks#onMonitorEnter}. */
+  public static void monitorEnter(@Nullable Object monitor, @Nullable String point) {
+    PointHooks.onMonitorEnter(monitor, point);
+  }
+
+  /** See {@link PointHooks#onPin}. */
+  public static void pin(@Nullable Object monitor) {
+    PointHooks.onPin(monitor);
+  }
+
+  /** See {@link PointHooks#onExit}. */
+  public static void exit() {
+    PointHooks.onExit();
+  }
+
+  // ---- waits and wake-ups -----------------------------------------------------------------------
+
+  /** Replaces {@code Unsafe.park}. */
+  @Hidden
+  public static void park(Object unsafe, boolean absolute, long time) {
+    WaitHooks.park(absolute, time);
+  }
+
+  /** Replaces {@code Unsafe.unpark}. */
+  public static void unpark(Object unsafe, @Nullable Object thread) {
+    WakeHooks.unpark(thread);
+  }
+
+  /** Replaces {@link Thread#sleep(long)}. */
+  @Hidden
+  public static void sleep(long millis) throws InterruptedException {
+    WaitHooks.sleep(millis, 0);
+  }
+
+  /** Replaces {@link Thread#sleep(long, int)}. */
+  @Hidden
+  public static void sleep(long millis, int nanos) throws InterruptedException {
+    WaitHooks.sleep(millis, nanos);
+  }
+
+  /** Replaces {@code Thread.sleep(Duration)}. */
+  @Hidden
+  public static void sleep(Duration duration) throws InterruptedException {
+    if (duration.compareTo(LONGEST_SLEEP) >= 0) {
+      WaitHooks.sleep(Long.MAX_VALUE, 0);
+    } else if (!duration.isNegative()) {
+      WaitHooks.sleep(duration.toMillis(), duration.toNanosPart() % 1_000_000);
+    }
+  }
+
+  /** Replaces {@link Object#wait(long, int)} in application code, and informs the detector. */
+  @Hidden
+  public static void checkedWait(Object monitor, long millis, int nanos)
+      throws InterruptedException {
+    SyncHooks.waiting(monitor);
+    try {
+      WaitHooks.waitOn(monitor, millis, nanos);
+    } finally {
+      SyncHooks.waited();
+    }
+  }
+
+  /** Replaces {@link Hook#jdkWait(Object, long, int)}. */
+  @Hidden
+  public static void jdkWait(Object monitor, long millis, int nanos) throws InterruptedException {
+    if (Threads.current().muted == 0) {
+      checkedWait(monitor, millis, nanos);
+    } else {
+      WaitHooks.waitOn(monitor, millis, nanos);
+    }
+  }
+
+  /** Replaces {@link Object#wait(long, int)} in JDK code whose monitors create no edges. */
+  @Hidden
+  public static void uncheckedWait(Object monitor, long millis, int nanos)
+      throws InterruptedException {
+    WaitHooks.waitOn(monitor, millis, nanos);
+  }
+
+  /** Replaces {@link Object#notify}. */
+  @Hidden
+  public static void notifyOne(Object monitor) {
+    WakeHooks.notifyOn(monitor, false);
+  }
+
+  /** Replaces {@link Object#notifyAll}. */
+  @Hidden
+  public static void notifyEvery(Object monitor) {
+    WakeHooks.notifyOn(monitor, true);
+  }
+
+  /** See {@link WakeHooks#onInterrupt}. */
+  public static void interrupting(Thread thread) {
+    WakeHooks.onInterrupt(thread);
+  }
+
+  // ---- threads ----------------------------------------------------------------------------------
+
+  /** See {@link ThreadHooks#onStart}. */
+  public static void starting(Thread thread) {
+    ThreadHooks.onStart(thread);
+  }
+
+  /** See {@link ThreadHooks#onRun}. */
+  public static void running() {
+    ThreadHooks.onRun();
+  }
+
+  /** See {@link ThreadHooks#onEnding}. */
+  public static void ending() {
+    ThreadHooks.onEnding();
+  }
+
+  /** See {@link ThreadHooks#onEnd}. */
+  public static void ended() {
+    ThreadHooks.onEnd();
+  }
+
+  /** See {@link ThreadHooks#onAwaitTask}. */
+  public static void awaitingTask(@Nullable Object queue) {
+    ThreadHooks.onAwaitTask(queue);
+  }
+
+  /** See {@link ThreadHooks#onTask}. */
+  public static void working() {
+    ThreadHooks.onTask();
+  }
+
+  /** See {@link ThreadHooks#isInterrupted}. */
+  public static boolean isInterrupted(boolean real, Thread thread) {
+    return ThreadHooks.isInterrupted(real, thread);
+  }
+
+  /** See {@link ThreadHooks#stateOf}. */
+  public static Thread.State stateOf(Thread.State real, Thread thread) {
+    return ThreadHooks.stateOf(real, thread);
+  }
+
+  /**
+   * Filters the answer to whether the JDK can use a continuation. A controlled virtual thread has
+   * an operating system thread of its own, and blocks in I/O like a platform thread.
+   */
+  public static boolean usesContinuations(boolean real) {
+    return real && !ThreadHooks.isControlled();
+  }
+
+  /** See {@link FailureHooks#dispatch}. */
+  @Hidden
+  public static void dispatchUncaught(
+      Thread.UncaughtExceptionHandler handler, Thread thread, Throwable error) {
+    FailureHooks.dispatch(handler, thread, error);
+  }
+
+  /** See {@link FailureHooks#onUncaught}. */
+  public static void uncaught(Throwable error) {
+    FailureHooks.onUncaught(error);
+  }
+
+  /** See {@link FailureHooks#onExit}. */
+  public static void exiting(int status) {
+    FailureHooks.onExit(status);
+  }
+
+  // ---- clocks and seeds -------------------------------------------------------------------------
+
+  /** Replaces {@link System#nanoTime} in application code. */
+  public static long nanoTime() {
+    return ClockHooks.nanoTime(false);
+  }
+
+  /** Replaces {@link System#currentTimeMillis} in application code. */
+  public static long currentTimeMillis() {
+    return ClockHooks.currentTimeMillis(false);
+  }
+
+  /** Replaces {@link System#nanoTime} in the JDK and in test frameworks. */
+  public static long jdkNanoTime() {
+    return ClockHooks.nanoTime(true);
+  }
+
+  /** Replaces {@link System#currentTimeMillis} in the JDK and in test frameworks. */
+  public static long jdkCurrentTimeMillis() {
+    return ClockHooks.currentTimeMillis(true);
+  }
+
+  /** See {@link ClockHooks#nanosSince}. */
+  public static long nanosSince(long epochSecond) {
+    return ClockHooks.nanosSince(epochSecond);
+  }
+
+  /** See {@link ClockHooks#seed}. */
+  public static long seed(long real) {
+    return ClockHooks.seed(real);
+  }
+
+  /** See {@link ClockHooks#random}. */
+  public static double random() {
+    return ClockHooks.random();
+  }
+
+  /** See {@link ClockHooks#threadId}. */
+  public static long threadId(long real) {
+    return ClockHooks.threadId(real);
+  }
+}

@@ -1,0 +1,63 @@
+package java.redflag;
+
+import dev.redflag.runtime.mode.explore.hook.Takeover;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What launchers and test frameworks call during exploration; see {@link Takeover}. */
+@NullMarked
+public final class ExploreRunHook {
+  private static volatile @Nullable Takeover takeover;
+
+  private ExploreRunHook() {}
+
+  /** Sets the receiver of all calls. */
+  public static void install(Takeover receiver) {
+    takeover = receiver;
+  }
+
+  static Takeover installed() {
+    Takeover to = takeover;
+    if (to == null) {
+      throw new IllegalStateException("no explorer is installed");
+    }
+    return to;
+  }
+
+  /** Replaces the call of {@code Class.forName} by which a launcher loads the main class. */
+  public static Class<?> loadMain(String name, boolean initialize, @Nullable ClassLoader loader)
+      throws ClassNotFoundException {
+    return installed().claimsMainClass(Class.forName(name, false, loader))
+        ? ExploreMain.class
+        : Class.forName(name, initialize, loader);
+  }
+
+  /** See {@link Takeover#onJupiterPrepare}. */
+  public static void jupiterPrepare(Object descriptor, Object parentContext) {
+    installed().onJupiterPrepare(descriptor, parentContext);
+  }
+
+  /** See {@link Takeover#tryRunJupiter}. */
+  public static boolean jupiter(Object descriptor, Object context, Object executor)
+      throws Throwable {
+    return installed().tryRunJupiter(descriptor, context, executor);
+  }
+
+  /** See {@link Takeover#runJunit4}. */
+  public static void junit4(Object statement, Object description) throws Throwable {
+    installed().runJunit4(statement, description);
+  }
+
+  /** See {@link Takeover#runJunit3}. */
+  public static void junit3(Object testCase) throws Throwable {
+    installed().runJunit3(testCase);
+  }
+
+  /** See {@link Takeover#runTestNg}. */
+  public static @Nullable Object testNg(
+      Method method, @Nullable Object instance, @Nullable Object[] arguments)
+      throws ReflectiveOperationException {
+    return installed().runTestNg(method, instance, arguments);
+  }
+}
