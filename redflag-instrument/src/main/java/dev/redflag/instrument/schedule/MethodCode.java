@@ -16,9 +16,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** One method, with the means to insert calls of {@code ScheduleHook} into it. */
+/** One method, with the means to insert calls of hooks into it. */
 @NullMarked
-final class MethodCode {
+public final class MethodCode {
   private static final String HOOK = "java/redflag/ScheduleHook";
 
   /** The most operands that inserted code puts on top of those that the method has there. */
@@ -26,20 +26,20 @@ final class MethodCode {
 
   static final String TWO_OBJECTS_AND_INT = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
 
-  final ClassNode owner;
-  final MethodNode method;
+  public final ClassNode owner;
+  public final MethodNode method;
 
   /** The instructions before this pass changed them. */
-  final AbstractInsnNode[] original;
+  public final AbstractInsnNode[] original;
 
   private final int[] lines;
 
   /** A free local variable that lives across one call. The following ones hold operands. */
   final int scratch;
 
-  boolean changed;
+  public boolean changed;
 
-  MethodCode(ClassNode owner, MethodNode method) {
+  public MethodCode(ClassNode owner, MethodNode method) {
     this.owner = owner;
     this.method = method;
     this.original = method.instructions.toArray();
@@ -57,11 +57,11 @@ final class MethodCode {
     }
   }
 
-  String className() {
+  public String className() {
     return owner.name.replace('/', '.');
   }
 
-  int line(int index) {
+  public int line(int index) {
     return lines[index];
   }
 
@@ -80,7 +80,7 @@ final class MethodCode {
         false);
   }
 
-  static boolean isHook(MethodInsnNode call) {
+  public static boolean isHook(MethodInsnNode call) {
     return call.owner.startsWith("java/redflag/");
   }
 
@@ -105,7 +105,7 @@ final class MethodCode {
         : new LdcInsnNode(value);
   }
 
-  private static InsnList list(AbstractInsnNode... code) {
+  public static InsnList list(AbstractInsnNode... code) {
     InsnList list = new InsnList();
     for (AbstractInsnNode insn : code) {
       list.add(insn);
@@ -113,18 +113,18 @@ final class MethodCode {
     return list;
   }
 
-  void before(AbstractInsnNode insn, AbstractInsnNode... code) {
+  public void before(AbstractInsnNode insn, AbstractInsnNode... code) {
     method.instructions.insertBefore(insn, list(code));
     changed = true;
   }
 
-  void after(AbstractInsnNode insn, AbstractInsnNode... code) {
+  public void after(AbstractInsnNode insn, AbstractInsnNode... code) {
     method.instructions.insert(insn, list(code));
     changed = true;
   }
 
   /** Inserts code before an instruction, and runs it with the topmost operands set aside. */
-  void below(AbstractInsnNode insn, Type[] operands, AbstractInsnNode... code) {
+  public void below(AbstractInsnNode insn, Type[] operands, AbstractInsnNode... code) {
     int local = scratch + 1;
     InsnList around = list(code);
     for (Type operand : operands) {
@@ -142,7 +142,7 @@ final class MethodCode {
   }
 
   /** Makes room on the operand stack for the inserted code. Call it once, after all changes. */
-  void reserveStack() {
+  public void reserveStack() {
     method.maxStack += changed ? EXTRA_STACK : 0;
   }
 

@@ -1,0 +1,142 @@
+package dev.redflag.instrument.mode.explore;
+
+import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
+import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
+
+import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** Replaces the calls that block or wake a thread, read a clock, or draw a random number. */
+final class BlockingCalls {
+  private static final String THREAD = "java/lang/Thread";
+
+  private final MethodCode code;
+  private final Role role;
+  private final Declarations declarations;
+
+  BlockingCalls(MethodCode code, Role role, Declarations declarations) {
+    this.code = code;
+    this.role = role;
+    this.declarations = declarations;
+  }
+
+  void weave() {
+    for (int i = 0; i < code.original.length; i++) {
+      if (code.original[i] instanceof MethodInsnNode call) {
+        if (call.getOpcode() == Opcodes.INVOKESTATIC) {
+          weaveStatic(i, call);
+        } else {
+          weaveInstance(i, call);
+        }
+      } else if (code.original[i] instanceof InvokeDynamicInsnNode dynamic) {
+        weaveReference(dynamic);
+      }
+    }
+  }
+
+  private void weaveInstance(int index, MethodInsnNode call) {
+    switch (call.name + call.desc) {
+      case "wait()V", "wait(J)V", "wait(JI)V" -> {
+        mark(index, Operation.CALL, "Object.wait");
+        redirectWait(call, call.desc, role == Role.JDK ? "uncheckedWait" : "checkedWait");
+      }
+      case "sleep(J)V" -> {
+        if (call.owner.equals("java/util/concurrent/TimeUnit")) {
+          mark(index, Operation.CALL, "TimeUnit.sleep");
+        }
+      }
+      case "notify()V" -> redirect(call, "notifyOne", "(" + OBJECT + ")V");
+      case "notifyAll()V" -> redirect(call, "notifyEvery", "(" + OBJECT + ")V");
+      case "park(ZJ)V", "unpark(" + OBJECT + ")V" -> {
+        if (call.owner.equals("jdk/internal/misc/Unsafe")) {
+          redirect(call, call.name, "(" + OBJECT + call.desc.substring(1));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** Passes zero for the arguments that an overload of {@code wait} lacks. */
+  private void redirectWait(MethodInsnNode call, String descriptor, String hook) {
+    if (descriptor.endsWith("()V")) {
+      code.before(call, new InsnNode(Opcodes.LCONST_0));
+    }
+    if (!descriptor.endsWith("I)V")) {
+      code.before(call, new InsnNode(Opcodes.ICONST_0));
+    }
+    redirect(call, hook, "(" + OBJECT + "JI)V");
+  }
+
+  private void weaveStatic(int index, MethodInsnNode call) {
+    if (MethodCode.isHook(call) && call.name.equals("jdkWait")) {
+      redirectWait(call, call.desc, "jdkWait");
+      return;
+    }
+    String owner = call.owner;
+    boolean yields =
+        call.name.equals("yield") || (call.name.equals("onSpinWait") && role != Role.JDK);
+    if ((yields || call.name.equals("sleep")) && role != Role.JDK) {
+      owner = declarations.jdkOwner(owner, call.name, call.desc);
+    }
+    String hook = replacementOf(owner, call.name);
+    if (yields && owner.equals(THREAD)) {
+      mark(index, Operation.YIELD, "Thread." + call.name);
+      code.before(call, ExploreHooks.call("yielding", "()V"));
+    } else if (hook != null) {
+      if (hook.equals("sleep")) {
+        mark(index, Operation.CALL, "Thread.sleep");
+      }
+      redirect(call, hook, call.desc);
+    }
+  }
+
+  /** Returns the hook that replaces a static method. It has the same descriptor. */
+  private @Nullable String replacementOf(String owner, String name) {
+    boolean application = role == Role.APPLICATION;
+    return switch (owner + '.' + name) {
+      case "java/lang/Thread.sleep" -> code.owner.name.equals(THREAD) ? null : "sleep";
+      case "java/lang/System.nanoTime" -> application ? "nanoTime" : "jdkNanoTime";
+      case "java/lang/System.currentTimeMillis" ->
+          application ? "currentTimeMillis" : "jdkCurrentTimeMillis";
+      case "java/lang/Math.random" -> "random";
+      case "jdk/internal/misc/VM.getNanoTimeAdjustment" -> "nanosSince";
+      default -> null;
+    };
+  }
+
+  /** Redirects a method reference such as {@code System::nanoTime}, unless it is serializable. */
+  private void weaveReference(InvokeDynamicInsnNode dynamic) {
+    if (dynamic.bsm.getName().equals("metafactory")
+        && dynamic.bsmArgs.length > 1
+        && dynamic.bsmArgs[1] instanceof Handle target
+        && target.getTag() == Opcodes.H_INVOKESTATIC) {
+      String hook = replacementOf(target.getOwner(), target.getName());
+      if (hook != null) {
+        dynamic.bsmArgs[1] =
+            new Handle(Opcodes.H_INVOKESTATIC, ExploreHooks.OWNER, hook, target.getDesc(), false);
+        code.changed = true;
+      }
+    }
+  }
+
+  /** Records where an application thread is, for the report. */
+  private void mark(int index, Operation operation, String subject) {
+    if (role == Role.APPLICATION) {
+      code.before(
+          code.original[index],
+          ExploreHooks.point(code, index, operation, subject),
+          ExploreHooks.call("blockingCall", "(" + STRING + ")V"));
+    }
+  }
+
+  private void redirect(MethodInsnNode call, String hook, String descriptor) {
+    ExploreHooks.redirect(code, call, ExploreHooks.OWNER, hook, descriptor);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.redflag.instrument.mode.explore;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Resolves fields and methods from the class files that a loader can find, without loading a class.
+ * The points of a class therefore do not depend on which other classes are loaded.
+ */
+public final class Declarations {
+  /** A field, and the class that declares it. */
+  record Field(String owner, int access) {}
+
+  /**
+   * The members of one class.
+   *
+   * @param supertypes the superclass, and then the interfaces
+   * @param access the access flags, by name and descriptor
+   */
+  private record Outline(List<String> supertypes, Map<String, Integer> access) {}
+
+  private final WeakReference<ClassLoader> loader;
+  private final Map<String, Optional<Outline>> outlines =
+      Collections.synchronizedMap(new HashMap<>());
+
+  /** Creates a resolver that does not keep its loader alive. */
+  public Declarations(ClassLoader loader) {
+    this.loader = new WeakReference<>(loader);
+  }
+
+  /** Adds a class whose file the loader may not find. */
+  void add(ClassNode type) {
+    outlines.put(type.name, Optional.of(outlineOf(type)));
+  }
+
+  /** Returns the declaration of a field, if the class files can be read. */
+  @Nullable Field field(String owner, String name, String descriptor) {
+    Outline outline = outline(owner);
+    if (outline == null) {
+      return null;
+    }
+    Integer access = outline.access.get(name + descriptor);
+    Field found = access == null ? null : new Field(owner, access);
+    for (int i = 0; found == null && i < outline.supertypes.size(); i++) {
+      found = field(outline.supertypes.get(i), name, descriptor);
+    }
+    return found;
+  }
+
+  /** Returns the JDK class from which a class inherits a method, or else the class itself. */
+  String jdkOwner(String owner, String name, String descriptor) {
+    String type = owner;
+    while (!type.startsWith("java/")) {
+      Outline outline = outline(type);
+      if (outline == null
+          || outline.supertypes.isEmpty()
+          || outline.access.containsKey(name + descriptor)) {
+        return owner;
+      }
+      type = outline.supertypes.get(0);
+    }
+    return type;
+  }
+
+  private @Nullable Outline outline(String name) {
+    Optional<Outline> known = outlines.get(name);
+    if (known == null) {
+      known = Optional.ofNullable(read(name));
+      outlines.put(name, known);
+    }
+    return known.orElse(null);
+  }
+
+  private @Nullable Outline read(String name) {
+    ClassLoader source = loader.get();
+    if (source == null || name.startsWith("[") || name.equals("java/lang/Object")) {
+      return null;
+    }
+    try (InputStream in = source.getResourceAsStream(name + ".class")) {
+      if (in == null) {
+        return null;
+      }
+      ClassNode type = new ClassNode();
+      new ClassReader(in).accept(type, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+      return outlineOf(type);
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      return null;
+    }
+  }
+
+  private static Outline outlineOf(ClassNode type) {
+    List<String> supertypes = new ArrayList<>();
+    if (type.superName != null) {
+      supertypes.add(type.superName);
+    }
+    supertypes.addAll(type.interfaces);
+    Map<String, Integer> access = new HashMap<>();
+    for (FieldNode field : type.fields) {
+      access.put(field.name + field.desc, field.access);
+    }
+    for (MethodNode method : type.methods) {
+      access.put(method.name + method.desc, method.access);
+    }
+    return new Outline(supertypes, access);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.redflag.instrument.mode.explore;
+
+import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** The instructions that call the explorer's hooks. */
+final class ExploreHooks {
+  static final String OWNER = "java/redflag/ExploreHook";
+  static final String RUN_OWNER = "java/redflag/ExploreRunHook";
+  static final String OBJECT = "Ljava/lang/Object;";
+  static final String STRING = "Ljava/lang/String;";
+
+  private ExploreHooks() {}
+
+  static MethodInsnNode call(String name, String descriptor) {
+    return new MethodInsnNode(Opcodes.INVOKESTATIC, OWNER, name, descriptor, false);
+  }
+
+  /** Turns a call into the call of a hook. */
+  static void redirect(
+      MethodCode code, MethodInsnNode call, String owner, String name, String descriptor) {
+    call.setOpcode(Opcodes.INVOKESTATIC);
+    call.owner = owner;
+    call.name = name;
+    call.desc = descriptor;
+    call.itf = false;
+    code.changed = true;
+  }
+
+  /** Returns the instruction that pushes the name of the point at an original instruction. */
+  static AbstractInsnNode point(MethodCode code, int index, Operation operation, String subject) {
+    String file = code.owner.sourceFile == null ? "Unknown Source" : code.owner.sourceFile;
+    String line = code.line(index) < 0 ? "" : ":" + code.line(index);
+    String location = code.className() + '.' + code.method.name + '(' + file + line + ')';
+    return new LdcInsnNode(Point.text(operation, subject, location));
+  }
+
+  static void atEntry(MethodCode code, AbstractInsnNode... inserted) {
+    code.method.instructions.insert(MethodCode.list(inserted));
+    code.changed = true;
+  }
+
+  /** Returns true for the instructions by which a method returns normally. */
+  static boolean returns(AbstractInsnNode insn) {
+    return insn.getOpcode() >= Opcodes.IRETURN && insn.getOpcode() <= Opcodes.RETURN;
+  }
+
+  /** Appends the frame of a handler, if the class file has frames. */
+  static void addHandlerFrame(ClassNode owner, InsnList code, Object... locals) {
+    if ((owner.version & 0xFFFF) >= Opcodes.V1_6) {
+      code.add(
+          new FrameNode(
+              Opcodes.F_NEW, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
+    }
+  }
+}
