@@ -6,7 +6,7 @@ import dev.redflag.runtime.site.Site;
  * The id of a finding: a hash of the variable and of the two source lines, in no order, so that it
  * is the same in every run of the same program.
  */
-final class FindingId {
+public final class FindingId {
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -21,7 +21,7 @@ final class FindingId {
   }
 
   /** Sixteen digits for three texts. */
-  static String hash(String one, String two, String three) {
+  public static String hash(String one, String two, String three) {
     long hash = mix(mix(mix(FNV_OFFSET, one), two), three);
     String digits = Long.toHexString(hash);
     return "0".repeat(16 - digits.length()) + digits;

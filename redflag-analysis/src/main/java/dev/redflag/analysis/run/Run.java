@@ -1,5 +1,7 @@
 package dev.redflag.analysis.run;
 
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
@@ -18,11 +20,37 @@ import java.util.Set;
  * @param findings ranked, one a race
  * @param coverage what was looked at
  * @param notices what else the user must know about the run
+ * @param exploration what schedule exploration did; null if there was none
  */
-public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Notice> notices) {
+public record Run(
+    Tool tool,
+    List<Finding> findings,
+    Coverage coverage,
+    List<Notice> notices,
+    Exploration exploration) {
   public Run {
     findings = List.copyOf(findings);
     notices = List.copyOf(notices);
+  }
+
+  /** A run without exploration. */
+  public Run(Tool tool, List<Finding> findings, Coverage coverage, List<Notice> notices) {
+    this(tool, findings, coverage, notices, null);
+  }
+
+  /** Returns this run with other results of exploration, which may be null. */
+  public Run withExploration(Exploration other) {
+    return new Run(tool, findings, coverage, notices, other);
+  }
+
+  /** Returns all failed schedules. */
+  public List<Failure> failures() {
+    return exploration == null ? List.of() : exploration.failures();
+  }
+
+  /** Returns the failed schedules that no suppression covers. */
+  public List<Failure> openFailures() {
+    return exploration == null ? List.of() : exploration.openFailures();
   }
 
   /** A run without notices. */
@@ -32,14 +60,14 @@ public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Not
 
   /** Returns this run with other findings, ranked again. */
   public Run withFindings(List<Finding> others) {
-    return new Run(tool, Findings.merge(others), coverage, notices);
+    return new Run(tool, Findings.merge(others), coverage, notices, exploration);
   }
 
   /** Returns this run with one more notice. */
   public Run withNotice(Notice.Kind kind, String text) {
     List<Notice> more = new ArrayList<>(notices);
     more.add(new Notice(kind, text));
-    return new Run(tool, findings, coverage, more);
+    return new Run(tool, findings, coverage, more, exploration);
   }
 
   /** The number of findings that no suppression covers. */
@@ -64,7 +92,9 @@ public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Not
     int classes = 0;
     long dropped = 0;
     FastCoverage fast = null;
+    Exploration exploration = null;
     for (Run run : runs) {
+      exploration = Exploration.merge(exploration, run.exploration);
       findings.addAll(run.findings);
       classes += run.coverage.classes();
       dropped += run.coverage.dropped();
@@ -80,6 +110,7 @@ public record Run(Tool tool, List<Finding> findings, Coverage coverage, List<Not
         runs.isEmpty() ? ofNone : runs.get(0).tool,
         Findings.merge(findings),
         new Coverage(classes, List.copyOf(untouched), calls, dropped, fast),
-        Notice.merge(runs.stream().map(Run::notices).toList()));
+        Notice.merge(runs.stream().map(Run::notices).toList()),
+        exploration);
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 public enum Verdict {
   /** The program was checked, and no finding fails the run. */
   CLEAN("no finding fails the run"),
-  /** A finding fails the run. */
+  /** A finding or a failed schedule fails the run. */
   RACE("a data race was found"),
   /** An internal error may have lost a finding. */
   INCOMPLETE("a finding may have been lost"),
@@ -23,7 +23,7 @@ public enum Verdict {
 
   /** Judges a run. */
   public static Verdict of(Run run, FailurePolicy policy) {
-    if (run.findings().stream().anyMatch(policy::fails)) {
+    if (run.findings().stream().anyMatch(policy::fails) || !run.openFailures().isEmpty()) {
       return RACE;
     }
     if (has(run, Notice.Kind.INCOMPLETE)) {
@@ -43,6 +43,9 @@ public enum Verdict {
 
   /** Returns the reason for this verdict on a run, with the kind of the first failing finding. */
   public String reason(Run run, FailurePolicy policy) {
+    if (this == RACE && !run.openFailures().isEmpty()) {
+      return "a schedule failed";
+    }
     return run.findings().stream()
         .filter(policy::fails)
         .findFirst()

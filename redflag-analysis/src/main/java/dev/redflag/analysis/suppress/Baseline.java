@@ -1,5 +1,6 @@
 package dev.redflag.analysis.suppress;
 
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -36,12 +38,20 @@ public final class Baseline {
 
   /** Returns the text of a baseline that covers these findings. */
   public static String of(Collection<Finding> findings) {
-    return HEADER + String.join("", lines(findings));
+    return of(findings, List.of());
+  }
+
+  /** Returns the text of a baseline that covers these findings and failed schedules. */
+  public static String of(Collection<Finding> findings, Collection<Failure> failures) {
+    return HEADER + String.join("", lines(findings, failures));
   }
 
   /** Returns the text of an existing baseline, with the lines that these findings need besides. */
   public static String extend(String existing, Collection<Finding> findings) {
-    Set<String> lines = lines(findings);
+    return withLines(existing, lines(findings, List.of()));
+  }
+
+  private static String withLines(String existing, Set<String> lines) {
     existing.lines().forEach(line -> lines.remove(line.strip() + "\n"));
     return existing
         + ((existing.isEmpty() || existing.endsWith("\n")) ? "" : "\n")
@@ -52,10 +62,11 @@ public final class Baseline {
    * Adds the lines that these findings need to a baseline, or creates it. The existing bytes stay,
    * and the new lines use the file's encoding and line ending.
    */
-  public static void extend(Path file, Collection<Finding> findings) throws IOException {
+  public static void extend(Path file, Collection<Finding> findings, Collection<Failure> failures)
+      throws IOException {
     if (!Files.exists(file)) {
       Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-      WholeFile.write(file, out -> out.write(of(findings)));
+      WholeFile.write(file, out -> out.write(of(findings, failures)));
       return;
     }
     byte[] bytes = Files.readAllBytes(file);
@@ -64,15 +75,16 @@ public final class Baseline {
       charset = in.charset();
     }
     String existing = new String(bytes, charset);
-    String added = extend(existing, findings).substring(existing.length());
+    String added = withLines(existing, lines(findings, failures)).substring(existing.length());
     byte[] more =
         (existing.contains("\r\n") ? added.replace("\n", "\r\n") : added).getBytes(charset);
     Charset raw = StandardCharsets.ISO_8859_1; // maps each byte to itself
     WholeFile.write(file, raw, out -> out.write(new String(bytes, raw) + new String(more, raw)));
   }
 
-  private static Set<String> lines(Collection<Finding> findings) {
+  private static Set<String> lines(Collection<Finding> findings, Collection<Failure> failures) {
     Set<String> lines = new TreeSet<>();
+    failures.forEach(failure -> lines.add(line(Kind.FINDING, failure.id())));
     for (Finding f : findings) {
       String jar = f.context().jar();
       if (f.context().origin() == Origin.DEPENDENCY && jar != null) {

@@ -1,6 +1,7 @@
 package dev.redflag.analysis.suppress;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.suppress.Suppression.Kind;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
@@ -188,6 +189,25 @@ public final class Suppressions {
       ids.add(line.stanza().id());
     }
     return ids;
+  }
+
+  /** Returns the id of the suppression that names a failed schedule by its id, or null. */
+  public String coveringId(String failureId) {
+    for (Suppression line : lines) {
+      if (line.kind() == Kind.FINDING && line.name().equals(failureId)) {
+        return line.stanza().id();
+      }
+    }
+    return null;
+  }
+
+  /** Returns a run whose failed schedules are marked as suppressed if a line names them. */
+  public Run applyToFailures(Run run) {
+    return run.exploration() == null
+        ? run
+        : run.withExploration(
+            run.exploration()
+                .mapFailures(f -> f.suppressed() ? f : f.withSuppression(coveringId(f.id()))));
   }
 
   private boolean isAnnotated(Suppression line, Finding finding) {

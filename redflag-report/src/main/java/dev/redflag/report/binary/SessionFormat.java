@@ -48,6 +48,9 @@ final class SessionFormat {
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 
+  /** The results of exploration: a number of texts, which together are a JSON object. */
+  static final int EXPLORATION = 17;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

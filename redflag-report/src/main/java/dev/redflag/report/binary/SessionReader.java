@@ -1,5 +1,6 @@
 package dev.redflag.report.binary;
 
+import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
@@ -14,6 +15,7 @@ import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.report.json.ExplorationJson;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;
 import dev.redflag.runtime.format.ContainerFormat;
@@ -37,6 +39,7 @@ public final class SessionReader {
   private Tool tool = new Tool("", "", "");
   private Coverage coverage = Coverage.NONE;
   private final List<Notice> notices = new ArrayList<>();
+  private Exploration exploration;
   private BlockReader in;
 
   /** The context of the next finding, or null. */
@@ -97,7 +100,7 @@ public final class SessionReader {
     } catch (Exception e) {
       throw new IOException(e);
     }
-    Run run = new Run(tool, Findings.merge(findings.values()), coverage, notices);
+    Run run = new Run(tool, Findings.merge(findings.values()), coverage, notices, exploration);
     return new Outcome(
         run, damage == null ? null : damage.getMessage(), damage != null && damage.isCutOff());
   }
@@ -127,11 +130,21 @@ public final class SessionReader {
         case SessionFormat.EVIDENCE -> evidence = EvidenceRecords.read(in, this::text);
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
         case SessionFormat.TEST_CODE -> context = context == null ? null : context.inTestCode();
+        case SessionFormat.EXPLORATION -> exploration = exploration();
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);
       }
     }
+  }
+
+  private Exploration exploration() throws ContainerException {
+    String json = String.join("\n", ContextRecords.list(in, this::text));
+    Exploration read = ExplorationJson.ofText(json);
+    if (read == null) {
+      throw in.wrong("the results of exploration are damaged");
+    }
+    return read;
   }
 
   /** A text by its number; null for 0. */

@@ -8,6 +8,7 @@ import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.report.json.ExplorationJson;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.format.BlockWriter;
 import dev.redflag.runtime.format.ContainerFormat;
@@ -42,6 +43,7 @@ public final class SessionWriter {
       }
       writer.coverage(run.coverage());
       run.notices().forEach(writer::notice);
+      writer.exploration(run);
       Throwable failure = writer.finish();
       if (failure != null) {
         throw new IOException(failure);
@@ -93,6 +95,15 @@ public final class SessionWriter {
     if (coverage.fast() != null) {
       out.begin(SessionFormat.FAST_MODE);
       out.longNumber(coverage.fast().retiredSites()).longNumber(coverage.fast().rearmings());
+    }
+  }
+
+  /** Adds the results of exploration, if a run has any. */
+  public void exploration(Run run) {
+    if (run.exploration() != null) {
+      List<Integer> lines = ExplorationJson.toText(run).lines().map(this::text).toList();
+      out.begin(SessionFormat.EXPLORATION).number(lines.size());
+      lines.forEach(out::number);
     }
   }
 

@@ -82,7 +82,11 @@ public final class HtmlReport {
     List<RaceGroup> here = groups.subList(first, Math.min(shown(), first + A_PAGE));
     List<RaceGroup> open =
         groups.stream().filter(group -> !group.findings().get(0).suppressed()).toList();
-    html.begin("Redflag: " + RaceSummary.count(open));
+    int failed = run.openFailures().size();
+    html.begin(
+        "Redflag: "
+            + (failed == 0 ? "" : Plural.of(failed, "failed schedule") + ", ")
+            + RaceSummary.count(open));
     html.markup("<p>").text(Plural.of(run.open(), "finding") + ", grouped by variable or object. ");
     html.text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
     html.text(", JVM " + run.tool().jdk() + ".").markup("</p>\n");
@@ -107,6 +111,9 @@ public final class HtmlReport {
     }
     for (Notice notice : run.notices()) {
       html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
+    }
+    if (page == 0) {
+      FailureSection.writeAll(run, html);
     }
     if (groups.isEmpty()) {
       html.element("p", "No data race was found in the code that ran and was checked.");

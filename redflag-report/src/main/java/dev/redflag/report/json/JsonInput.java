@@ -62,7 +62,8 @@ public final class JsonInput {
         new Tool(text(tool, "version"), text(tool, "detector"), text(tool, "jdk")),
         findings,
         coverage(root.getAsJsonObject("coverage")),
-        ContextJson.notices(root));
+        ContextJson.notices(root),
+        ExplorationJson.read(root));
   }
 
   private static Finding finding(JsonObject o) {

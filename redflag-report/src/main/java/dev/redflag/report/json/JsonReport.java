@@ -58,11 +58,12 @@ public final class JsonReport {
       out.name(list).beginArray();
       for (Finding finding : run.findings()) {
         if (listOf(finding).equals(list)) {
-          finding(out, finding);
+          finding(out, finding, ExplorationJson.scheduleOf(finding, run));
         }
       }
       out.endArray();
     }
+    ExplorationJson.write(out, run.exploration());
     coverage(out.name("coverage"), run.coverage());
     ContextJson.write(out, run.notices());
     out.endObject();
@@ -80,7 +81,7 @@ public final class JsonReport {
     out.endObject();
   }
 
-  private static void finding(JsonWriter out, Finding finding) throws IOException {
+  private static void finding(JsonWriter out, Finding finding, String schedule) throws IOException {
     out.beginObject();
     out.name("id").value(finding.id());
     out.name("variable").value(finding.variable());
@@ -111,6 +112,9 @@ public final class JsonReport {
     out.name("suppressed").value(finding.suppressed());
     if (finding.suppressed() && !finding.suppression().isEmpty()) {
       out.name("suppression").value(finding.suppression());
+    }
+    if (schedule != null) {
+      out.name("schedule").value(schedule);
     }
     out.name("accesses").beginArray();
     for (FindingAccess access : finding.accesses()) {

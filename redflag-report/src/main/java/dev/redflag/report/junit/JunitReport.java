@@ -1,9 +1,11 @@
 package dev.redflag.report.junit;
 
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
+import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;
@@ -34,6 +36,7 @@ public final class JunitReport {
   /** Writes a run. */
   public static void write(Run run, FailurePolicy policy, Writer out) throws IOException {
     JunitReport report = new JunitReport();
+    run.failures().forEach(report::addFailure);
     report.addFindings(run.findings(), policy);
     Verdict verdict = Verdict.of(run, policy);
     if (verdict == Verdict.INCOMPLETE || verdict == Verdict.NOTHING_CHECKED) {
@@ -43,7 +46,7 @@ public final class JunitReport {
           "redflag",
           "the run was checked",
           "<error message=\"" + verdict.reason() + "\">" + text + "</error>");
-    } else if (run.findings().isEmpty()) {
+    } else if (report.tests == 0) {
       report.add("redflag", "no data race", "");
     }
     out.write("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
@@ -52,6 +55,18 @@ public final class JunitReport {
     out.write("\" errors=\"" + report.errors + "\" skipped=\"" + report.skipped + "\">\n");
     out.append(report.cases).write("</testsuite>\n");
     out.flush();
+  }
+
+  private void addFailure(Failure f) {
+    failures += f.suppressed() ? 0 : 1;
+    skipped += f.suppressed() ? 1 : 0;
+    String attributes = "type=\"" + f.kind().key() + "\" message=\"" + escaped(f.message()) + "\"";
+    add(
+        f.test() == null ? "redflag" : f.test(),
+        "failed schedule " + f.id(),
+        f.suppressed()
+            ? "<skipped message=\"suppressed\"/>"
+            : "<failure " + attributes + ">" + escaped(FailureText.of(f)) + "</failure>");
   }
 
   private void addFindings(List<Finding> findings, FailurePolicy policy) {

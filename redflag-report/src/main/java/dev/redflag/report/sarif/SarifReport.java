@@ -3,11 +3,11 @@ package dev.redflag.report.sarif;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.source.SourceRoots;
 import java.io.IOException;
 import java.io.Writer;
@@ -57,12 +57,15 @@ public final class SarifReport {
     out.name("$schema").value(SCHEMA);
     out.name("version").value("2.1.0");
     out.name("runs").beginArray().beginObject();
-    tool(out, run.tool());
+    tool(out, run);
     invocation(out, run, results.size());
     out.name("originalUriBaseIds").beginObject().name("SRCROOT").beginObject();
     out.name("description").beginObject().name("text").value("the root of the repository");
     out.endObject().endObject().endObject();
     out.name("results").beginArray();
+    for (Failure failure : run.openFailures()) {
+      out.jsonValue(indented(SarifFailure.of(failure, sources)));
+    }
     for (String result : results) {
       out.jsonValue(result);
     }
@@ -127,10 +130,10 @@ public final class SarifReport {
         || notice.kind() == Notice.Kind.PARTIAL;
   }
 
-  private static void tool(JsonWriter out, Tool tool) throws IOException {
+  private static void tool(JsonWriter out, Run run) throws IOException {
     out.name("tool").beginObject().name("driver").beginObject();
     out.name("name").value("Redflag");
-    out.name("version").value(tool.version());
+    out.name("version").value(run.tool().version());
     out.name("rules").beginArray();
     for (RaceClass pattern : RaceClass.values()) {
       out.beginObject();
@@ -141,6 +144,9 @@ public final class SarifReport {
       out.name("defaultConfiguration").beginObject();
       out.name("level").value(pattern.benign() ? "note" : "error").endObject();
       out.endObject();
+    }
+    if (!run.openFailures().isEmpty()) {
+      out.jsonValue(SarifFailure.rule().toString());
     }
     out.endArray().endObject().endObject();
   }

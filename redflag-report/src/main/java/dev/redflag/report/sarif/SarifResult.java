@@ -230,6 +230,17 @@ final class SarifResult {
     return location;
   }
 
+  /** Returns the location of a stack frame, with a message. */
+  static JsonObject location(String frameText, String text, SourceRoots sources) {
+    Frame frame = Frame.of(frameText);
+    String path = sources.path(frame);
+    JsonObject location = new JsonObject();
+    location.add(
+        "physicalLocation", physical(path == null ? guessedPath(frame) : path, frame.line(), null));
+    location.add("message", message(text));
+    return location;
+  }
+
   private static JsonObject physical(String path, int line, @Nullable Excerpt excerpt) {
     JsonObject artifact = new JsonObject();
     artifact.addProperty("uri", uri(path));
@@ -270,7 +281,7 @@ final class SarifResult {
     return object;
   }
 
-  private static JsonArray array(JsonObject element) {
+  static JsonArray array(JsonObject element) {
     JsonArray array = new JsonArray();
     array.add(element);
     return array;

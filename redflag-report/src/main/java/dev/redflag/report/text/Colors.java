@@ -36,7 +36,7 @@ public final class Colors {
   }
 
   /** Does not use {@code System.console()}, which would initialize the program's own console. */
-  private static boolean isTerminal(int descriptor) {
+  public static boolean isTerminal(int descriptor) {
     try {
       Object mode = Files.getAttribute(Path.of("/dev/fd/" + descriptor), "unix:mode");
       return mode instanceof Integer bits && (bits & FILE_TYPE) == CHARACTER_DEVICE;

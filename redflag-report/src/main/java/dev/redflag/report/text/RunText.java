@@ -194,7 +194,7 @@ public record RunText(Run run, FailurePolicy policy) {
 
   /** Returns everything that precedes the summary line at the end of a run. */
   public String remarks() {
-    return clusters() + dependencies() + unmodelledCalls() + notices();
+    return FailureText.ofRun(run) + clusters() + dependencies() + unmodelledCalls() + notices();
   }
 
   /** Returns the remarks and the summary line. */

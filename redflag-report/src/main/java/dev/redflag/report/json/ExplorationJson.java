@@ -1,0 +1,174 @@
+package dev.redflag.report.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Run;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the keys {@code exploration}, {@code failures} and {@code schedule}. */
+@NullMarked
+public final class ExplorationJson {
+  private ExplorationJson() {}
+
+  static @Nullable String scheduleOf(Finding finding, Run run) {
+    return run.exploration() == null ? null : run.exploration().raceSchedules().get(finding.id());
+  }
+
+  /** Returns the parts of a JSON report that hold the results of exploration. */
+  public static String toText(Run run) {
+    StringWriter text = new StringWriter();
+    try (JsonWriter out = new JsonWriter(text)) {
+      out.setIndent(" ");
+      out.beginObject().name("findings").beginArray();
+      for (Finding finding : run.findings()) {
+        out.beginObject().name("id").value(finding.id());
+        out.name("schedule").value(scheduleOf(finding, run)).endObject();
+      }
+      write(out.endArray(), run.exploration());
+      out.endObject();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
+  }
+
+  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
+  public static @Nullable Exploration ofText(String text) {
+    try {
+      return read(JsonParser.parseString(text).getAsJsonObject());
+    } catch (JsonParseException
+        | IllegalStateException
+        | IllegalArgumentException
+        | UnsupportedOperationException e) {
+      return null;
+    }
+  }
+
+  static void write(JsonWriter out, @Nullable Exploration exploration) throws IOException {
+    if (exploration == null) {
+      return;
+    }
+    out.name("failures").beginArray();
+    for (Failure failure : exploration.failures()) {
+      write(out, failure);
+    }
+    out.endArray().name("exploration").beginObject();
+    out.name("schedules").value(exploration.schedules());
+    out.name("distinct").value(exploration.distinct());
+    out.name("uncontrolled").value(exploration.uncontrolled());
+    out.name("seed").value(exploration.seed()).endObject();
+  }
+
+  private static void write(JsonWriter out, Failure failure) throws IOException {
+    out.beginObject().name("id").value(failure.id());
+    out.name("kind").value(failure.kind().key());
+    out.name("test").value(failure.test());
+    out.name("message").value(failure.message());
+    out.name("location").value(failure.location());
+    write(out.name("details"), failure.details());
+    out.name("schedule").value(failure.schedule());
+    out.name("replayable").value(failure.replayable());
+    out.name("suppressed").value(failure.suppressed());
+    if (failure.suppressed()) {
+      out.name("suppression").value(failure.suppression());
+    }
+    out.name("steps").beginArray();
+    for (Failure.Step step : failure.steps()) {
+      out.beginObject().name("number").value(step.number()).name("thread").value(step.thread());
+      out.name("action").value(step.action()).name("location").value(step.location()).endObject();
+    }
+    write(out.endArray().name("output"), failure.output());
+    out.endObject();
+  }
+
+  private static void write(JsonWriter out, List<String> lines) throws IOException {
+    out.beginArray();
+    for (String line : lines) {
+      out.value(line);
+    }
+    out.endArray();
+  }
+
+  static @Nullable Exploration read(JsonObject root) {
+    if (!root.has("exploration")) {
+      return null;
+    }
+    Map<String, String> schedules = new HashMap<>();
+    for (JsonObject finding : objects(root, "findings")) {
+      String schedule = optional(finding, "schedule");
+      if (schedule != null) {
+        schedules.put(required(finding, "id").getAsString(), schedule);
+      }
+    }
+    JsonObject counts = required(root, "exploration").getAsJsonObject();
+    return new Exploration(
+        required(counts, "schedules").getAsLong(),
+        required(counts, "distinct").getAsLong(),
+        required(counts, "uncontrolled").getAsLong(),
+        required(counts, "seed").getAsLong(),
+        objects(root, "failures").stream().map(ExplorationJson::failure).toList(),
+        schedules);
+  }
+
+  private static Failure failure(JsonObject o) {
+    List<Failure.Step> steps = new ArrayList<>();
+    for (JsonObject step : objects(o, "steps")) {
+      steps.add(
+          new Failure.Step(
+              required(step, "number").getAsInt(),
+              required(step, "thread").getAsString(),
+              required(step, "action").getAsString(),
+              required(step, "location").getAsString()));
+    }
+    return new Failure(
+        required(o, "id").getAsString(),
+        Failure.Kind.valueOf(required(o, "kind").getAsString().toUpperCase(Locale.ROOT)),
+        optional(o, "test"),
+        required(o, "message").getAsString(),
+        required(o, "location").getAsString(),
+        strings(o, "details"),
+        optional(o, "schedule"),
+        required(o, "replayable").getAsBoolean(),
+        steps,
+        strings(o, "output"),
+        optional(o, "suppression"));
+  }
+
+  private static JsonElement required(JsonObject o, String key) {
+    if (!o.has(key)) {
+      throw new IllegalArgumentException("the key " + key + " is missing");
+    }
+    return o.get(key);
+  }
+
+  private static @Nullable String optional(JsonObject o, String key) {
+    return (o.has(key) && !o.get(key).isJsonNull()) ? o.get(key).getAsString() : null;
+  }
+
+  private static List<JsonObject> objects(JsonObject o, String key) {
+    return required(o, key).getAsJsonArray().asList().stream()
+        .map(JsonElement::getAsJsonObject)
+        .toList();
+  }
+
+  private static List<String> strings(JsonObject o, String key) {
+    return required(o, key).getAsJsonArray().asList().stream()
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+}

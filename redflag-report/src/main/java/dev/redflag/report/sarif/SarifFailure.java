@@ -1,0 +1,75 @@
+package dev.redflag.report.sarif;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.FailureText;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** One failed schedule as a SARIF result, with one flow per thread. */
+@NullMarked
+final class SarifFailure {
+  private static final String RULE = "redflag/failed-schedule";
+
+  private SarifFailure() {}
+
+  /** Returns the rule, which follows those of the race patterns. */
+  static JsonObject rule() {
+    JsonObject rule = new JsonObject();
+    rule.addProperty("id", RULE);
+    rule.add("shortDescription", SarifResult.message("Failed schedule"));
+    rule.add(
+        "fullDescription",
+        SarifResult.message("A program or test fails under one interleaving of its threads."));
+    rule.add("help", SarifResult.message("Replay the schedule, and fix the order that it shows."));
+    return rule;
+  }
+
+  static JsonObject of(Failure failure, SourceRoots sources) {
+    JsonObject result = new JsonObject();
+    result.addProperty("ruleId", RULE);
+    result.addProperty("ruleIndex", RaceClass.values().length);
+    result.addProperty("level", "error");
+    String test = failure.test() == null ? "" : " of " + failure.test();
+    String text = "Under one schedule" + test + ", " + failure.message() + ". ";
+    result.add("message", SarifResult.message(text + FailureText.replay(failure)));
+    JsonObject fingerprints = new JsonObject();
+    fingerprints.addProperty("redflagFailure/v1", failure.id());
+    result.add("partialFingerprints", fingerprints);
+    result.add(
+        "locations",
+        SarifResult.array(SarifResult.location(failure.location(), failure.message(), sources)));
+    JsonArray flows = flows(failure, sources);
+    if (!flows.isEmpty()) {
+      JsonObject codeFlow = new JsonObject();
+      codeFlow.add("threadFlows", flows);
+      result.add("codeFlows", SarifResult.array(codeFlow));
+    }
+    return result;
+  }
+
+  private static JsonArray flows(Failure failure, SourceRoots sources) {
+    Map<String, JsonArray> byThread = new LinkedHashMap<>();
+    for (Failure.Step step : failure.steps()) {
+      if (!step.location().isEmpty()) {
+        JsonObject located = new JsonObject();
+        located.add("location", SarifResult.location(step.location(), step.action(), sources));
+        located.addProperty("executionOrder", step.number());
+        byThread.computeIfAbsent(step.thread(), thread -> new JsonArray()).add(located);
+      }
+    }
+    JsonArray flows = new JsonArray();
+    byThread.forEach(
+        (thread, locations) -> {
+          JsonObject flow = new JsonObject();
+          flow.addProperty("id", thread);
+          flow.add("locations", locations);
+          flows.add(flow);
+        });
+    return flows;
+  }
+}
