@@ -5,8 +5,11 @@ import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.AgentRun;
 import dev.redflag.agent.mode.caper.CaperMode;
 import dev.redflag.agent.mode.datacollider.DataColliderMode;
+import dev.redflag.agent.mode.explore.ExploreMode;
+import dev.redflag.agent.mode.explore.tests.MarkedTests;
 import dev.redflag.agent.mode.full.FullMode;
 import dev.redflag.agent.mode.racechaser.RaceChaserMode;
+import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
@@ -54,7 +57,10 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     } else if (options.chase() != null) {
       return new RaceChaserMode(options);
     }
-    return new FullMode(options);
+    ExploreOptions explore = options.explore();
+    boolean explores =
+        explore.all() || explore.replay() != null || (explore.supported() && MarkedTests.exist());
+    return explores ? new ExploreMode(options) : new FullMode(options);
   }
 
   /** Returns whether this JVM is a build tool that stays unchecked, and notifies the launcher. */

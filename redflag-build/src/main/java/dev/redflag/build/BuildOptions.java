@@ -41,6 +41,7 @@ public final class BuildOptions {
           Option.BASELINE,
           Option.AIM,
           Option.PAIRS,
+          Option.REPLAY,
           Option.PROJECT_CODE,
           Option.TEST_CODE);
 
@@ -56,6 +57,7 @@ public final class BuildOptions {
     this.options = Options.of(texts);
     this.suppressions = Suppressions.read(options.suppressions());
     this.baseline = baseline;
+    options.explore().readReplay();
     this.stableRuns = stableRuns;
     if (!options.rules().isEmpty()) {
       RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
@@ -181,8 +183,10 @@ public final class BuildOptions {
   }
 
   /** Writes the options into the directory from which the test JVMs read them. */
-  void writeTo(Path directory) throws IOException {
-    OptionReader.writeSession(texts, directory);
+  void writeTo(Path directory, Path defaultScheduleDirectory) throws IOException {
+    Map<Option, String> all = new EnumMap<>(texts);
+    all.putIfAbsent(Option.SCHEDULE_DIR, defaultScheduleDirectory.toAbsolutePath().toString());
+    OptionReader.writeSession(all, directory);
   }
 
   /**

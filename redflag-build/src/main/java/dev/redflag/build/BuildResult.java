@@ -11,6 +11,7 @@ import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.RunText;
@@ -58,7 +59,7 @@ public final class BuildResult {
             "Redflag cannot read the results in '" + testRun.directory() + "'", e);
       }
     }
-    Run merged = Run.merge(runs, tool);
+    Run merged = options.suppressions().applyToFailures(Run.merge(runs, tool));
     Run run =
         merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
     return new BuildResult(options, run, jvms, runs.isEmpty());
@@ -116,7 +117,7 @@ public final class BuildResult {
    * @param baseline the command that writes the baseline
    */
   public String nextSteps(String baseline) {
-    return verdict() != Verdict.RACE
+    return run.findings().stream().noneMatch(options.policy()::fails)
         ? ""
         : "Next, choose one:\n"
             + "  fix       follow the line \"Fix:\" of each race\n"
@@ -129,14 +130,16 @@ public final class BuildResult {
   /** Returns the lines that a baseline needs for the findings that it does not cover yet. */
   Set<String> baselineLines() {
     return Set.copyOf(
-        Baseline.of(run.findings().stream().filter(f -> !f.suppressed()).toList())
+        Baseline.of(
+                run.findings().stream().filter(f -> !f.suppressed()).toList(), run.openFailures())
             .lines()
             .toList());
   }
 
   /** Returns one line per dependency, the notices and the summary line. */
   public String summary() {
-    return text.dependencies()
+    return FailureText.ofRun(run)
+        + text.dependencies()
         + RaceSummary.wrap(text.notices())
         + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())
         + text.summary(Plural.of(jvms, "JVM"))
@@ -150,8 +153,12 @@ public final class BuildResult {
    * @param moduleOnly whether this is one module of several, which need not have a checked class
    */
   public void check(boolean races, boolean moduleOnly) throws BuildException {
-    Verdict verdict = Verdict.of(races ? run : run.withFindings(List.of()), options.policy());
-    if (verdict == Verdict.RACE) {
+    Verdict verdict =
+        Verdict.of(
+            races ? run : run.withFindings(List.of()).withExploration(null), options.policy());
+    if (verdict == Verdict.RACE && !run.openFailures().isEmpty()) {
+      throw new BuildException(FailureText.ofRun(run).stripTrailing());
+    } else if (verdict == Verdict.RACE) {
       Run failing =
           run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
       throw new BuildException(RaceSummary.of(RaceGroup.of(failing.findings())).stripTrailing());
@@ -199,11 +206,14 @@ public final class BuildResult {
     Path file = options.baseline();
     List<Finding> added = run.findings().stream().filter(f -> !f.suppressed()).toList();
     try {
-      Baseline.extend(file, added);
+      Baseline.extend(file, added, run.openFailures());
     } catch (IOException e) {
       throw new BuildException("Redflag cannot update the baseline '" + file + "'", e);
     }
-    return "Redflag: added " + Plural.of(added.size(), "finding") + " to the baseline " + file;
+    return "Redflag: added "
+        + Plural.of(added.size() + run.openFailures().size(), "finding")
+        + " to the baseline "
+        + file;
   }
 
   /** Fails if tests ran, but no JVM checked a class. */

@@ -34,7 +34,7 @@ public record TestRun(Path directory) {
     try {
       clear();
       Files.createDirectories(directory);
-      options.writeTo(directory);
+      options.writeTo(directory, agentDirectory.resolve("schedules"));
       layout.writeTo(directory);
       return AgentFlag.of(extractAgent(agentDirectory), directory.toAbsolutePath());
     } catch (IOException e) {

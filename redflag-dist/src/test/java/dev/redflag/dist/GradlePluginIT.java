@@ -133,6 +133,24 @@ class GradlePluginIT {
   }
 
   @Test
+  void aMarkedTestIsExploredAndReplayed() throws Exception {
+    Sample sample = withPlugin("junit5");
+    sample.write("src/test/java/com/acme/CounterTest.java", ExploreTestsIT.manualsTest());
+    sample.replace(
+        "build.gradle",
+        "repositories { mavenCentral() }",
+        "repositories { maven { url = uri('"
+            + Distribution.HOME.resolve("repository").toUri()
+            + "') }; mavenCentral() }\ndependencies { testImplementation 'dev.redflag:redflag-junit:"
+            + Distribution.VERSION
+            + "' }");
+    String log =
+        run(sample, "check", "--continue", "-Predflag.explore", "-Predflag.seed=1").failed();
+    assertThat(run(sample, "check", "--continue", "-P" + ExploreTestsIT.replayIn(log)).failed())
+        .contains("Redflag: explored 1 schedule ", "; 1 failure.");
+  }
+
+  @Test
   void aBaselineCoversKnownRaces() throws Exception {
     Sample sample = withPlugin("junit5");
     assertThat(

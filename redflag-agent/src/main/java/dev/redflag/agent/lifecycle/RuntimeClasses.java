@@ -19,6 +19,14 @@ public final class RuntimeClasses {
   /** Needed only in fast mode. */
   public static final String FAST = "dev/redflag/runtime/mode/fast/";
 
+  /** Needed only for exploration. */
+  public static final String EXPLORE = "dev/redflag/runtime/mode/explore/";
+
+  /** The prefix of the hook classes that only exploration needs. */
+  public static final String EXPLORE_HOOKS = "java/redflag/Explore";
+
+  private static final String[] OPTIONAL = {SAMPLING, FAST, EXPLORE, EXPLORE_HOOKS};
+
   private RuntimeClasses() {}
 
   /** Returns the package of a class in the form that {@link #initialize} takes. */
@@ -54,7 +62,7 @@ public final class RuntimeClasses {
   }
 
   private static boolean isRuntime(String name) {
-    return isOf(name, PACKAGES) && !name.startsWith(SAMPLING) && !name.startsWith(FAST);
+    return isOf(name, PACKAGES) && !isOf(name, OPTIONAL);
   }
 
   private static boolean isOf(String name, String[] packages) {

@@ -56,13 +56,11 @@ public final class AgentRun {
   private static EndReport startInstalled(
       AgentMode.Installed mode, Options options, Instrumentation instrumentation)
       throws IOException, OptionException {
-    RunContext context =
-        new RunContext(
-            HiddenState.ofTools(),
-            options.reporting().quiet()
-                ? new Coverage()
-                : new Coverage(new Warnings(options.verbose())),
-            new TestFailures(options, RunNotices::add));
+    HiddenState hidden = HiddenState.ofTools();
+    Coverage coverage =
+        options.reporting().quiet()
+            ? new Coverage()
+            : new Coverage(new Warnings(options.verbose()));
     Values.leaveOut(!options.values());
     SessionJournal journal = openJournal(options);
     SessionFile session = options.launch() == null ? null : SessionFile.enter(options.launch());
@@ -73,12 +71,15 @@ public final class AgentRun {
         new EndReport(
             options,
             mode.suppressions(),
-            context.hidden(),
-            context.coverage(),
+            hidden,
+            coverage,
             instrumentation,
             session,
             mode.recording(),
             journal);
+    RunContext context =
+        new RunContext(
+            hidden, coverage, new TestFailures(options, RunNotices::add), report.explorations());
     try {
       Races.sink(
           new FindingPrinter(

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode;
 
+import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.config.Coverage;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.NullMarked;
  * @param hidden the state of compilers and tools, which is not checked
  * @param coverage collects what was not instrumented
  * @param tests fails the tests that race
+ * @param explorations collects the results of schedule exploration
  */
 @NullMarked
-public record RunContext(HiddenState hidden, Coverage coverage, TestFailures tests) {}
+public record RunContext(
+    HiddenState hidden, Coverage coverage, TestFailures tests, ExplorationLog explorations) {}

@@ -103,6 +103,7 @@ public record ChaseOptions(
       boolean isBudget = option == Option.BUDGET;
       if (texts.containsKey(option)
           && !detector.equals(DataColliderDetector.NAME)
+          && !(option == Option.SEED && ExploreOptions.isRequested(texts))
           && !(isBudget && FastOptions.isFast(texts.get(Option.MODE)))) {
         throw new OptionException(
             "option '"

@@ -38,6 +38,36 @@ public enum Option {
       Place.BOTH,
       "off",
       "Also report check-then-act on thread-safe containers and atomic variables."),
+  EXPLORE(
+      "explore",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Run each test that uses a second thread under many schedules (docs/exploration.md)."),
+  SCHEDULES(
+      "schedules",
+      Type.NUMBER,
+      Place.BOTH,
+      "1000; 100 for each test of a suite",
+      "For exploration: the number of schedules."),
+  EARLY_TIMEOUTS(
+      "early-timeouts",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "For exploration: let sleeps and timeouts end although other threads could still run."),
+  REPLAY(
+      "replay",
+      Type.FILE,
+      Place.BOTH,
+      "none",
+      "Run only the schedule in this file, which exploration has written."),
+  SCHEDULE_DIR(
+      "schedule-dir",
+      Type.FOLDER,
+      Place.BOTH,
+      "redflag-schedules",
+      "For exploration: the directory to which schedule files are written."),
   INCLUDES(
       "includes",
       Type.PATTERNS,
@@ -188,7 +218,7 @@ public enum Option {
       Type.NUMBER,
       Place.BOTH,
       "random",
-      "For racechaser and datacollider: the random seed."),
+      "For exploration, racechaser and datacollider: the random seed."),
   RATE(
       "rate",
       Type.NUMBER,
@@ -206,7 +236,7 @@ public enum Option {
       Type.DURATION,
       Place.BOTH,
       "until the end",
-      "For racechaser and datacollider: how long detection runs. Afterwards the original code is restored."),
+      "For racechaser and datacollider: how long detection runs. Afterwards the original code is restored. For exploration: the time for a program or for each test; 10s in a suite."),
   HISTORY(
       "history",
       Type.NUMBER,
@@ -276,6 +306,9 @@ public enum Option {
       Place.BOTH,
       "off",
       "Print the effective options, every finding with its full stack traces, and each class that could not be instrumented."),
+  EXPLORE_MAIN(
+      "explore-main", Type.FLAG, Place.INTERNAL, "off", "Explore the main class, and not tests."),
+  JOBS("jobs", Type.NUMBER, Place.INTERNAL, "1", "The number of JVMs that explore a program."),
   LAUNCH(
       "launch",
       Type.FOLDER,

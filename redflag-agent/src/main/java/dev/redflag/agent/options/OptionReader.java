@@ -80,7 +80,9 @@ public final class OptionReader {
   public static void writeSession(Map<Option, String> options, Path folder) throws IOException {
     Properties properties = new Properties();
     for (Map.Entry<Option, String> entry : options.entrySet()) {
-      if (entry.getKey().place() == Option.Place.BOTH && entry.getKey() != Option.CONFIG) {
+      if (entry.getKey().place() != Option.Place.COMMAND
+          && entry.getKey() != Option.CONFIG
+          && entry.getKey() != Option.LAUNCH) {
         properties.setProperty(entry.getKey().agentKey(), entry.getValue());
       }
     }

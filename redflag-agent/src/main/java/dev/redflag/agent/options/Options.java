@@ -52,6 +52,7 @@ import java.util.TreeMap;
  * @param caper the pairs file; null if none is given
  * @param fast the options of fast mode; null in precise mode
  * @param schedule the analyses that look beyond the observed schedule
+ * @param explore the options of schedule exploration
  * @param reporting which findings matter, and how they are reported
  * @param exitCode exit status of {@code redflag run} where a race was found
  */
@@ -83,6 +84,7 @@ public record Options(
     CaperOptions caper,
     FastOptions fast,
     ScheduleOptions schedule,
+    ExploreOptions explore,
     ReportingOptions reporting,
     int exitCode) {
   /** Exit status where a race was found, unless the user wants another. */
@@ -134,6 +136,7 @@ public record Options(
         CaperOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         FastOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         schedule,
+        ExploreOptions.of(texts),
         ReportingOptions.of(texts),
         exitCode(texts.get(Option.EXIT_CODE)));
   }
@@ -153,6 +156,7 @@ public record Options(
       case PRUNE -> pruning(text);
       case HISTORY -> history(text);
       case EXIT_CODE -> exitCode(text);
+      case SCHEDULES, JOBS -> ExploreOptions.count(option, text);
       case PAIR -> ChaseOptions.pairs(text);
       case BUDGET -> ChaseOptions.share(text);
       case DELAY -> ChaseOptions.delay(text, 0);

@@ -39,6 +39,7 @@ public final class EndReport implements Runnable {
   private final Recording recording;
   private final SessionJournal journal;
   private final JvmFindings findings;
+  private final ExplorationLog explorations;
   private int eagerWrites;
   private int eagerFailures;
   private boolean made;
@@ -70,6 +71,12 @@ public final class EndReport implements Runnable {
     this.journal = journal;
     this.findings =
         new JvmFindings(new FindingContexts(instrumentation, options.reporting()), suppressions);
+    this.explorations = new ExplorationLog(findings);
+  }
+
+  /** Returns the results of exploration that this report includes. */
+  public ExplorationLog explorations() {
+    return explorations;
   }
 
   /** Returns the findings that this report is made of. */
@@ -144,7 +151,8 @@ public final class EndReport implements Runnable {
       StandardError.write(UseReport.text(suppressions.uses(run.findings()), options.verbose()));
     }
     RunText text = new RunText(run, options.reporting().policy());
-    if (!launcherTells && !run.findings().isEmpty() || options.verbose()) {
+    if (!launcherTells && (!run.findings().isEmpty() || run.exploration() != null)
+        || options.verbose()) {
       StandardError.write(
           (text.groupsFindings() ? text.list() : "") + text.ending(MainClass.name()));
     } else if (!launcherTells) {
@@ -167,11 +175,12 @@ public final class EndReport implements Runnable {
   }
 
   private Run run(boolean whole) {
-    return new Run(
-        tool(),
-        findings.all(),
-        CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null),
-        RunHealth.notices(options, coverage));
+    return explorations.addTo(
+        new Run(
+            tool(),
+            findings.all(),
+            CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null),
+            RunHealth.notices(options, coverage)));
   }
 
   private static void write(Run run, Path file) {

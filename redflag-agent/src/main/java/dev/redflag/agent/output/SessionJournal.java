@@ -54,6 +54,7 @@ public final class SessionJournal {
     }
     writer.coverage(run.coverage());
     run.notices().forEach(writer::notice);
+    writer.exploration(run);
     Throwable failure = writer.finish();
     if (failure != null) {
       StandardError.say("the session file '" + file.path() + "' is incomplete (" + failure + ").");

@@ -59,7 +59,7 @@ final class BaselineCommand implements Callable<Integer> {
     Run run = input.read(files);
     try {
       Files.createDirectories(out.toAbsolutePath().getParent());
-      Files.writeString(out, Baseline.of(run.findings()));
+      Files.writeString(out, Baseline.of(run.findings(), run.failures()));
     } catch (IOException e) {
       throw new CommandException(
           ExitStatus.WRONG_USE, "cannot write the baseline '" + out + "'; check its path");

@@ -86,6 +86,14 @@ final class RunHelp {
             Option.NO_VALUES,
             Option.MBEAN));
     groups.put(
+        "Exploration",
+        EnumSet.of(
+            Option.EXPLORE,
+            Option.SCHEDULES,
+            Option.EARLY_TIMEOUTS,
+            Option.REPLAY,
+            Option.SCHEDULE_DIR));
+    groups.put(
         "Production",
         EnumSet.of(
             Option.PAIR,

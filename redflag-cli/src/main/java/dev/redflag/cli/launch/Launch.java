@@ -16,6 +16,7 @@ import dev.redflag.report.session.SessionFolder.Outcome;
 import dev.redflag.report.text.UseReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -89,10 +90,16 @@ public final class Launch {
   /** Runs the command to its end. */
   private Process ended(Path agent, SessionFolder session)
       throws CommandException, IOException, InterruptedException {
-    Process process = start(agent, session);
-    Signals.forwardTo(process);
-    process.waitFor();
-    return process;
+    List<Process> jobs = new ArrayList<>();
+    for (int left = Integer.parseInt(given.getOrDefault(Option.JOBS, "1")); left > 0; left--) {
+      jobs.add(start(agent, session));
+    }
+    Signals.forwardTo(jobs.toArray(new Process[0]));
+    Process decisive = jobs.get(0);
+    for (Process job : jobs) {
+      decisive = job.waitFor() == 0 ? decisive : job;
+    }
+    return decisive;
   }
 
   private static Trial trial(Process ended, SessionFolder session)

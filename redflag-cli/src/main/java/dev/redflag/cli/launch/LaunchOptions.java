@@ -18,6 +18,7 @@ import dev.redflag.report.file.OutputKind;
 import dev.redflag.runtime.format.ContainerFormat;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,13 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
           Option.CACHE_DIR);
 
   private static final List<Option> PATHS =
-      List.of(Option.RECORD, Option.SESSION, Option.BASELINE, Option.PAIRS);
+      List.of(
+          Option.RECORD,
+          Option.SESSION,
+          Option.BASELINE,
+          Option.PAIRS,
+          Option.REPLAY,
+          Option.SCHEDULE_DIR);
 
   /** Combines the command line's options with those of the environment, and validates them. */
   static LaunchOptions of(Map<Option, String> given) throws CommandException {
@@ -108,10 +115,22 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
         checkPairs(options.caper().pairs());
       }
       checkAim(options.aim());
+      checkReplay(options);
       checkOutputs(options);
       return new LaunchOptions(texts, options, suppressions);
     } catch (OptionException | SuppressionException e) {
       throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+    }
+  }
+
+  private static void checkReplay(Options options) throws CommandException {
+    try {
+      options.explore().readReplay();
+    } catch (OptionException e) {
+      Path file = options.explore().replay();
+      boolean exists = file != null && Files.exists(file);
+      throw new CommandException(
+          exists ? ExitStatus.CORRUPT : ExitStatus.WRONG_USE, e.getMessage());
     }
   }
 

@@ -25,7 +25,8 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
   private boolean programFailed() {
     boolean halted =
         options.haltOnRace() && verdict == Verdict.RACE && programStatus == Options.RACE_FOUND;
-    return programStatus != 0 && !halted;
+    boolean failedBySchedule = !run.openFailures().isEmpty(); // A failed test fails its build.
+    return programStatus != 0 && !halted && !failedBySchedule;
   }
 
   /**

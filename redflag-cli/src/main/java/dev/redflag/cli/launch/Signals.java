@@ -3,6 +3,7 @@ package dev.redflag.cli.launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import jdk.internal.misc.Signal;
 
@@ -15,10 +16,12 @@ final class Signals {
 
   private Signals() {}
 
-  static void forwardTo(Process process) {
+  static void forwardTo(Process... processes) {
     for (String name : NAMES) {
       try {
-        Signal.handle(new Signal(name), signal -> forward(name, process));
+        Signal.handle(
+            new Signal(name),
+            signal -> List.of(processes).forEach(process -> forward(name, process)));
       } catch (IllegalArgumentException unknownHere) {
         continue; // a platform without that signal, or a JVM that was told to leave it alone
       }

@@ -120,7 +120,7 @@ public final class SessionReport {
 
   private static Run suppressed(Run run, Suppressions known) {
     List<Finding> findings = run.findings().stream().map(known::apply).toList();
-    return run.withFindings(findings);
+    return known.applyToFailures(run.withFindings(findings));
   }
 
   private void write(Run run) throws CommandException {

@@ -1,0 +1,127 @@
+package dev.redflag.agent.mode.explore;
+
+import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.mode.explore.program.ScheduleLoader;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.mode.explore.Declarations;
+import dev.redflag.instrument.mode.explore.ExploreWeaver;
+import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.lang.instrument.ClassFileTransformer;
+import java.security.ProtectionDomain;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Passes either the JDK's classes or all others to the {@link ExploreWeaver}. */
+final class PointTransformer implements ClassFileTransformer {
+  /** Their threads stay free, and they measure the real duration of each test. */
+  private static final String[] BUILD_TOOLS = {
+    "org/apache/maven/surefire/", "org/gradle/", "worker/org/gradle/", "com/intellij/"
+  };
+
+  private static final String[] TEST_FRAMEWORKS = {"org/junit/", "junit/", "org/testng/"};
+
+  private record Woven(byte[] original, byte @Nullable [] result) {}
+
+  private final boolean forJdk;
+  private final Set<Class<?>> loadedBefore;
+  private final Scope scope = Scope.standard();
+  private final Declarations ofJdk = new Declarations(ClassLoader.getPlatformClassLoader());
+  private final Map<ClassLoader, Declarations> declarations =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** By name, the classes that each schedule of a program loads again. */
+  private final Map<String, Woven> reloaded = Collections.synchronizedMap(new HashMap<>());
+
+  /**
+   * Creates a transformer.
+   *
+   * @param loadedBefore the classes whose synchronized methods can no longer be rewritten
+   */
+  PointTransformer(boolean forJdk, Set<Class<?>> loadedBefore) {
+    this.forJdk = forJdk;
+    this.loadedBefore = loadedBefore;
+    // Loads what every later call needs: a transformer must not load classes for each class.
+    transform(Object.class.getModule(), null, "java/lang/Object", null, null, new byte[0]);
+  }
+
+  @Override
+  public byte @Nullable [] transform(
+      Module module,
+      @Nullable ClassLoader loader,
+      @Nullable String name,
+      @Nullable Class<?> redefined,
+      @Nullable ProtectionDomain domain,
+      byte[] bytes) {
+    if (name == null
+        || loader instanceof AgentLoader
+        || CodeOrigin.isJdk(name, module, loader) != forJdk
+        || (forJdk && !ExploreWeaver.concernsJdk(name))) {
+      return null;
+    }
+    ThreadState state = Threads.current();
+    boolean outer = state.enterRuntime();
+    try {
+      if (forJdk) {
+        return ExploreWeaver.weave(bytes, Role.JDK, ofJdk);
+      }
+      boolean skips = redefined != null && loadedBefore.contains(redefined);
+      return (skips || loader == null) ? null : weaveOrReuse(loader, name, bytes);
+    } catch (RuntimeException | LinkageError e) {
+      RunNotices.add(
+          forJdk ? Notice.Kind.INCOMPLETE : Notice.Kind.WARNING,
+          "the scheduler cannot control " + name.replace('/', '.') + ": " + e + ".");
+      return null;
+    } finally {
+      state.inRuntime = outer;
+    }
+  }
+
+  private byte @Nullable [] weaveOrReuse(ClassLoader loader, String name, byte[] bytes) {
+    if (!(loader instanceof ScheduleLoader)) {
+      return weave(loader, name, bytes);
+    }
+    Woven woven = reloaded.get(name);
+    if (woven == null || !Arrays.equals(woven.original, bytes)) {
+      woven = new Woven(bytes, weave(loader.getParent(), name, bytes));
+      reloaded.put(name, woven);
+    }
+    return woven.result;
+  }
+
+  private byte @Nullable [] weave(ClassLoader loader, String name, byte[] bytes) {
+    if (startsWithAny(name, TEST_FRAMEWORKS)) {
+      ThreadHooks.track();
+    }
+    Scope.Verdict verdict = scope.of(name.replace('/', '.'));
+    if (verdict == Scope.Verdict.UNTOUCHED || startsWithAny(name, BUILD_TOOLS)) {
+      return null;
+    }
+    Declarations known = declarations.get(loader);
+    if (known == null) {
+      known = new Declarations(loader);
+      declarations.put(loader, known);
+    }
+    Role role = verdict == Scope.Verdict.WHOLE ? Role.APPLICATION : Role.FRAMEWORK;
+    return ExploreWeaver.weave(bytes, role, known);
+  }
+
+  private static boolean startsWithAny(String name, String[] prefixes) {
+    for (String prefix : prefixes) {
+      if (name.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

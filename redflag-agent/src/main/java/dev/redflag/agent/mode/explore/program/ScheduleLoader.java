@@ -1,0 +1,112 @@
+package dev.redflag.agent.mode.explore.program;
+
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.security.CodeSigner;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Defines the program's classes again for one schedule, so that their static state is fresh. */
+public final class ScheduleLoader extends ClassLoader {
+  static {
+    registerAsParallelCapable();
+  }
+
+  private record ClassFile(byte[] bytes, ProtectionDomain domain) {}
+
+  /** The class files of one program, which all its loaders share. */
+  static final class ClassPath {
+    private final Class<?> mainClass;
+    private final Map<String, Optional<ClassFile>> files =
+        Collections.synchronizedMap(new HashMap<>());
+
+    ClassPath(Class<?> mainClass) {
+      this.mainClass = mainClass;
+    }
+
+    /** Returns the file of a class, or null if the class belongs to the JDK or does not exist. */
+    private @Nullable ClassFile find(String name) throws IOException {
+      Optional<ClassFile> known = files.get(name);
+      if (known == null) {
+        known = Optional.ofNullable(isPlatformClass(name) ? null : read(name));
+        files.put(name, known);
+      }
+      return known.orElse(null);
+    }
+
+    private static boolean isPlatformClass(String name) {
+      try {
+        return Class.forName(name, false, getPlatformClassLoader()) != null;
+      } catch (ClassNotFoundException e) {
+        return false;
+      }
+    }
+
+    private @Nullable ClassFile read(String name) throws IOException {
+      String path = name.replace('.', '/') + ".class";
+      URL url = mainClass.getClassLoader().getResource(path);
+      if (url == null || url.getProtocol().equals("jrt")) {
+        return null;
+      }
+      try (InputStream in = url.openStream()) {
+        return new ClassFile(in.readAllBytes(), domainOf(url.toString(), path));
+      }
+    }
+
+    /** Reports tell the project's code from its dependencies by the directory or the jar. */
+    private ProtectionDomain domainOf(String url, String path) throws IOException {
+      String root;
+      if (url.startsWith("jar:")) {
+        root = url.substring("jar:".length(), url.lastIndexOf("!/"));
+      } else if (url.startsWith("file:") && url.endsWith(path)) {
+        root = url.substring(0, url.length() - path.length());
+      } else {
+        return mainClass.getProtectionDomain();
+      }
+      CodeSource source = new CodeSource(URI.create(root).toURL(), (CodeSigner[]) null);
+      return new ProtectionDomain(source, null);
+    }
+  }
+
+  private final ClassPath classPath;
+
+  ScheduleLoader(ClassPath classPath) {
+    super(classPath.mainClass.getClassLoader());
+    this.classPath = classPath;
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    ClassFile file = name.startsWith("java.") ? null : find(name);
+    if (file == null) {
+      return Class.forName(name, false, getParent());
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      return loaded != null
+          ? loaded
+          : defineClass(name, file.bytes, 0, file.bytes.length, file.domain);
+    }
+  }
+
+  private @Nullable ClassFile find(String name) throws ClassNotFoundException {
+    ThreadState state = Threads.current();
+    boolean outer = state.enterRuntime();
+    try {
+      return classPath.find(name);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new ClassNotFoundException(name, e);
+    } finally {
+      state.inRuntime = outer;
+    }
+  }
+}

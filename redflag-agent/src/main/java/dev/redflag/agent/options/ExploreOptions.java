@@ -1,0 +1,96 @@
+package dev.redflag.agent.options;
+
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.detectors.DetectorCatalog;
+import dev.redflag.text.Excerpt;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of schedule exploration. Tests with {@code @Explore} use them too.
+ *
+ * @param all whether every test that uses a second thread is explored
+ * @param program whether the main class is explored, unless it is a test runner
+ * @param supported whether the detector and the mode allow exploration
+ * @param schedules the number of schedules, or 0 for the default
+ * @param millis the time budget of a program or of one test, or 0 for the default
+ * @param jobs the number of JVMs that share the schedules of a program
+ * @param replay the file of the only schedule to run
+ * @param directory where schedule files are written
+ * @param failsTests whether a failed schedule fails its test
+ */
+@NullMarked
+public record ExploreOptions(
+    boolean all,
+    boolean program,
+    boolean supported,
+    int schedules,
+    long millis,
+    long seed,
+    int jobs,
+    boolean earlyTimeouts,
+    @Nullable Path replay,
+    Path directory,
+    boolean failsTests) {
+
+  static ExploreOptions of(Map<Option, String> texts) throws OptionException {
+    boolean all = Options.flag(Option.EXPLORE, texts);
+    boolean supported =
+        texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT).equals(DetectorCatalog.DEFAULT)
+            && !FastOptions.isFast(texts.getOrDefault(Option.MODE, "precise"))
+            && !texts.containsKey(Option.PAIRS);
+    Path replay = Options.path(Option.REPLAY, texts.get(Option.REPLAY));
+    if (!supported && (all || replay != null)) {
+      throw new OptionException("exploration needs the default detector in precise mode");
+    }
+    boolean limited = isRequested(texts);
+    return new ExploreOptions(
+        all && replay == null,
+        Options.flag(Option.EXPLORE_MAIN, texts),
+        supported,
+        count(Option.SCHEDULES, texts.get(Option.SCHEDULES)),
+        (limited && texts.containsKey(Option.FOR))
+            ? CollideOptions.millis(texts.get(Option.FOR))
+            : 0,
+        ChaseOptions.seed(texts.get(Option.SEED)),
+        Math.max(1, count(Option.JOBS, texts.get(Option.JOBS))),
+        Options.flag(Option.EARLY_TIMEOUTS, texts),
+        replay,
+        Path.of(texts.getOrDefault(Option.SCHEDULE_DIR, Option.SCHEDULE_DIR.byDefault())),
+        !texts.containsKey(Option.FAIL_TESTS) || Options.flag(Option.FAIL_TESTS, texts));
+  }
+
+  /** Returns true if an option is given with which a seed and a time limit apply to exploration. */
+  static boolean isRequested(Map<Option, String> texts) {
+    return texts.containsKey(Option.EXPLORE)
+        || texts.containsKey(Option.REPLAY)
+        || texts.containsKey(Option.SCHEDULES);
+  }
+
+  /** Parses a positive number, and returns 0 if there is none. */
+  static int count(Option option, @Nullable String text) throws OptionException {
+    if (text == null) {
+      return 0;
+    } else if (!text.matches("[1-9][0-9]{0,8}")) {
+      throw new OptionException(
+          "option '"
+              + option.key()
+              + "' is '"
+              + Excerpt.of(text)
+              + "', but must be a whole number of at least 1, without separators");
+    }
+    return Integer.parseInt(text);
+  }
+
+  /** Reads the schedule to replay, if there is one. */
+  public @Nullable ScheduleFile readReplay() throws OptionException {
+    try {
+      return replay == null ? null : ScheduleFile.read(replay);
+    } catch (IOException e) {
+      throw new OptionException(String.valueOf(e.getMessage()));
+    }
+  }
+}

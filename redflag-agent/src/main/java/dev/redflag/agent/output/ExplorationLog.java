@@ -1,0 +1,73 @@
+package dev.redflag.agent.output;
+
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.run.Run;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the results of this JVM's explorations for its report. Safe for several threads. */
+@NullMarked
+public final class ExplorationLog {
+  private final JvmFindings findings;
+
+  /** By field, or by the method of a racy array access or call, the harm that its race did. */
+  private final Map<String, String> harms = new HashMap<>();
+
+  private @Nullable Exploration total;
+  private @Nullable Exploration current;
+
+  ExplorationLog(JvmFindings findings) {
+    this.findings = findings;
+  }
+
+  /** Returns the findings of this JVM so far. */
+  public List<Finding> findings() {
+    return findings.all();
+  }
+
+  /** Sets the state of the running exploration, which is reported if the JVM ends meanwhile. */
+  public synchronized void update(Exploration running) {
+    current = running;
+  }
+
+  /** Adds the running exploration to the total. */
+  public synchronized void commit() {
+    total = Exploration.merge(total, current);
+    current = null;
+  }
+
+  /** Marks the races on a field, or those on arrays and JDK objects in a method, as harmful. */
+  public synchronized void addHarm(String fieldOrMethod, String harm) {
+    harms.putIfAbsent(fieldOrMethod, harm);
+  }
+
+  /** Returns a run with what was explored. */
+  synchronized Run addTo(Run run) {
+    Run explored = run.withExploration(Exploration.merge(total, current));
+    return harms.isEmpty()
+        ? explored
+        : explored.withFindings(run.findings().stream().map(this::withHarm).toList());
+  }
+
+  private Finding withHarm(Finding finding) {
+    String harm = harms.get(finding.variable());
+    if (finding.kind() == Finding.Kind.ARRAY || finding.kind() == Finding.Kind.OBJECT) {
+      for (FindingAccess access : finding.accesses()) {
+        boolean looks = harm == null && !access.stack().isEmpty();
+        harm = looks ? harms.get(Frames.method(access.stack().get(0))) : harm;
+      }
+    }
+    if (harm == null) {
+      return finding;
+    }
+    Evidence evidence = Evidence.of(finding).withOutcome("Exploration made a schedule fail.", harm);
+    return finding.withContext(finding.context().withEvidence(evidence));
+  }
+}

@@ -1,0 +1,122 @@
+package dev.redflag.cli.command;
+
+import dev.redflag.agent.options.Option;
+import dev.redflag.cli.launch.Launch;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code redflag explore}: runs a program or a build's tests under many schedules. */
+@Command(
+    name = "explore",
+    header = "Runs a program or a build's tests under many schedules.",
+    description = {
+      "Threads run one at a time, in another order each time, with the race detector on. The first schedule that fails is shrunk, printed and saved for replay.",
+      ""
+    },
+    customSynopsis = "redflag explore [OPTIONS] -- COMMAND [ARG...]",
+    sortOptions = false,
+    footer = {
+      "",
+      "Examples:",
+      "  redflag explore -- java -ea -cp classes com.acme.Main",
+      "  redflag explore --replay Main-4f2a.schedule -- java -ea -cp classes com.acme.Main",
+      "  redflag explore --for 30s -- mvn test"
+    },
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      " 0:every schedule passed, and no finding fails the run",
+      "66:a schedule failed or has a finding (see --exit-code)",
+      "64:usage error",
+      "65:an input file is damaged",
+      "69:nothing could be explored or replayed",
+      "70:an internal error may have lost a result"
+    })
+@NullMarked
+final class ExploreCommand implements Callable<Integer> {
+  private static final Pattern BUILD_TOOL =
+      Pattern.compile("(?i)(.*[/\\\\])?(mvn|mvnw|mvnd|gradle|gradlew)(\\.cmd|\\.bat)?");
+
+  private static final List<Option> OPTIONS =
+      List.of(
+          Option.SCHEDULES,
+          Option.FOR,
+          Option.SEED,
+          Option.JOBS,
+          Option.EARLY_TIMEOUTS,
+          Option.REPLAY,
+          Option.SCHEDULE_DIR,
+          Option.INCLUDES,
+          Option.EXCLUDES,
+          Option.RULES,
+          Option.FAIL_ON,
+          Option.FAIL_ON_SUSPECTED,
+          Option.PROJECT_CODE,
+          Option.TEST_CODE,
+          Option.SUPPRESSIONS,
+          Option.BASELINE,
+          Option.NO_SHIPPED_SUPPRESSIONS,
+          Option.EXIT_CODE,
+          Option.REPORT,
+          Option.SOURCE_ROOT,
+          Option.JSON,
+          Option.SESSION,
+          Option.QUIET,
+          Option.NO_VALUES,
+          Option.CONFIG,
+          Option.CACHE,
+          Option.CACHE_DIR,
+          Option.VERBOSE);
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      hideParamSyntax = true,
+      description = "The command to run, and its arguments.")
+  private List<String> command = new ArrayList<>();
+
+  static CommandLine commandLine() {
+    CommandLine line = new CommandLine(new ExploreCommand());
+    OPTIONS.forEach(option -> line.getCommandSpec().addOption(RunCommand.option(option)));
+    line.getCommandSpec()
+        .addOption(
+            OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help and exit.")
+                .build());
+    return line.setStopAtPositional(true);
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    Map<Option, String> given = RunCommand.given(spec);
+    boolean build = BUILD_TOOL.matcher(command.get(0)).matches();
+    if (given.containsKey(Option.JOBS) && (build || given.containsKey(Option.REPLAY))) {
+      throw new CommandException(
+          ExitStatus.WRONG_USE,
+          build
+              ? "option 'jobs' applies to a program; let the build tool fork more test JVMs instead"
+              : "option 'jobs' cannot be combined with option 'replay'");
+    }
+    given.put(Option.EXPLORE, "true");
+    given.put(Option.EXPLORE_MAIN, Boolean.toString(!build));
+    if (System.getenv(Option.SEED.variable()) == null && !given.containsKey(Option.CONFIG)) {
+      given.putIfAbsent(Option.SEED, "" + ThreadLocalRandom.current().nextInt(1_000_000));
+    }
+    return new Launch(given, command).run();
+  }
+}
