@@ -52,6 +52,8 @@ public final class Bench {
       } else if (words.contains("--prediction")) {
         List<String> millions = words.stream().filter(w -> !w.equals("--prediction")).toList();
         status = PredictionBench.run(millions, root, System.out);
+      } else if (words.contains("--explore")) {
+        status = ExploreBench.run(root, System.out);
       } else if (words.contains("--recall")) {
         List<String> all = new ArrayList<>(List.of("--forks", "5"));
         all.addAll(without("--recall", words, List.of("fasttrack")));

@@ -88,6 +88,7 @@ public record BenchOptions(
                            runs in fast mode find, and five other precise runs
         --prediction [N...] times instead 'redflag replay --predict --deadlocks' in a 4 GB heap, on
                            traces of N million events (default: 10 and 100)
+        --explore          measures instead the schedules per second of 'redflag explore'
         --hooks            measures the single hooks with JMH instead, and that none allocates
         --counts           prints instead the warnings, vector clocks and O(n) operations of the
                            detectors that the FastTrack paper compares

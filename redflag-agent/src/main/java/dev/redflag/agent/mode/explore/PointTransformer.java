@@ -31,6 +31,7 @@ final class PointTransformer implements ClassFileTransformer {
 
   private static final String[] TEST_FRAMEWORKS = {"org/junit/", "junit/", "org/testng/"};
 
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record Woven(byte[] original, byte @Nullable [] result) {}
 
   private final boolean forJdk;

@@ -21,6 +21,7 @@ public final class ScheduleLoader extends ClassLoader {
     registerAsParallelCapable();
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record ClassFile(byte[] bytes, ProtectionDomain domain) {}
 
   /** The class files of one program, which all its loaders share. */
