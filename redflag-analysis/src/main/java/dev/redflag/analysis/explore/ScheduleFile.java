@@ -23,9 +23,9 @@ import java.util.Map;
  * end 4
  * </pre>
  *
- * A "step" line numbers an operation at a point. A "turn" line lists the consecutive
- * steps of one thread, where {@code 2*3} repeats step 2 three times. The "end" line holds the
- * total number of steps.
+ * A "step" line numbers an operation at a point. A "turn" line lists the consecutive steps of one
+ * thread, where {@code 2*3} repeats step 2 three times. The "end" line holds the total number of
+ * steps.
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points

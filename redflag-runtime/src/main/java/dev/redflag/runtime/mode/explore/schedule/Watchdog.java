@@ -129,7 +129,8 @@ public final class Watchdog implements Runnable {
     if (quietTicks > SILENT_TICKS && !debugging) {
       return "a long computation or a wait that is not modelled";
     }
-    boolean looks = (quietTicks > 1 && Integer.bitCount(quietTicks) == 1) || quietTicks % BLOCKED_TICKS == 0;
+    boolean looks =
+        (quietTicks > 1 && Integer.bitCount(quietTicks) == 1) || quietTicks % BLOCKED_TICKS == 0;
     if (!looks || running.granted || running.unstarted || running.isInRuntime()) {
       return null;
     }
