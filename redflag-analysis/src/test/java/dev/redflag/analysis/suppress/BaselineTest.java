@@ -86,7 +86,7 @@ class BaselineTest {
   void aFileIsExtendedInItsEncoding(String encoding, @TempDir Path directory) throws IOException {
     String existing = "# caf\u00e9\r\nField a.Old.x";
     Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
-    Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")));
+    Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")), List.of());
     assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
   }
 }

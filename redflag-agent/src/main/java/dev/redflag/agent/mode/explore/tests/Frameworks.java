@@ -17,6 +17,7 @@ public final class Frameworks {
   private final TestExplorer tests;
 
   /** The Jupiter test that this thread has prepared last; none while the explorer runs one. */
+  @SuppressWarnings("ThreadLocalUsage") // There is one instance per JVM.
   private final ThreadLocal<@Nullable Prepared> prepared = new ThreadLocal<>();
 
   public Frameworks(TestExplorer tests) {
