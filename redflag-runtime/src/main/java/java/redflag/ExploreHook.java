@@ -8,7 +8,6 @@ import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
 import dev.redflag.runtime.mode.explore.hook.WaitHooks;
 import dev.redflag.runtime.mode.explore.hook.WakeHooks;
 import dev.redflag.runtime.thread.Threads;
-import java.time.Duration;
 import jdk.internal.vm.annotation.Hidden;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ExploreHook {
-  private static final Duration LONGEST_SLEEP = Duration.ofMillis(Long.MAX_VALUE);
-
   private ExploreHook() {}
 
   // ---- points -----------------------------------------------------------------------------------
@@ -95,13 +92,11 @@ public final class ExploreHook {
     WaitHooks.sleep(millis, nanos);
   }
 
-  /** Replaces {@code Thread.sleep(Duration)}. */
+  /** Replaces {@code Thread.sleep(Duration)}, whose argument the caller has converted. */
   @Hidden
-  public static void sleep(Duration duration) throws InterruptedException {
-    if (duration.compareTo(LONGEST_SLEEP) >= 0) {
-      WaitHooks.sleep(Long.MAX_VALUE, 0);
-    } else if (!duration.isNegative()) {
-      WaitHooks.sleep(duration.toMillis(), duration.toNanosPart() % 1_000_000);
+  public static void sleepNanos(long nanos) throws InterruptedException {
+    if (nanos >= 0) {
+      WaitHooks.sleep(nanos / 1_000_000, (int) (nanos % 1_000_000));
     }
   }
 

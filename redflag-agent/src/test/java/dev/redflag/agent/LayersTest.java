@@ -102,7 +102,9 @@ class LayersTest {
           .orShould()
           .haveSimpleName("AllocationSiteHook")
           .orShould()
-          .haveSimpleName("TestHook");
+          .haveSimpleName("TestHook")
+          .orShould()
+          .haveSimpleNameStartingWith("Explore");
 
   @ArchTest
   static final ArchRule theFirstClassesNeedNothing =

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param supported whether the detector and the mode allow exploration
  * @param schedules the number of schedules, or 0 for the default
  * @param millis the time budget of a program or of one test, or 0 for the default
+ * @param seed the seed of the search, or null for a random one
  * @param jobs the number of JVMs that share the schedules of a program
  * @param replay the file of the only schedule to run
  * @param directory where schedule files are written
@@ -29,7 +30,7 @@ public record ExploreOptions(
     boolean supported,
     int schedules,
     long millis,
-    long seed,
+    @Nullable Long seed,
     int jobs,
     boolean earlyTimeouts,
     @Nullable Path replay,
@@ -55,7 +56,9 @@ public record ExploreOptions(
         (limited && texts.containsKey(Option.FOR))
             ? CollideOptions.millis(texts.get(Option.FOR))
             : 0,
-        ChaseOptions.seed(texts.get(Option.SEED)),
+        texts.containsKey(Option.SEED)
+            ? Long.valueOf(ChaseOptions.seed(texts.get(Option.SEED)))
+            : null,
         Math.max(1, count(Option.JOBS, texts.get(Option.JOBS))),
         Options.flag(Option.EARLY_TIMEOUTS, texts),
         replay,

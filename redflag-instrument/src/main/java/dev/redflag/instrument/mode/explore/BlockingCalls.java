@@ -9,6 +9,7 @@ import dev.redflag.runtime.mode.explore.model.Operation;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -16,6 +17,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /** Replaces the calls that block or wake a thread, read a clock, or draw a random number. */
 final class BlockingCalls {
   private static final String THREAD = "java/lang/Thread";
+  private static final String TIME_UNIT = "java/util/concurrent/TimeUnit";
+  private static final String DURATION = "(Ljava/time/Duration;)";
 
   private final MethodCode code;
   private final Role role;
@@ -48,7 +51,7 @@ final class BlockingCalls {
         redirectWait(call, call.desc, role == Role.JDK ? "uncheckedWait" : "checkedWait");
       }
       case "sleep(J)V" -> {
-        if (call.owner.equals("java/util/concurrent/TimeUnit")) {
+        if (call.owner.equals(TIME_UNIT)) {
           mark(index, Operation.CALL, "TimeUnit.sleep");
         }
       }
@@ -93,7 +96,16 @@ final class BlockingCalls {
       if (hook.equals("sleep")) {
         mark(index, Operation.CALL, "Thread.sleep");
       }
-      redirect(call, hook, call.desc);
+      if (call.desc.startsWith(DURATION)) {
+        code.before(
+            call,
+            new FieldInsnNode(Opcodes.GETSTATIC, TIME_UNIT, "NANOSECONDS", "L" + TIME_UNIT + ";"),
+            new InsnNode(Opcodes.SWAP),
+            new MethodInsnNode(Opcodes.INVOKEVIRTUAL, TIME_UNIT, "convert", DURATION + "J"));
+        redirect(call, "sleepNanos", "(J)V");
+      } else {
+        redirect(call, hook, call.desc);
+      }
     }
   }
 
@@ -118,7 +130,7 @@ final class BlockingCalls {
         && dynamic.bsmArgs[1] instanceof Handle target
         && target.getTag() == Opcodes.H_INVOKESTATIC) {
       String hook = replacementOf(target.getOwner(), target.getName());
-      if (hook != null) {
+      if (hook != null && !target.getDesc().startsWith(DURATION)) {
         dynamic.bsmArgs[1] =
             new Handle(Opcodes.H_INVOKESTATIC, ExploreHooks.OWNER, hook, target.getDesc(), false);
         code.changed = true;

@@ -73,7 +73,7 @@ public final class ProgramExplorer {
         new Explorer.Limits(
             share,
             options.millis(),
-            options.seed() + job,
+            explorer.seed() + job,
             done -> goOn(done * options.jobs(), total));
     if (explorer.explore(program, limits).failure() != null && options.jobs() > 1) {
       tryCreate("stop");

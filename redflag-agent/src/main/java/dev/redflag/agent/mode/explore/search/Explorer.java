@@ -10,6 +10,7 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class Explorer {
   final Set<String> knownFindings = new HashSet<>();
 
   private final @Nullable ScheduleFile replay;
+  private final long seed;
   private volatile boolean explored;
 
   /**
@@ -58,6 +60,7 @@ public final class Explorer {
       ExplorationLog log) {
     this.options = options;
     this.replay = replay;
+    this.seed = Objects.requireNonNullElse(options.seed(), System.nanoTime() % 1_000_000);
     this.suppressions = suppressions;
     this.log = log;
     this.store = new ScheduleStore(options.directory());
@@ -65,6 +68,11 @@ public final class Explorer {
 
   public ExploreOptions options() {
     return options;
+  }
+
+  /** Returns the seed of this JVM's searches. */
+  public long seed() {
+    return seed;
   }
 
   /** Returns the name of the program or test whose schedule is replayed, if one is. */

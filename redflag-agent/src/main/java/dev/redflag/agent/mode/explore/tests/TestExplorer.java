@@ -89,7 +89,7 @@ public final class TestExplorer {
     return new Explorer.Limits(
         options.schedules() == 0 ? schedules : options.schedules(),
         millis,
-        options.seed(),
+        explorer.seed(),
         done -> subject.skip == null);
   }
 

@@ -8,16 +8,15 @@ import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import java.lang.Thread.UncaughtExceptionHandler;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Uncaught exceptions, and requests to end the JVM. */
 public final class FailureHooks {
-  private static final int MAX_CLASSES = 100;
-
   /** The classes of the uncaught exceptions of free threads. Guarded by the scheduler's lock. */
-  private static Set<String> uncaughtWhileFree = new HashSet<>();
+  private static final List<String> UNCAUGHT_WHILE_FREE = new ArrayList<>();
 
   /** The default handler that belongs to the test runner, and not to the code under test. */
   private static volatile @Nullable UncaughtExceptionHandler runnersHandler;
@@ -32,8 +31,8 @@ public final class FailureHooks {
     runnersHandler = Thread.getDefaultUncaughtExceptionHandler();
     SchedulerLock.lock();
     try {
-      Set<String> taken = uncaughtWhileFree;
-      uncaughtWhileFree = new HashSet<>();
+      Set<String> taken = Set.copyOf(UNCAUGHT_WHILE_FREE);
+      UNCAUGHT_WHILE_FREE.clear();
       return taken;
     } finally {
       SchedulerLock.unlock();
@@ -62,8 +61,8 @@ public final class FailureHooks {
     SchedulerLock.lock();
     try {
       Scheduler scheduler = Turns.schedulerOf(me);
-      if (scheduler == null && uncaughtWhileFree.size() < MAX_CLASSES) {
-        uncaughtWhileFree.add(type);
+      if (scheduler == null && !UNCAUGHT_WHILE_FREE.contains(type)) {
+        UNCAUGHT_WHILE_FREE.add(type);
       } else if (scheduler != null && !scheduler.settings().toleratedExceptions().contains(type)) {
         scheduler.fail(new Ending.Thrown(me.id, error));
       }

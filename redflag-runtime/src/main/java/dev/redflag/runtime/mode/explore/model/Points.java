@@ -1,7 +1,5 @@
 package dev.redflag.runtime.mode.explore.model;
 
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +12,7 @@ public final class Points {
   private static int count;
 
   /** Guarded by the {@link SchedulerLock}. */
-  private static Set<String> racy = new HashSet<>();
+  private static Set<String> racy = Set.of();
 
   private static volatile boolean anyRacy;
 
@@ -33,8 +31,8 @@ public final class Points {
   }
 
   /** Makes the plain accesses with these {@linkplain Point#trigger triggers} scheduling points. */
-  public static void setRacy(Collection<String> triggers) {
-    Set<String> wanted = new HashSet<>(triggers);
+  public static void setRacy(Set<String> triggers) {
+    Set<String> wanted = Set.copyOf(triggers);
     SchedulerLock.lock();
     try {
       if (!wanted.equals(racy)) {

@@ -3,7 +3,6 @@ package dev.redflag.runtime.mode.explore.schedule;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /** The steps of one schedule, up to its failure. Read it only after the schedule has ended. */
@@ -11,7 +10,8 @@ public final class Trace {
   private static final int MAX_STEPS = 1 << 20;
 
   private final List<Step> steps = new ArrayList<>();
-  private final BitSet preemptions = new BitSet();
+  private final List<Boolean> preempting = new ArrayList<>();
+  private int preemptions;
   private long hash;
   private int decisions;
   private boolean truncated;
@@ -31,7 +31,8 @@ public final class Trace {
     decisions += decided ? 1 : 0;
     truncated |= steps.size() == MAX_STEPS;
     if (!truncated) {
-      preemptions.set(steps.size(), preempts);
+      preempting.add(preempts);
+      preemptions += preempts ? 1 : 0;
       steps.add(step);
     }
   }
@@ -46,11 +47,11 @@ public final class Trace {
 
   /** Returns true if a step took the turn from a thread that could have continued. */
   public boolean preempts(int step) {
-    return preemptions.get(step);
+    return preempting.get(step);
   }
 
   public int preemptions() {
-    return preemptions.cardinality();
+    return preemptions;
   }
 
   /** Returns a hash of all steps, which distinguishes the schedules of one JVM. */

@@ -3,6 +3,7 @@ package dev.redflag.runtime.mode.explore.schedule;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,16 @@ public final class Watchdog implements Runnable {
 
   @Override
   public void run() {
-    Threads.current().enterRuntime();
+    ThreadState state = Threads.current();
+    boolean outer = state.enterRuntime();
+    try {
+      watch();
+    } finally {
+      state.inRuntime = outer;
+    }
+  }
+
+  private void watch() {
     thread = Thread.currentThread();
     while (true) {
       if (Turns.active() == null) {
