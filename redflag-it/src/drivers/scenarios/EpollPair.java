@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Both ends use epoll. The argument is "tcp", "udp", or "late" for a write after the send. */
@@ -27,11 +28,15 @@ public class EpollPair {
     EventLoopGroup clients = new EpollEventLoopGroup(1);
     CompletableFuture<Integer> seen = new CompletableFuture<>();
     CompletableFuture<Void> warm = new CompletableFuture<>();
+    AtomicBoolean written = new AtomicBoolean(); // Opaque accesses create no edge.
     ChannelHandler reader =
         new ChannelInboundHandlerAdapter() {
           @Override
           public void channelRead(ChannelHandlerContext context, Object message) {
             if (!warm.complete(null)) {
+              while (!written.getOpaque()) {
+                Thread.yield();
+              }
               seen.complete(request);
             }
           }
@@ -60,6 +65,7 @@ public class EpollPair {
     if (args[0].equals("late")) {
       request = 2;
     }
+    written.setOpaque(true);
     seen.get();
     clients.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();
     servers.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();

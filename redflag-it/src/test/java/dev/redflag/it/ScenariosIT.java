@@ -87,7 +87,8 @@ class ScenariosIT {
     "OffHeapSignal fixed,",
     "OffHeapSignal, proved OffHeapSignal$Quote.price",
     "StubWhileRunning fixed,",
-    "StubWhileRunning, proved StubWhileRunning$Settings$MockitoMock",
+    "StubWhileRunning calls-first, proved StubWhileRunning$Settings$MockitoMock",
+    "StubWhileRunning stubs-first, proved StubWhileRunning$Settings$MockitoMock",
     "StubAfterCall fixed,"
   })
   void aProgramHasItsVerdict(String command, String expected) {

@@ -8,7 +8,7 @@ public enum RaceClass {
   /** An object of the JDK that is not thread-safe is used by several threads. */
   COLLECTION_MISUSE(
       "collection-misuse",
-      "a JDK object that is not thread-safe is shared",
+      "an object that is not thread-safe is shared",
       "give each thread its own instance, use a thread-safe class, or guard every use with one lock",
       false),
   /** A reference is looked at without the lock that it is set under. */

@@ -26,6 +26,12 @@ public final class Scope {
   /** The package of the barrier that orders the tests' programs invisibly. */
   private static final String INVISIBLE = "dev.redflag.invisible.";
 
+  /**
+   * Mockito numbers the calls of all mocks under one global lock. As an edge, that lock would order
+   * any two threads that call mocks, and hide the races between them.
+   */
+  private static final String MOCKITO_COUNTER = "org.mockito.internal.progress.SequenceNumber";
+
   /** Excluded from checking unless an include names them: test frameworks, build tools, agents. */
   private static final NamePattern FRAMEWORKS =
       NamePattern.of(
@@ -140,7 +146,9 @@ public final class Scope {
    * @param className its binary name, with dots
    */
   public Verdict of(String className) {
-    if (OwnPackages.contains(className) || className.startsWith(INVISIBLE)) {
+    if (OwnPackages.contains(className)
+        || className.startsWith(INVISIBLE)
+        || className.equals(MOCKITO_COUNTER)) {
       return Verdict.UNTOUCHED;
     }
     boolean included =
