@@ -39,19 +39,17 @@ class HappensBeforeDocTest {
         """
         # Happens-before
 
-        What orders two actions for Redflag. This file is made from the rules,
-        `redflag-happens-before/src/main/resources/dev/redflag/rules/`; a test fails where it is not.
+        This page lists the happens-before edges that Redflag models. It is generated from the rules in
+        `redflag-happens-before/src/main/resources/dev/redflag/rules/`.
 
-        - Documented edges are modelled, accidental ones are not: what a modelled JDK method locks
-          inside of itself orders nothing, and neither do the JDK's own locks, caches and counters
-          (`jdk.quiet`). A few edges that no document promises are modelled too, since every
-          implementation gives them and ordinary code leans on them; they are marked.
-        - Elements of collections are ordered one by one: by the map's node, or by queue and element.
-        - A call that failed (`tryLock`, `offer`, `poll` or `await` that timed out) orders nothing.
-        - Locks, volatile fields and atomic variables of the program and of its libraries are taken as
-          they are.
+        - Redflag models documented edges. The JDK's internal locks, caches and counters (`jdk.quiet`)
+          create none. A few undocumented edges are modelled because every implementation provides them
+          and programs rely on them; their source is given as "not specified".
+        - Each element of a concurrent collection has its own edge.
+        - A call that fails or times out, such as `tryLock`, `offer`, `poll` or `await`, creates no edge.
+        - The locks, volatile fields and atomic variables of your program and its libraries always count.
 
-        Each edge has a program of the corpus that it orders, and one that calls the same and races.
+        Each edge links to a race-free test program that depends on it, and to a similar racy program.
 
         """);
     for (Edge edge : Edge.table()) {
@@ -64,14 +62,14 @@ class HappensBeforeDocTest {
     out.append("## ").append(edge.number()).append(". ").append(edge.text()).append("\n\n");
     Pairs.Rule whole = new Pairs.Rule(edge.number(), "");
     out.append("Source: ").append(edge.source()).append(". ").append(modelled(edge.model()));
-    out.append(" Ordered: ").append(link(PAIRS.ordered(whole)));
-    out.append("; racing: ").append(link(PAIRS.racing(whole)));
+    out.append(" Race-free: ").append(link(PAIRS.ordered(whole)));
+    out.append("; racy: ").append(link(PAIRS.racing(whole)));
     out.append(edge.reason() == null ? "" : " (" + edge.reason() + ")").append(".\n\n");
     List<Row> rows = ROWS.stream().filter(row -> row.number() == edge.number()).toList();
     if (rows.isEmpty()) {
       return;
     }
-    out.append("| class | methods | what is done | ordered | racing |\n");
+    out.append("| Class | Methods | Rule | Race-free | Racy |\n");
     out.append("| --- | --- | --- | --- | --- |\n");
     for (Row row : rows) {
       Pairs.Rule rule = Pairs.of(row);
@@ -85,9 +83,9 @@ class HappensBeforeDocTest {
 
   private static String modelled(Edge.Model model) {
     return switch (model) {
-      case RULES -> "By the rules below.";
-      case WOVEN -> "Woven into the program's instructions.";
-      case STATE -> "By the tables of states, `*.state`.";
+      case RULES -> "Modelled by rules.";
+      case WOVEN -> "Modelled by instrumenting the program.";
+      case STATE -> "Modelled by the `*.state` files.";
       case NONE -> "There is no edge.";
     };
   }
