@@ -13,7 +13,7 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "precise",
-      "The mode precise checks every access. The mode fast stops checking hot sites and re-arms them within the budget; it costs less and can miss races (docs/detectors.md)."),
+      "The mode precise keeps checking every site, and omits only what --prune removes. The mode fast stops checking hot sites and re-arms them within the budget; it costs less and can miss races (docs/detectors.md)."),
   RETIRE_AFTER(
       "retire-after",
       Type.NUMBER,
