@@ -8,14 +8,13 @@ import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.RETURN;
 
+import dev.redflag.instrument.classfile.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.site.ClassRecord;
-import java.util.ArrayList;
 import java.util.List;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.LabelNode;
@@ -122,23 +121,9 @@ final class ExitWeaver {
     entry.local(ALOAD, 0).local(ASTORE, self);
     for (AbstractInsnNode insn = body.code.getFirst(); insn != null; insn = insn.getNext()) {
       if (insn instanceof FrameNode frame) {
-        frame.local = extended(frame.local, self);
+        frame.local = FrameLocals.withObject(frame.local, self);
       }
     }
-  }
-
-  /** The locals of a frame with an {@code Object} at the given variable. */
-  static List<Object> extended(List<Object> locals, int variable) {
-    List<Object> longer = new ArrayList<>(locals == null ? List.of() : locals);
-    int size = 0;
-    for (Object local : longer) {
-      size += local == Opcodes.LONG || local == Opcodes.DOUBLE ? 2 : 1;
-    }
-    for (; size < variable; size++) {
-      longer.add(Opcodes.TOP);
-    }
-    longer.add("java/lang/Object");
-    return longer;
   }
 
   private void ends(AbstractInsnNode start, AbstractInsnNode[] original, boolean initializes) {
@@ -172,7 +157,7 @@ final class ExitWeaver {
     List<Object> locals =
         body.plan.synchronizationFree()
             ? body.locals.extend(List.of())
-            : self >= 0 ? extended(List.of(), self) : List.of();
+            : self >= 0 ? FrameLocals.withObject(List.of(), self) : List.of();
     Emitter end = body.handler(handler, locals); //  throwable
     body.guarded.notifyThrown(end);
     LabelNode exits = new LabelNode();

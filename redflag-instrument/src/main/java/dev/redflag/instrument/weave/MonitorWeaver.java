@@ -16,6 +16,7 @@ import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.SWAP;
 
+import dev.redflag.instrument.classfile.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Prologue;
 import dev.redflag.instrument.weave.emit.Body;
@@ -121,7 +122,7 @@ final class MonitorWeaver {
   private static void guardExit(
       Body body, LabelNode covered, AbstractInsnNode exit, List<TryCatchBlockNode> around) {
     int monitor = monitorOf(exit);
-    List<Object> locals = ExitWeaver.extended(List.of(), monitor);
+    List<Object> locals = FrameLocals.withObject(List.of(), monitor);
     FrameNode frame = Instructions.frameAt(covered);
     if (!around.isEmpty() && frame != null) { // they need the variables that the program's has
       body.requireExpandedFrames();

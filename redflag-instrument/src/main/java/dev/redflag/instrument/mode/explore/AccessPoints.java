@@ -5,6 +5,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.thread.Prefixes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,8 +25,8 @@ final class AccessPoints {
       List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
 
   /** The types whose instances may be shared synchronizers or collections. */
-  private static final List<String> RECEIVERS =
-      List.of(
+  private static final Prefixes RECEIVERS =
+      Prefixes.of(
           "java/util/",
           "java/lang/Iterable",
           "java/lang/AutoCloseable",
@@ -37,8 +38,8 @@ final class AccessPoints {
           "sun/misc/Unsafe",
           "jdk/internal/misc/Unsafe");
 
-  private static final List<String> UNSHARED =
-      List.of(
+  private static final Prefixes UNSHARED =
+      Prefixes.of(
           "java/util/function/",
           "java/util/stream/",
           "java/util/regex/",
@@ -140,7 +141,7 @@ final class AccessPoints {
     }
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
     String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
-    if (startsWithAny(owner, UNSHARED)) {
+    if (UNSHARED.match(owner)) {
       return;
     }
     String subject = owner.substring(owner.lastIndexOf('/') + 1) + '.' + call.name;
@@ -149,7 +150,7 @@ final class AccessPoints {
           || STATIC_POINTS.contains(owner + '.' + call.name)) {
         insert(index, "point", Operation.CALL, subject);
       }
-    } else if (startsWithAny(owner, RECEIVERS)) {
+    } else if (RECEIVERS.match(owner)) {
       code.below(
           call,
           Type.getArgumentTypes(call.desc),
@@ -164,14 +165,5 @@ final class AccessPoints {
         code.original[index],
         ExploreHooks.point(code, index, operation, subject),
         ExploreHooks.call(hook, "(" + STRING + ")V"));
-  }
-
-  static boolean startsWithAny(String name, List<String> prefixes) {
-    for (int i = 0; i < prefixes.size(); i++) {
-      if (name.startsWith(prefixes.get(i))) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -4,7 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.call;
 
 import dev.redflag.instrument.schedule.MethodCode;
-import java.util.List;
+import dev.redflag.runtime.thread.Prefixes;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -20,8 +20,8 @@ final class JdkEvents {
   private static final String THROWABLE = "Ljava/lang/Throwable;";
 
   /** Classes that block, read a clock, or call the application while they hold a monitor. */
-  private static final List<String> PREFIXES =
-      List.of(
+  private static final Prefixes PREFIXES =
+      Prefixes.of(
           "java/util/concurrent/",
           "java/util/logging/",
           "java/util/Collections$Synchronized",
@@ -58,8 +58,8 @@ final class JdkEvents {
           "sun/launcher/LauncherHelper");
 
   /** Classes that derive random numbers from the id of the current thread. */
-  private static final List<String> USING_THREAD_IDS =
-      List.of(
+  private static final Prefixes USING_THREAD_IDS =
+      Prefixes.of(
           "java/util/concurrent/ThreadLocalRandom",
           "java/util/concurrent/ForkJoinPool",
           "java/util/concurrent/Exchanger");
@@ -69,8 +69,7 @@ final class JdkEvents {
   static boolean concerns(String name) {
     // Class loading itself loads the map's nested classes, so their pass could be circular.
     return CLASSES.contains(name)
-        || (AccessPoints.startsWithAny(name, PREFIXES)
-            && !name.startsWith("java/util/concurrent/ConcurrentHashMap$"));
+        || (PREFIXES.match(name) && !name.startsWith("java/util/concurrent/ConcurrentHashMap$"));
   }
 
   static void weave(MethodCode code) {
@@ -144,7 +143,7 @@ final class JdkEvents {
         }
       }
       case "java/lang/Thread.getId", "java/lang/Thread.threadId" -> {
-        if (AccessPoints.startsWithAny(owner, USING_THREAD_IDS)) {
+        if (USING_THREAD_IDS.match(owner)) {
           code.after(called, call("threadId", "(J)J"));
         }
       }

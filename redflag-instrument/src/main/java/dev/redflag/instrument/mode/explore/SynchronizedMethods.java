@@ -1,8 +1,7 @@
 package dev.redflag.instrument.mode.explore;
 
+import dev.redflag.instrument.classfile.FrameLocals;
 import dev.redflag.instrument.schedule.MethodCode;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -55,7 +54,7 @@ final class SynchronizedMethods {
     for (AbstractInsnNode insn : code.toArray()) {
       covered |= insn.getOpcode() >= 0;
       if (insn instanceof FrameNode frame) {
-        frame.local = withMonitor(frame.local, monitor);
+        frame.local = FrameLocals.withObject(frame.local, monitor);
       } else if (ExploreHooks.returns(insn)) {
         code.insertBefore(insn, exit(method, monitor, from, handler));
         from = new LabelNode();
@@ -68,7 +67,7 @@ final class SynchronizedMethods {
     if (covered) {
       method.tryCatchBlocks.add(new TryCatchBlockNode(from, handler, handler, null));
     }
-    ExploreHooks.addHandlerFrame(owner, code, withMonitor(List.of(), monitor).toArray());
+    ExploreHooks.addHandlerFrame(owner, code, FrameLocals.withObject(List.of(), monitor).toArray());
     code.add(new VarInsnNode(Opcodes.ASTORE, monitor + 1));
     code.add(exit(method, monitor, handler, handler));
     code.add(new VarInsnNode(Opcodes.ALOAD, monitor + 1));
@@ -98,16 +97,5 @@ final class SynchronizedMethods {
     method.tryCatchBlocks.add(new TryCatchBlockNode(from, to, handler, null));
     return MethodCode.list(
         new VarInsnNode(Opcodes.ALOAD, monitor), new InsnNode(Opcodes.MONITOREXIT), to);
-  }
-
-  private static List<Object> withMonitor(List<Object> locals, int monitor) {
-    List<Object> longer = new ArrayList<>(locals);
-    int free = monitor - locals.size();
-    for (Object local : locals) {
-      free -= (Opcodes.LONG.equals(local) || Opcodes.DOUBLE.equals(local)) ? 1 : 0;
-    }
-    longer.addAll(Collections.nCopies(free, Opcodes.TOP));
-    longer.add("java/lang/Object");
-    return longer;
   }
 }

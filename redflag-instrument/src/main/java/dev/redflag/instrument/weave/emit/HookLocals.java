@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave.emit;
 
+import dev.redflag.instrument.classfile.FrameLocals;
 import dev.redflag.instrument.flow.MethodFacts;
 import dev.redflag.instrument.optimize.CountedLoop;
 import dev.redflag.instrument.optimize.FieldArrayPlan;
@@ -125,16 +126,7 @@ public final class HookLocals {
     if (longLivedTypes.isEmpty()) {
       return frameLocals;
     }
-    List<Object> extended = new ArrayList<>(frameLocals);
-    int slots = 0;
-    for (Object type : frameLocals) {
-      slots += Opcodes.LONG.equals(type) || Opcodes.DOUBLE.equals(type) ? 2 : 1;
-    }
-    for (; slots < firstLongLived; slots++) {
-      extended.add(Opcodes.TOP);
-    }
-    extended.addAll(longLivedTypes);
-    return extended;
+    return FrameLocals.with(frameLocals, firstLongLived, longLivedTypes);
   }
 
   /** Returns the last instruction that initializes a long-lived local. */
