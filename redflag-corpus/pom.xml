@@ -141,5 +141,24 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>explored</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/ExploredCorpusIT.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <corpus.schedules>200</corpus.schedules>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

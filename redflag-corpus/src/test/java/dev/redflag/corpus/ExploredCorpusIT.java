@@ -1,0 +1,56 @@
+package dev.redflag.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.redflag.testkit.jvm.CorpusProgram;
+import dev.redflag.testkit.jvm.Findings;
+import dev.redflag.testkit.jvm.ForkedJvm;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** No schedule of a race-free program fails or has a finding. */
+@EnabledIfSystemProperty(named = "corpus.schedules", matches = "\\d+")
+class ExploredCorpusIT {
+  @TempDir Path directory;
+
+  static List<CorpusProgram> programs() {
+    return Corpus.batchable(Jdk.running()).stream().filter(p -> !p.races()).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("programs")
+  void everySchedulePasses(CorpusProgram program) throws IOException {
+    Path json = directory.resolve("findings.json");
+    int schedules = Integer.getInteger("corpus.schedules");
+
+    Outcome outcome =
+        ForkedJvm.of(Jdk.running())
+            .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+            .agent(
+                ForkedJvm.agentJar(),
+                "json=" + json,
+                "explore,explore-main,seed=1,schedules=" + schedules,
+                "schedule-dir=" + directory)
+            .classPath(Corpus.CLASSES)
+            .within(Duration.ofMinutes(10))
+            .run(program.mainClass());
+
+    JsonObject report = JsonParser.parseString(Files.readString(json)).getAsJsonObject();
+    assertThat(report.getAsJsonArray("failures")).as(outcome.stderr()).isEmpty();
+    assertThat(Findings.read(json).findings()).as(outcome.stderr()).allMatch(f -> f.suppressed());
+    assertThat(report.getAsJsonObject("exploration").get("schedules").getAsInt())
+        .as(outcome.stderr())
+        .isEqualTo(schedules);
+  }
+}
