@@ -6,40 +6,30 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OwnPackages {
   /** The code that runs in hooks, on the boot class loader. */
-  private static final String[] RUNTIME = {
-    "java.redflag.", "dev.redflag.runtime.", "dev.redflag.detectors."
-  };
+  private static final Prefixes RUNTIME =
+      Prefixes.of("java.redflag.", "dev.redflag.runtime.", "dev.redflag.detectors.");
 
-  private static final String[] OTHERS = {
-    "dev.redflag.agent.",
-    "dev.redflag.analysis.",
-    "dev.redflag.cli.",
-    "dev.redflag.happensbefore.",
-    "dev.redflag.instrument.",
-    "dev.redflag.report.",
-    "dev.redflag.shaded.",
-    "dev.redflag.text.",
-    "dev.redflag.trace."
-  };
+  private static final Prefixes OTHERS =
+      Prefixes.of(
+          "dev.redflag.agent.",
+          "dev.redflag.analysis.",
+          "dev.redflag.cli.",
+          "dev.redflag.happensbefore.",
+          "dev.redflag.instrument.",
+          "dev.redflag.report.",
+          "dev.redflag.shaded.",
+          "dev.redflag.text.",
+          "dev.redflag.trace.");
 
   private OwnPackages() {}
 
   /** Returns true if a class belongs to the runtime or to a detector. */
   public static boolean isRuntime(String className) {
-    return startsWithAny(className, RUNTIME);
+    return RUNTIME.match(className);
   }
 
   /** Returns true if a class belongs to the agent or the command. The API does not. */
   public static boolean contains(String className) {
-    return isRuntime(className) || startsWithAny(className, OTHERS);
-  }
-
-  private static boolean startsWithAny(String className, String[] prefixes) {
-    for (String prefix : prefixes) {
-      if (className.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
+    return isRuntime(className) || OTHERS.match(className);
   }
 }

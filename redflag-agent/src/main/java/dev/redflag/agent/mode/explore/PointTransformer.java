@@ -10,6 +10,8 @@ import dev.redflag.instrument.mode.explore.Declarations;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
+import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
@@ -25,11 +27,12 @@ import org.jspecify.annotations.Nullable;
 /** Passes either the JDK's classes or all others to the {@link ExploreWeaver}. */
 final class PointTransformer implements ClassFileTransformer {
   /** Their threads stay free, and they measure the real duration of each test. */
-  private static final String[] BUILD_TOOLS = {
-    "org/apache/maven/surefire/", "org/gradle/", "worker/org/gradle/", "com/intellij/"
-  };
+  private static final Prefixes BUILD_TOOLS =
+      Prefixes.of(
+          "org/apache/maven/surefire/", "org/gradle/", "worker/org/gradle/", "com/intellij/");
 
-  private static final String[] TEST_FRAMEWORKS = {"org/junit/", "junit/", "org/testng/"};
+  private static final Prefixes TEST_FRAMEWORKS =
+      Prefixes.of("org/junit/", "junit/", "org/testng/");
 
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record Woven(byte[] original, byte @Nullable [] result) {}
@@ -101,11 +104,11 @@ final class PointTransformer implements ClassFileTransformer {
   }
 
   private byte @Nullable [] weave(ClassLoader loader, String name, byte[] bytes) {
-    if (startsWithAny(name, TEST_FRAMEWORKS)) {
+    if (TEST_FRAMEWORKS.match(name)) {
       ThreadHooks.track();
     }
-    Scope.Verdict verdict = scope.of(name.replace('/', '.'));
-    if (verdict == Scope.Verdict.UNTOUCHED || startsWithAny(name, BUILD_TOOLS)) {
+    String className = name.replace('/', '.');
+    if (OwnPackages.contains(className) || BUILD_TOOLS.match(name)) {
       return null;
     }
     Declarations known = declarations.get(loader);
@@ -113,16 +116,7 @@ final class PointTransformer implements ClassFileTransformer {
       known = new Declarations(loader);
       declarations.put(loader, known);
     }
-    Role role = verdict == Scope.Verdict.WHOLE ? Role.APPLICATION : Role.FRAMEWORK;
+    Role role = scope.of(className) == Scope.Verdict.WHOLE ? Role.APPLICATION : Role.FRAMEWORK;
     return ExploreWeaver.weave(bytes, role, known);
-  }
-
-  private static boolean startsWithAny(String name, String[] prefixes) {
-    for (String prefix : prefixes) {
-      if (name.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.thread.Prefixes;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
@@ -17,21 +18,21 @@ final class Receivers {
     THREAD
   }
 
-  private static final String[] CONCURRENT = {
-    "java.util.concurrent.",
-    "java.lang.invoke.VarHandle",
-    "java.util.Collections$Synchronized",
-    "java.util.Vector$",
-    "java.util.Hashtable$",
-    "java.util.Timer",
-    "java.lang.Runtime",
-    "sun.misc.Unsafe",
-    "jdk.internal.misc.Unsafe"
-  };
+  private static final Prefixes CONCURRENT =
+      Prefixes.of(
+          "java.util.concurrent.",
+          "java.lang.invoke.VarHandle",
+          "java.util.Collections$Synchronized",
+          "java.util.Vector$",
+          "java.util.Hashtable$",
+          "java.util.Timer",
+          "java.lang.Runtime",
+          "sun.misc.Unsafe",
+          "jdk.internal.misc.Unsafe");
 
-  private static final String[] SYNCHRONIZED = {
-    "java.util.Vector", "java.util.Hashtable", "java.lang.StringBuffer", "java.io.Piped"
-  };
+  private static final Prefixes SYNCHRONIZED =
+      Prefixes.of(
+          "java.util.Vector", "java.util.Hashtable", "java.lang.StringBuffer", "java.io.Piped");
 
   private record Entry(WeakReference<Class<?>> type, Kind kind) {}
 
@@ -61,21 +62,12 @@ final class Receivers {
       return Kind.THREAD;
     }
     for (Class<?> c = type; c != null; c = c.getSuperclass()) {
-      if (startsWithAny(c.getName(), CONCURRENT)) {
+      if (CONCURRENT.match(c.getName())) {
         return Kind.CONCURRENT;
-      } else if (startsWithAny(c.getName(), SYNCHRONIZED)) {
+      } else if (SYNCHRONIZED.match(c.getName())) {
         return Kind.SYNCHRONIZED;
       }
     }
     return Kind.PLAIN;
-  }
-
-  private static boolean startsWithAny(String name, String[] prefixes) {
-    for (String prefix : prefixes) {
-      if (name.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -12,15 +12,16 @@ import dev.redflag.runtime.mode.explore.schedule.Handover;
 import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** The life of a thread: its start, its state, its idle time in a pool, and its end. */
 public final class ThreadHooks {
   /** The name prefixes of threads that the JDK starts once per JVM, and needs afterwards. */
-  private static final String[] SERVICES = {
-    "jdk.internal.misc.InnocuousThread", "jdk.internal.misc.CarrierThread", "java.awt."
-  };
+  private static final Prefixes SERVICES =
+      Prefixes.of(
+          "jdk.internal.misc.InnocuousThread", "jdk.internal.misc.CarrierThread", "java.awt.");
 
   private static volatile boolean tracking;
 
@@ -75,13 +76,9 @@ public final class ThreadHooks {
   }
 
   private static boolean isService(Thread thread) {
-    for (String prefix : SERVICES) {
-      if (thread.getClass().getName().startsWith(prefix)) {
-        return true;
-      }
-    }
     ThreadGroup group = thread.getThreadGroup();
-    return group != null && group.getName().equals("system");
+    return SERVICES.match(thread.getClass().getName())
+        || (group != null && group.getName().equals("system"));
   }
 
   /** Runs at the start of every method {@code run()}, one of which is the first of each thread. */

@@ -3,6 +3,7 @@ package dev.redflag.runtime.mode.explore.schedule;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +26,16 @@ public final class Watchdog implements Runnable {
   /** The ticks for which a schedule without a deadline waits for threads outside control. */
   private static final int OUTSIDE_TICKS = 5_000;
 
-  private static final String[] BLOCKING_IO = {
-    "sun.nio.ch.Net",
-    "sun.nio.ch.SocketDispatcher",
-    "sun.nio.ch.Datagram",
-    "sun.nio.ch.EPoll",
-    "sun.nio.ch.KQueue",
-    "sun.nio.ch.WEPoll",
-    "sun.nio.ch.UnixDomainSockets",
-    "java.lang.Process"
-  };
+  private static final Prefixes BLOCKING_IO =
+      Prefixes.of(
+          "sun.nio.ch.Net",
+          "sun.nio.ch.SocketDispatcher",
+          "sun.nio.ch.Datagram",
+          "sun.nio.ch.EPoll",
+          "sun.nio.ch.KQueue",
+          "sun.nio.ch.WEPoll",
+          "sun.nio.ch.UnixDomainSockets",
+          "java.lang.Process");
 
   private static volatile @Nullable Thread thread;
 
@@ -149,7 +150,7 @@ public final class Watchdog implements Runnable {
       return null;
     }
     String method = stack[0].getClassName() + '.' + stack[0].getMethodName();
-    if (stack[0].isNativeMethod() && isBlockingIo(method)) {
+    if (stack[0].isNativeMethod() && BLOCKING_IO.match(method)) {
       return "blocking I/O";
     }
     boolean ofJvm = method.startsWith("java.lang.") || method.startsWith("jdk.internal.");
@@ -161,15 +162,6 @@ public final class Watchdog implements Runnable {
   private static boolean isInScheduler(StackTraceElement[] stack) {
     for (int i = 0; i < Math.min(stack.length, 4); i++) {
       if (stack[i].getClassName().startsWith(Watchdog.class.getPackageName())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isBlockingIo(String method) {
-    for (String prefix : BLOCKING_IO) {
-      if (method.startsWith(prefix)) {
         return true;
       }
     }
