@@ -13,7 +13,9 @@ import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.report.session.BuildToolMark;
@@ -60,6 +62,11 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     ExploreOptions explore = options.explore();
     boolean explores =
         explore.all() || explore.replay() != null || (explore.supported() && MarkedTests.exist());
+    if (!explore.supported() && MarkedTests.exist()) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "tests with @Explore run only once, because exploration needs the default detector in precise mode.");
+    }
     return explores ? new ExploreMode(options) : new FullMode(options);
   }
 

@@ -7,10 +7,12 @@ import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.text.FirstNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What a finding or a class means, at length. */
 public final class FindingExplanation {
@@ -26,10 +28,24 @@ public final class FindingExplanation {
     return null;
   }
 
-  /** Explains the finding whose id begins so. */
+  /** Explains the finding or the failed schedule whose id begins or ends so. */
   public static String of(Run run, String id) throws CommandException {
+    if (run.findings().stream().noneMatch(f -> names(id, f.id()))) {
+      String failures =
+          run.failures().stream()
+              .filter(failure -> names(id, failure.id()))
+              .map(FailureText::of)
+              .collect(Collectors.joining("\n"));
+      if (!failures.isEmpty()) {
+        return failures;
+      }
+    }
     Finding f = find(run, id);
     return FindingText.unfolded(f) + "\n" + text(f.raceClass(), f);
+  }
+
+  private static boolean names(String part, String id) {
+    return id.startsWith(part) || id.endsWith(part);
   }
 
   /** Returns the one finding whose id begins or ends so. */

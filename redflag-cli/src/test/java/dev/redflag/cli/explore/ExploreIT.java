@@ -93,6 +93,8 @@ class ExploreIT {
           .hasSize(4)
           .allSatisfy(file -> assertThat(file).content().contains(failure.id()));
     }
+    assertThat(user.redflag("explain", failure.id().substring(0, 8), "run.json").stdout())
+        .contains("did not release before it ended");
     assertStatus(user.redflag("merge", "merged.bin", "run.json"), 0);
     user.redflag("report", "--json", "again.json", "merged.bin");
     assertThat(JsonInput.read(directory.resolve("again.json")).exploration())

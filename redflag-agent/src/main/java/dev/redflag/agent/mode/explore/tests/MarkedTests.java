@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import jdk.internal.misc.VM;
 
 /**
  * Finds out at start-up whether a test has {@code @Explore}. Scheduling points can only be inserted
@@ -15,10 +18,14 @@ import java.util.Collections;
  */
 public final class MarkedTests {
   private static final String PATH = "dev/redflag/junit/Explore";
+  private static final String PATCH = "--patch-module=";
 
   private MarkedTests() {}
 
-  /** Returns true if a class in a directory of the class path mentions the annotation. */
+  /**
+   * Returns true if a class in a directory of the class path or of a module patch mentions the
+   * annotation.
+   */
   public static boolean exist() {
     try {
       if (ClassLoader.getSystemResource(PATH + ".class") == null) {
@@ -29,10 +36,27 @@ public final class MarkedTests {
           return true;
         }
       }
+      for (String directory : patchDirectories()) {
+        if (mentions(new File(directory), 0)) {
+          return true;
+        }
+      }
       return false;
     } catch (IOException | URISyntaxException | SecurityException e) {
       return false;
     }
+  }
+
+  /** Build tools add the test classes of a modular project to its module as a patch. */
+  private static List<String> patchDirectories() {
+    List<String> directories = new ArrayList<>();
+    for (String argument : VM.getRuntimeArguments()) {
+      if (argument.startsWith(PATCH)) {
+        String path = argument.substring(argument.indexOf('=', PATCH.length()) + 1);
+        Collections.addAll(directories, path.split(File.pathSeparator, -1));
+      }
+    }
+    return directories;
   }
 
   private static boolean mentions(File file, int depth) throws IOException {
