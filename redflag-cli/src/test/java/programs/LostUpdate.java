@@ -1,6 +1,12 @@
 package programs;
 
 import dev.redflag.invisible.Steps;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,7 +21,32 @@ public final class LostUpdate {
     COUNTS.put("a", before + 1);
   }
 
-  public static void main(String[] args) {
+  /** Waits for a connection in a native call, which the scheduler does not control. */
+  private static void blockInSocket() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Thread acceptor =
+          new Thread(
+              () -> {
+                Steps.advance();
+                try {
+                  server.accept().close();
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              });
+      acceptor.start();
+      Steps.await(1);
+      new Socket(server.getInetAddress(), server.getLocalPort()).close();
+      InTurn.join(acceptor);
+    }
+  }
+
+  public static void main(String[] args) throws IOException, InterruptedException {
+    List<String> variant = List.of(args);
+    if (variant.contains("socket")) {
+      blockInSocket();
+    }
+    int start = Steps.count();
     Thread first =
         new Thread(
             () -> {
@@ -23,7 +54,10 @@ public final class LostUpdate {
               Steps.advance();
             });
     first.start();
-    Steps.await(1, first);
+    Steps.await(start + 1, first);
+    if (variant.contains("late")) {
+      Thread.sleep(100_000); // Only virtual time passes.
+    }
     increment();
     InTurn.join(first);
     System.exit(2 - COUNTS.get("a"));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Prediction, deadlocks, atomicity and confirmation, as a user runs them. */
@@ -218,18 +219,26 @@ class SchedulesIT {
     assertThat(confirm.stdout())
         .contains(
             "the outcome was the same",
-            "exit status 1 instead of 0, uncaught java.lang.IllegalStateException",
+            "throws java.lang.IllegalStateException: stale limit",
+            "not observed together under the scheduler",
             "the threads hang",
-            "2 of 3 findings confirmed");
+            "2 of 3 findings confirmed")
+        .doesNotContain("in real time");
     // JSON lists races and deadlocks separately, so they are ranked together again.
     assertThat(grades(Findings.merge(findings("found.json"))))
         .containsExactlyInAnyOrder("limit PROVED", "nest PROVED", "handedOver SUSPECTED")
         .endsWith("handedOver SUSPECTED");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("full")
-  void confirmForcesALostUpdateAndKeepsTheSessionFormat() throws IOException {
+  @CsvSource({
+    "'', 2000, under the scheduler; the outcome differed: thread \"main\" exits with status 1",
+    "late, 2000, under the scheduler; the outcome differed",
+    "socket, 30000, in real time; the outcome differed: exit status 1 instead of 0"
+  })
+  void confirmForcesALostUpdateAndKeepsTheSessionFormat(String variant, String delay, String result)
+      throws IOException {
     launch(
         Jdk.running(),
         List.of("run", "--atomicity", "--session", file("session")),
@@ -238,11 +247,12 @@ class SchedulesIT {
     Outcome confirm =
         launch(
             Jdk.running(),
-            List.of("confirm", "--delay", "30000", file("session")),
-            "programs.LostUpdate");
+            List.of("confirm", "--delay", delay, file("session")),
+            "programs.LostUpdate",
+            variant);
 
     assertThat(confirm.status()).as(confirm.stdout() + confirm.stderr()).isEqualTo(66);
-    assertThat(confirm.stdout()).contains("exit status 1 instead of 0", "confirmed and harmful");
+    assertThat(confirm.stdout()).contains(result, "confirmed and harmful");
     assertThat(confirm.stdout())
         .contains("order 1, the other thread's ", "order 2, the checking thread's ");
     assertThat(grades(SessionReader.read(directory.resolve("session")).run().findings()))

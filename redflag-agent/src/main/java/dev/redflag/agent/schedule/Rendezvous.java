@@ -1,7 +1,6 @@
 package dev.redflag.agent.schedule;
 
-import dev.redflag.runtime.mode.sampling.ThreadMethods;
-import dev.redflag.runtime.mode.sampling.WaitingRoom;
+import dev.redflag.runtime.mode.explore.hook.Holds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -18,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * plan says which goes first.
  *
  * <p>Every wait is limited, and so is their sum. The first waits at a point are long. Later ones
- * are short, because the point is then probably in a loop.
+ * are short, because the point is then probably in a loop. Under the scheduler, the waits take
+ * virtual time, so a thread is held at least until no other can run.
  */
 @NullMarked
 final class Rendezvous {
@@ -30,10 +30,12 @@ final class Rendezvous {
   private static final long HEAD_START_MILLIS = 100;
 
   /** Guards the mutable fields. */
-  private final WaitingRoom room = new WaitingRoom("confirm", null);
+  private final Object room = new Object();
 
   private final SteeringPlan plan;
   private final Path directory;
+  private final long waitMillis;
+  private final List<Thread> met = new ArrayList<>();
   private final List<Party> waiting = new ArrayList<>();
   private final int[] waits = new int[Integer.SIZE];
   private long budgetMillis;
@@ -61,10 +63,12 @@ final class Rendezvous {
     }
   }
 
-  Rendezvous(SteeringPlan plan, Path directory) {
+  /** Creates a rendezvous whose longest wait takes {@code waitMillis}. */
+  Rendezvous(SteeringPlan plan, Path directory, long waitMillis) {
     this.plan = plan;
+    this.waitMillis = waitMillis;
     this.directory = directory;
-    this.budgetMillis = (long) BUDGET_IN_WAITS * plan.waitMillis();
+    this.budgetMillis = (long) BUDGET_IN_WAITS * waitMillis;
   }
 
   void arrive(@Nullable Object target, @Nullable Object key, int parties) {
@@ -89,13 +93,12 @@ final class Rendezvous {
       boolean early = waits[Integer.numberOfTrailingZeros(me.parties)]++ < LONG_WAITS;
       waiting.add(me);
       budgetMillis -=
-          waitUntil(
-              () -> me.met, Math.max(1, plan.waitMillis() / (early ? 1 : SHORT_WAIT_DIVISOR)));
+          waitUntil(() -> me.met, Math.max(1, waitMillis / (early ? 1 : SHORT_WAIT_DIVISOR)));
       waiting.remove(me);
       over |= budgetMillis <= 0;
     }
     if (me.met && !plan.forcesDeadlock() && leader != me.thread) {
-      waitUntil(() -> leader == null, plan.waitMillis());
+      waitUntil(() -> leader == null, waitMillis);
       waitUntil(() -> false, HEAD_START_MILLIS);
     }
   }
@@ -129,8 +132,11 @@ final class Rendezvous {
   }
 
   private void release(List<Party> parties) {
-    parties.forEach(party -> party.met = true);
-    room.notifyAll();
+    for (Party party : parties) {
+      party.met = true;
+      met.add(party.thread);
+    }
+    Holds.release(room);
     try {
       SteeringPlan.recordMeeting(directory);
     } catch (IOException e) {
@@ -140,24 +146,29 @@ final class Rendezvous {
 
   /** Waits, and returns for how many milliseconds. An interrupt ends the wait. */
   private long waitUntil(BooleanSupplier done, long millis) {
-    long start = System.nanoTime();
     long waited = 0;
-    boolean interrupted = false;
-    while (!interrupted && !done.getAsBoolean() && waited < millis) {
-      interrupted = room.pause(millis - waited);
-      waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    }
-    if (interrupted) {
-      ThreadMethods.interrupt(Thread.currentThread()); // it was meant for the program
+    while (!done.getAsBoolean() && waited < millis) {
+      long nanos = Holds.await(room, millis - waited);
+      if (nanos < 0) {
+        break;
+      }
+      waited += Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos));
     }
     return Math.max(1, waited);
+  }
+
+  /** Returns the threads that have met. */
+  List<Thread> met() {
+    synchronized (room) {
+      return List.copyOf(met);
+    }
   }
 
   void pass() {
     if (leader == Thread.currentThread()) {
       synchronized (room) {
         leader = null;
-        room.notifyAll();
+        Holds.release(room);
       }
     }
   }

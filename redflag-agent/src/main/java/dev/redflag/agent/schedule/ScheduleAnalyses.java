@@ -16,7 +16,6 @@ import dev.redflag.detectors.schedule.PredictingDetector;
 import dev.redflag.detectors.schedule.ScheduleTracker;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
-import dev.redflag.instrument.config.SteeringPoint;
 import dev.redflag.instrument.schedule.ContainerCalls;
 import dev.redflag.instrument.schedule.ScheduleWeaver;
 import dev.redflag.instrument.schedule.UnobservedCode;
@@ -46,8 +45,7 @@ public final class ScheduleAnalyses implements CallListener {
   private final @Nullable ScheduleTracker tracker;
   private final ContainerCalls calls = new ContainerCalls();
   private final @Nullable CheckThenActs atomicity;
-  private final @Nullable Rendezvous rendezvous;
-  private final List<SteeringPoint> steering;
+  private final @Nullable Steering steering;
   private volatile @Nullable UnobservedCode unobserved;
 
   private final Visibilities visibilities =
@@ -72,9 +70,7 @@ public final class ScheduleAnalyses implements CallListener {
             : new ScheduleTracker(
                 SiteTable.LIVE, predictor, graph, true, (record, repeat) -> Races.publish(record));
     atomicity = options.atomicity() ? new CheckThenActs(calls) : null;
-    SteeringPlan plan = all.launch() == null ? null : SteeringPlan.read(all.launch());
-    rendezvous = (plan == null || all.launch() == null) ? null : new Rendezvous(plan, all.launch());
-    steering = plan == null ? List.of() : plan.points();
+    steering = Steering.read(all.launch());
   }
 
   /** Creates the analyses that the options select, and installs them as the call listener. */
@@ -82,6 +78,13 @@ public final class ScheduleAnalyses implements CallListener {
     ScheduleAnalyses analyses = new ScheduleAnalyses(options);
     CallListeners.install(analyses);
     return analyses;
+  }
+
+  /** Returns the steering of the installed analyses, if it asks for the scheduler. */
+  public static @Nullable Steering scheduledSteering() {
+    Steering steering =
+        CallListeners.installed() instanceof ScheduleAnalyses analyses ? analyses.steering : null;
+    return (steering != null && steering.plan().scheduled()) ? steering : null;
   }
 
   /** Returns the detector that the analyses need, or null if FastTrack will do. */
@@ -95,10 +98,15 @@ public final class ScheduleAnalyses implements CallListener {
   }
 
   /** Returns the packages whose classes must be initialized before the first hook runs. */
-  public static List<String> runtimePackages() {
-    return Stream.of(
-            Predictor.class, LockGraph.class, ScheduleTracker.class, FastTrackDetector.class)
-        .map(RuntimeClasses::packageOf)
+  public List<String> runtimePackages() {
+    return Stream.concat(
+            Stream.of(
+                    Predictor.class,
+                    LockGraph.class,
+                    ScheduleTracker.class,
+                    FastTrackDetector.class)
+                .map(RuntimeClasses::packageOf),
+            Stream.ofNullable(steering == null ? null : RuntimeClasses.EXPLORE))
         .toList();
   }
 
@@ -119,7 +127,7 @@ public final class ScheduleAnalyses implements CallListener {
             tracker != null,
             unobserved,
             atomicity == null ? null : calls,
-            steering);
+            steering == null ? List.of() : steering.plan().points());
     ScheduleTransformer.register(
         instrumentation, weaver, predictor == null ? () -> {} : predictor::distrust);
     if (options.deadlocks()) {
@@ -173,15 +181,15 @@ public final class ScheduleAnalyses implements CallListener {
 
   @Override
   public void arrive(ThreadState t, @Nullable Object target, @Nullable Object key, int parties) {
-    if (rendezvous != null) {
-      rendezvous.arrive(target, key, parties);
+    if (steering != null) {
+      steering.arrive(target, key, parties);
     }
   }
 
   @Override
   public void pass(ThreadState t) {
-    if (rendezvous != null) {
-      rendezvous.pass();
+    if (steering != null) {
+      steering.pass();
     }
   }
 }

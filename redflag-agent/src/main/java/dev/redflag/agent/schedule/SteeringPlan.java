@@ -20,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param first the party that goes first when two have met
  * @param comparesKeys whether two calls meet only if their first arguments are equal
  * @param waitMillis how long a thread waits for the others
+ * @param scheduled whether threads are held back only under the scheduler
  */
 @NullMarked
 public record SteeringPlan(
-    List<SteeringPoint> points, int first, boolean comparesKeys, int waitMillis) {
+    List<SteeringPoint> points,
+    int first,
+    boolean comparesKeys,
+    int waitMillis,
+    boolean scheduled) {
   private static final String PLAN = "steering.plan";
   private static final String MET = "steering.met";
 
@@ -42,6 +47,7 @@ public record SteeringPlan(
       out.writeInt(first);
       out.writeBoolean(comparesKeys);
       out.writeInt(waitMillis);
+      out.writeBoolean(scheduled);
     }
   }
 
@@ -60,7 +66,8 @@ public record SteeringPlan(
                 SteeringPoint.Action.valueOf(in.readUTF()),
                 in.readUTF()));
       }
-      return new SteeringPlan(points, in.readInt(), in.readBoolean(), in.readInt());
+      return new SteeringPlan(
+          points, in.readInt(), in.readBoolean(), in.readInt(), in.readBoolean());
     }
   }
 
@@ -74,7 +81,13 @@ public record SteeringPlan(
     return Files.exists(directory.resolve(MET));
   }
 
-  boolean forcesDeadlock() {
+  /** Returns this plan for a program that the scheduler cannot control. */
+  public SteeringPlan inRealTime() {
+    return new SteeringPlan(points, first, comparesKeys, waitMillis, false);
+  }
+
+  /** Returns whether the points are the first locks of a cycle. */
+  public boolean forcesDeadlock() {
     return points.get(0).action() == SteeringPoint.Action.LOCK;
   }
 }

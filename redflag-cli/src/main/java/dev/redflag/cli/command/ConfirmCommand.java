@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     name = "confirm",
     header = "Reruns a command and steers its threads to force findings.",
     description = {
-      "The command runs once as it is, and then once per finding and order. A finding that is forced becomes proved. Without ids, all open findings that are not proved yet are tried.",
+      "The command runs once per finding and order: under the scheduler, and again in real time if the scheduler cannot control it. A finding that is forced becomes proved. Without ids, all open findings that are not proved yet are tried.",
       ""
     },
     customSynopsis = "redflag confirm [OPTIONS] FINDINGS [ID...] -- COMMAND [ARG...]",

@@ -1,6 +1,7 @@
 package dev.redflag.cli.command;
 
 import dev.redflag.agent.options.Option;
+import dev.redflag.cli.launch.ExploredCommand;
 import dev.redflag.cli.launch.Launch;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,9 +46,6 @@ import picocli.CommandLine.Spec;
     })
 @NullMarked
 final class ExploreCommand implements Callable<Integer> {
-  private static final Pattern BUILD_TOOL =
-      Pattern.compile("(?i)(.*[/\\\\])?(mvn|mvnw|mvnd|gradle|gradlew)(\\.cmd|\\.bat)?");
-
   private static final List<Option> OPTIONS =
       List.of(
           Option.SCHEDULES,
@@ -104,7 +101,7 @@ final class ExploreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Map<Option, String> given = RunCommand.given(spec);
-    boolean build = BUILD_TOOL.matcher(command.get(0)).matches();
+    boolean build = ExploredCommand.isBuild(command);
     if (given.containsKey(Option.JOBS) && (build || given.containsKey(Option.REPLAY))) {
       throw new CommandException(
           ExitStatus.WRONG_USE,
@@ -112,8 +109,8 @@ final class ExploreCommand implements Callable<Integer> {
               ? "option 'jobs' applies to a program; let the build tool fork more test JVMs instead"
               : "option 'jobs' cannot be combined with option 'replay'");
     }
-    given.put(Option.EXPLORE, "true");
-    given.put(Option.EXPLORE_MAIN, Boolean.toString(!build));
+    given.putAll(ExploredCommand.options(command));
+    // The JVMs of one command must share the seed that the summary prints.
     if (System.getenv(Option.SEED.variable()) == null && !given.containsKey(Option.CONFIG)) {
       given.putIfAbsent(Option.SEED, "" + ThreadLocalRandom.current().nextInt(1_000_000));
     }

@@ -1,6 +1,7 @@
 package dev.redflag.cli.confirm;
 
 import dev.redflag.agent.schedule.SteeringPlan;
+import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
@@ -19,7 +20,10 @@ import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tries to force findings, and compares each steered run with one that is not steered. */
+/**
+ * Tries to force findings, and compares each steered run with one that is not steered. Threads are
+ * held back in real time only if the scheduler cannot control the program.
+ */
 @NullMarked
 public final class Confirmation {
   private final List<String> command;
@@ -61,30 +65,32 @@ public final class Confirmation {
           "  not tried: the finding has no source line outside the JDK at which to hold a thread back");
       return new Result(finding, false, false);
     }
-    ProgramOutcome normal = control();
     boolean confirmed = false;
+    boolean controllable = true;
     String harm = null;
     for (SteeringPlan plan : plans) {
-      SteeredRun run = run(plan);
-      boolean forced = isForced(finding, run);
+      SteeringResult result = controllable ? underScheduler(finding, plan) : null;
+      controllable = result != null;
+      String how = " under the scheduler";
+      if (result == null) {
+        ProgramOutcome normal = control();
+        SteeredRun run = run(plan.inRealTime());
+        boolean forced = isForced(finding, run);
+        result = new SteeringResult(forced, forced ? outcomeOf(run).differenceFrom(normal) : null);
+        how = (run.ended() || forced) ? " in real time" : " before the time limit";
+      }
       String difference =
-          !forced
-              ? null
-              : finding.kind() == Finding.Kind.DEADLOCK
-                  ? "the threads hang"
-                  : outcomeOf(run).differenceFrom(normal);
+          (result.forced() && finding.kind() == Finding.Kind.DEADLOCK)
+              ? "the threads hang"
+              : result.difference();
+      String outcome = difference == null ? "was the same" : "differed: " + difference;
       say(
           "  "
               + order(finding, plan)
-              + ": "
-              + (!forced
-                  ? "not observed together"
-                  : "observed together; "
-                      + (difference == null
-                          ? "the outcome was the same"
-                          : "the outcome differed: " + difference))
-              + ((run.ended() || forced) ? "" : "; the run was stopped at the time limit"));
-      confirmed |= forced;
+              + (result.forced()
+                  ? ": observed together" + how + "; the outcome " + outcome
+                  : ": not observed together" + how));
+      confirmed |= result.forced();
       harm = harm != null ? harm : difference;
     }
     say(
@@ -92,6 +98,16 @@ public final class Confirmation {
             ? "  confirmed" + (harm == null ? "" : " and harmful")
             : "  not confirmed, which does not rule it out");
     return new Result(confirmed ? proved(finding, harm) : finding, confirmed, true);
+  }
+
+  /** Returns null if the scheduler neither forced the plan nor controlled the whole program. */
+  private @Nullable SteeringResult underScheduler(Finding finding, SteeringPlan plan)
+      throws CommandException, IOException, InterruptedException {
+    SteeredRun run = run(plan);
+    SteeringResult result = run.result();
+    boolean unproved =
+        result != null && result.forced() && finding.kind().isRace() && !isForced(finding, run);
+    return unproved ? null : result;
   }
 
   private static Finding proved(Finding finding, @Nullable String harm) {

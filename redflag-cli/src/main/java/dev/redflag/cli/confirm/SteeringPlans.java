@@ -52,7 +52,7 @@ final class SteeringPlans {
     }
     boolean comparesKeys = finding.kind() != Finding.Kind.OBJECT;
     return IntStream.range(0, finding.kind() == Finding.Kind.DEADLOCK ? 1 : 2)
-        .mapToObj(first -> new SteeringPlan(points, first, comparesKeys, waitMillis))
+        .mapToObj(first -> new SteeringPlan(points, first, comparesKeys, waitMillis, true))
         .toList();
   }
 

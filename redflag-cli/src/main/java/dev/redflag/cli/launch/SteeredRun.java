@@ -3,6 +3,7 @@ package dev.redflag.cli.launch;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.schedule.SteeringPlan;
+import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.cli.status.CommandException;
@@ -32,11 +33,17 @@ import org.jspecify.annotations.Nullable;
  * @param ended whether the command ended by itself
  * @param failures the failures that its output names
  * @param met whether the steered threads were at their points at the same time
+ * @param result what the scheduler made of the plan, if it could control the program
  * @param findings what its JVMs found
  */
 @NullMarked
 public record SteeredRun(
-    boolean ended, int status, Set<String> failures, boolean met, List<Finding> findings) {
+    boolean ended,
+    int status,
+    Set<String> failures,
+    boolean met,
+    @Nullable SteeringResult result,
+    List<Finding> findings) {
   private static final long POLL_MILLIS = 200;
   private static final long KILL_SECONDS = 10;
 
@@ -79,7 +86,17 @@ public record SteeredRun(
     Map<Option, String> options = LaunchOptions.of(OPTIONS).texts();
     options
         .keySet()
-        .removeAll(List.of(Option.SUPPRESSIONS, Option.BASELINE, Option.SESSION, Option.RECORD));
+        .removeAll(
+            List.of(
+                Option.SUPPRESSIONS,
+                Option.BASELINE,
+                Option.SESSION,
+                Option.RECORD,
+                Option.EXPLORE,
+                Option.REPLAY));
+    if (plan != null && plan.scheduled()) {
+      options.putAll(ExploredCommand.options(command));
+    }
     try (SessionFolder session = Launch.session(options)) {
       if (plan != null) {
         plan.write(session.path());
@@ -120,6 +137,7 @@ public record SteeredRun(
           ended ? process.exitValue() : -1,
           failures(output, failureIn),
           SteeringPlan.hasMet(session.path()),
+          SteeringResult.read(session.path()),
           findings(outcome));
     }
   }

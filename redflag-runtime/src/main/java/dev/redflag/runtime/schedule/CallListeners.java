@@ -14,7 +14,8 @@ public final class CallListeners {
     installed = listener;
   }
 
-  static CallListener installed() {
+  /** Returns the installed listener. */
+  public static CallListener installed() {
     return installed;
   }
 }

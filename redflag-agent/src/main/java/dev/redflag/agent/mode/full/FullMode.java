@@ -107,7 +107,7 @@ public record FullMode(Options options) implements AgentMode {
       packages.add(RuntimeClasses.FAST);
     }
     if (analyses != null) {
-      packages.addAll(ScheduleAnalyses.runtimePackages());
+      packages.addAll(analyses.runtimePackages());
     }
     RuntimeClasses.initialize(packages.toArray(new String[0]));
   }

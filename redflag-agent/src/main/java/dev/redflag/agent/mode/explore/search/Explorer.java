@@ -3,12 +3,15 @@ package dev.redflag.agent.mode.explore.search;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.schedule.ScheduleAnalyses;
+import dev.redflag.agent.schedule.Steering;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -80,15 +83,20 @@ public final class Explorer {
     return replay == null ? null : replay.subject();
   }
 
-  /** Searches the schedules of a subject, or replays the one of the schedule file. */
+  /** Searches the schedules of a subject, replays a schedule file, or forces a finding. */
   public synchronized Result explore(Subject subject, Limits limits) {
     ThreadState state = Threads.current();
     boolean outer = state.enterRuntime();
     try {
+      Steering steering = ScheduleAnalyses.scheduledSteering();
+      if (steering != null) {
+        new Forcing(steering, subject).run();
+        return Result.PASSED;
+      }
       return replay == null
           ? new Search(this, subject, limits).run()
           : new FileReplay(this, subject, replay).run();
-    } catch (RuntimeException | LinkageError e) {
+    } catch (IOException | RuntimeException | LinkageError e) {
       RunNotices.add(
           Notice.Kind.INCOMPLETE, "the exploration of " + subject.name() + " failed: " + e + ".");
       return Result.PASSED;
