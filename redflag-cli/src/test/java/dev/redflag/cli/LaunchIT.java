@@ -99,6 +99,13 @@ class LaunchIT {
   }
 
   @Test
+  void aRaceRightBeforeAKillIsReported() throws Exception {
+    Outcome outcome = run("run", java, "-cp", PROGRAMS, "programs.Racy", "0", "kill");
+    assertThat(outcome.status()).isEqualTo(137);
+    assertThat(outcome.stderr()).contains(RACE, "Redflag: 1 finding (0 suppressed) in 1 JVM");
+  }
+
+  @Test
   void aMistakeInARuleFileIsWrongUse() throws Exception {
     Path rules = Files.writeString(folder.resolve("own.rules"), "class a.B\n  m() : free this\n");
     Outcome outcome =

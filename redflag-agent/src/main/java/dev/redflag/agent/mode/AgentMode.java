@@ -15,6 +15,11 @@ public interface AgentMode {
   Installed install(Suppressions suppressions, Instrumentation instrumentation)
       throws IOException, OptionException;
 
+  /** Returns whether this mode works if its races are reported a little later. */
+  default boolean allowsBackgroundReports() {
+    return false;
+  }
+
   /**
    * A mode whose detector is installed.
    *

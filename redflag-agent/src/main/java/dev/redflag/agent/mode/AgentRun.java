@@ -1,12 +1,15 @@
 package dev.redflag.agent.mode;
 
 import dev.redflag.agent.lifecycle.AttachMark;
+import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
+import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.Warnings;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.BackgroundReports;
 import dev.redflag.agent.output.CostRecording;
 import dev.redflag.agent.output.EndReport;
 import dev.redflag.agent.output.FindingPrinter;
@@ -23,6 +26,7 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.report.session.SessionFile;
+import dev.redflag.runtime.race.RaceSink;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.thread.ThreadState;
@@ -47,14 +51,26 @@ public final class AgentRun {
     ThreadState t = Threads.current();
     boolean outer = t.enterRuntime();
     try {
-      return startInstalled(installed, options, instrumentation);
+      return startInstalled(
+          installed, reportsInBackground(mode, options), options, instrumentation);
     } finally {
       t.inRuntime = outer;
     }
   }
 
+  /** A halt and a debugger must stop the racing thread at its access. */
+  private static boolean reportsInBackground(AgentMode mode, Options options) {
+    return options.reporting().background()
+        && mode.allowsBackgroundReports()
+        && !options.haltOnRace()
+        && !Debugger.isPresent();
+  }
+
   private static EndReport startInstalled(
-      AgentMode.Installed mode, Options options, Instrumentation instrumentation)
+      AgentMode.Installed mode,
+      boolean inBackground,
+      Options options,
+      Instrumentation instrumentation)
       throws IOException, OptionException {
     HiddenState hidden = HiddenState.ofTools();
     Coverage coverage =
@@ -81,13 +97,15 @@ public final class AgentRun {
         new RunContext(
             hidden, coverage, new TestFailures(options, RunNotices::add), report.explorations());
     try {
-      Races.sink(
+      RaceSink printer =
           new FindingPrinter(
               report.findings(),
               options.reporting(),
               journal,
               context.tests(),
-              afterFinding(options, report)));
+              afterFinding(options, report));
+      BackgroundReports background = inBackground ? startBackground(printer, session) : null;
+      Races.sink(background == null ? printer : background);
       if (options.mbean()) {
         registerMBean(report);
       }
@@ -98,11 +116,14 @@ public final class AgentRun {
           new Guarded(
               () -> {
                 finish.run();
+                if (background != null) {
+                  background.finish();
+                }
                 context.tests().noteUnfinishedTest();
                 report.run();
               }),
           report::markAborted);
-    } catch (OptionException | RuntimeException | Error e) {
+    } catch (IOException | OptionException | RuntimeException | Error e) {
       if (session != null) {
         // The launcher already counts this JVM as checked, so it must not pass.
         String cause = e instanceof OptionException ? e.getMessage() : e.toString();
@@ -117,6 +138,15 @@ public final class AgentRun {
       StandardError.say("attached with " + options + ".");
     }
     return report;
+  }
+
+  private static BackgroundReports startBackground(RaceSink printer, @Nullable SessionFile session)
+      throws IOException {
+    BackgroundReports reports =
+        new BackgroundReports(printer, session == null ? null : session.captured());
+    reports.warmUp(Races.warmUp(Threads.current()));
+    OwnThread.start("Redflag reporter", reports);
+    return reports;
   }
 
   private static @Nullable SessionJournal openJournal(Options options) throws OptionException {

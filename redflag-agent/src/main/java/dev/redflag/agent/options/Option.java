@@ -276,6 +276,12 @@ public enum Option {
   STATS("stats", Type.FLAG, Place.BOTH, "off", "Print the detector's counters at the end."),
   HALT_ON_RACE(
       "halt-on-race", Type.FLAG, Place.BOTH, "off", "End the program at the first finding."),
+  BACKGROUND_REPORTS(
+      "background-reports",
+      Type.FLAG,
+      Place.BOTH,
+      "on with redflag run and the build plugins",
+      "Report races in an agent thread, so that the racing thread only captures them."),
   CONFIG(
       "config",
       Type.FILE,

@@ -23,6 +23,8 @@ import org.jspecify.annotations.NullMarked;
  * @param disabledTests patterns of the tests that are skipped
  * @param spareTests whether {@code fail-tests} is explicitly off, which overrides redflag-junit
  * @param checkBuildTool whether Maven's and Gradle's own JVMs are checked too
+ * @param background whether races are reported in an agent thread. By default they are only if that
+ *     loses no finding in a crash: a launcher recovers them, but not for a session file.
  */
 @NullMarked
 public record ReportingOptions(
@@ -33,7 +35,8 @@ public record ReportingOptions(
     BuildLayout layout,
     List<String> disabledTests,
     boolean spareTests,
-    boolean checkBuildTool) {
+    boolean checkBuildTool,
+    boolean background) {
 
   static ReportingOptions of(Map<Option, String> texts) throws OptionException {
     return new ReportingOptions(
@@ -46,7 +49,10 @@ public record ReportingOptions(
         layout(texts),
         Quotes.split(texts.getOrDefault(Option.DISABLED_TESTS, ""), ":"),
         texts.containsKey(Option.FAIL_TESTS) && !Options.flag(Option.FAIL_TESTS, texts),
-        Options.flag(Option.CHECK_BUILD_TOOL, texts));
+        Options.flag(Option.CHECK_BUILD_TOOL, texts),
+        texts.containsKey(Option.BACKGROUND_REPORTS)
+            ? Options.flag(Option.BACKGROUND_REPORTS, texts)
+            : (texts.containsKey(Option.LAUNCH) && !texts.containsKey(Option.SESSION)));
   }
 
   /** Returns the policy for a value of the option {@code fail-on}. */

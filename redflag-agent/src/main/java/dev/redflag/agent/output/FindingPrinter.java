@@ -19,8 +19,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a finding when it occurs, in the racing thread. The console gets one block for each
- * variable or object, and a second one if the first lacked its earlier stack trace.
+ * Reports a finding when it occurs. The console gets one block for each variable or object, and a
+ * second one if the first lacked its earlier stack trace.
  */
 @NullMarked
 public final class FindingPrinter implements RaceSink {

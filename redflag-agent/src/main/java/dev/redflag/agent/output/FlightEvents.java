@@ -13,7 +13,7 @@ final class FlightEvents {
 
   private FlightEvents() {}
 
-  /** Tells of a finding, in the thread that found it. */
+  /** Tells of a finding. */
   static void tell(Finding f) {
     if (PRESENT) {
       try {

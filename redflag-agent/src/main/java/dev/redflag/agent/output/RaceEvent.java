@@ -9,8 +9,8 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 
 /**
- * A finding as an event of the Flight Recorder, in the thread that found it. Loaded only where the
- * recorder is in use, see {@link FlightEvents}.
+ * A finding as an event of the Flight Recorder. Loaded only where the recorder is in use, see
+ * {@link FlightEvents}.
  */
 @Name("redflag.DataRace")
 @Label("Data Race")
@@ -34,6 +34,9 @@ final class RaceEvent extends Event {
   @Label("Current Access")
   String current;
 
+  @Label("Current Thread")
+  String currentThread;
+
   @Label("Current Stack")
   String currentStack;
 
@@ -52,6 +55,7 @@ final class RaceEvent extends Event {
     raceClass = f.raceClass().key();
     confidence = f.confidence().name();
     current = f.current().kind();
+    currentThread = f.current().thread();
     currentStack = String.join("\n", f.current().stack());
     earlier = f.earlier().kind();
     earlierThread = f.earlier().thread();

@@ -1,6 +1,7 @@
 package dev.redflag.agent.tests;
 
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -120,6 +121,7 @@ final class TestTracker implements TestListener {
       return null;
     }
     RunningTests.finish(t, finished.test(), finished.before());
+    Races.drain();
     return failures.finish(finished.test());
   }
 

@@ -54,6 +54,8 @@ public final class Bench {
         status = PredictionBench.run(millions, root, System.out);
       } else if (words.contains("--explore")) {
         status = ExploreBench.run(root, System.out);
+      } else if (words.contains("--pauses")) {
+        status = PauseBench.run(root, System.out);
       } else if (words.contains("--recall")) {
         List<String> all = new ArrayList<>(List.of("--forks", "5"));
         all.addAll(without("--recall", words, List.of("fasttrack")));

@@ -89,6 +89,8 @@ public record BenchOptions(
         --prediction [N...] times instead 'redflag replay --predict --deadlocks' in a 4 GB heap, on
                            traces of N million events (default: 10 and 100)
         --explore          measures instead the schedules per second of 'redflag explore'
+        --pauses           measures instead how long races hold their threads, and the delays of
+                           a thread that wakes every millisecond
         --hooks            measures the single hooks with JMH instead, and that none allocates
         --counts           prints instead the warnings, vector clocks and O(n) operations of the
                            detectors that the FastTrack paper compares

@@ -13,6 +13,8 @@ import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.session.SessionFolder.Outcome;
+import dev.redflag.report.text.Colors;
+import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -211,7 +213,7 @@ public final class Launch {
   private int finish(LaunchOptions launch, Trial trial, long pid, boolean mustCheck)
       throws CommandException {
     Options options = launch.options();
-    Outcome outcome = trial.outcome();
+    Outcome outcome = trial.outcome().suppressing(launch.suppressions());
     Run run =
         outcome.merged(
             new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version")));
@@ -231,6 +233,11 @@ public final class Launch {
     Verdict verdict = Verdict.of(run, options.reporting().policy());
     if (verdict == Verdict.NOTHING_CHECKED && !mustCheck) {
       verdict = Verdict.CLEAN;
+    }
+    if (!options.reporting().quiet()) {
+      RunText unreported =
+          new RunText(run.withFindings(outcome.unreported()), options.reporting().policy());
+      System.err.print(Colors.forStandardError(unreported.blocks()));
     }
     LaunchResult result =
         new LaunchResult(options, run, verdict, outcome.attached(), trial.status());

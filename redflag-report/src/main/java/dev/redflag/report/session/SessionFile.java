@@ -19,6 +19,7 @@ public final class SessionFile {
   static final String COUNTERS = ".counters";
   static final String COSTS = ".jfr";
   static final String WRITING = ".writing";
+  static final String CAPTURED = ".captured";
   static final String ENDED = ".ended";
 
   private final Path folder;
@@ -55,6 +56,11 @@ public final class SessionFile {
     return Files.exists(folder.resolve(SessionFolder.COSTS_WANTED))
         ? folder.resolve(name + COSTS)
         : null;
+  }
+
+  /** Creates the file for the races that this JVM has captured but not yet reported. */
+  public CapturedRaces captured() throws IOException {
+    return new CapturedRaces(folder.resolve(name + CAPTURED));
   }
 
   /**

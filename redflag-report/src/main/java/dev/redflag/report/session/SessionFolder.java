@@ -1,9 +1,12 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -37,8 +40,21 @@ public final class SessionFolder implements AutoCloseable {
    * @param runs what the others found
    * @param unwritten number of JVMs that failed to write their findings
    * @param killed number of test JVMs that did not end normally
+   * @param unreported the races that a JVM captured but had no time to report
    */
-  public record Outcome(int attached, int silent, List<Run> runs, int unwritten, int killed) {
+  public record Outcome(
+      int attached,
+      int silent,
+      List<Run> runs,
+      int unwritten,
+      int killed,
+      List<Finding> unreported) {
+    /** Returns this outcome with suppressions applied to the races that no JVM reported. */
+    public Outcome suppressing(Suppressions suppressions) {
+      List<Finding> applied = unreported.stream().map(suppressions::apply).toList();
+      return new Outcome(attached, silent, runs, unwritten, killed, applied);
+    }
+
     /** Merges the runs, and adds notices about the JVMs whose findings are missing. */
     public Run merged(Tool ofNone) {
       List<Run> all = new ArrayList<>(runs);
@@ -46,6 +62,13 @@ public final class SessionFolder implements AutoCloseable {
         String text =
             Plural.of(silent - killed, "JVM") + " left no final report (killed, or still running).";
         all.add(new Run(ofNone, List.of(), Coverage.NONE).withNotice(Notice.Kind.WARNING, text));
+      }
+      if (!unreported.isEmpty()) {
+        String text =
+            "a JVM ended before it had reported "
+                + Plural.of(unreported.size(), "race")
+                + ". Such a race is listed without its tests, and counts as the project's.";
+        all.add(new Run(ofNone, unreported, Coverage.NONE).withNotice(Notice.Kind.WARNING, text));
       }
       Run run = Run.merge(all, ofNone);
       if (killed > 0) {
@@ -108,6 +131,7 @@ public final class SessionFolder implements AutoCloseable {
   /** Reads what the JVMs left; an {@link IOException} says which file is damaged. */
   public Outcome outcome() throws IOException {
     List<Run> runs = new ArrayList<>();
+    List<Finding> captured = new ArrayList<>();
     int attached = 0;
     int unwritten = 0;
     int killed = 0;
@@ -123,12 +147,18 @@ public final class SessionFolder implements AutoCloseable {
             && !Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
           killed++;
         }
+        // Read first: a running JVM empties this file after it has written its findings.
+        captured.addAll(CapturedRaces.read(folder.resolve(jvm + SessionFile.CAPTURED)));
         if (Files.isRegularFile(findings)) {
           runs.add(JsonInput.read(findings));
         }
       }
     }
-    return new Outcome(attached, attached - runs.size(), runs, unwritten, killed);
+    for (Run run : runs) {
+      run.findings().forEach(reported -> captured.removeIf(f -> f.id().equals(reported.id())));
+    }
+    List<Finding> unreported = captured.isEmpty() ? List.of() : Findings.merge(captured);
+    return new Outcome(attached, attached - runs.size(), runs, unwritten, killed, unreported);
   }
 
   /** Asks the JVMs that are attached to from now on to record what costs most. */

@@ -4,6 +4,7 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.Histories;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.PriorAccess;
@@ -19,63 +20,115 @@ final class AccessRecords {
 
   private AccessRecords() {}
 
-  /** Describes the access that the thread is making. */
-  static AccessRecord current(ThreadState t, int site, boolean write, Values.Seen seen) {
-    Site place = Sites.site(site);
-    if (place == null) {
-      throw new IllegalStateException("an access has no site");
+  /** The access that a thread is making. It can be described later, in any thread. */
+  static final class Current {
+    final boolean write;
+    final Values.Seen seen;
+    private final Site site;
+    private final CallChain chain = new CallChain();
+    private final boolean late;
+    private final History history;
+    private final String thread;
+    private final String[] locks;
+    private final @Nullable String synchronization;
+
+    Current(ThreadState t, @Nullable Site site, boolean write, Values.Seen seen) {
+      if (site == null) {
+        throw new IllegalStateException("an access has no site");
+      }
+      this.site = site;
+      this.write = write;
+      this.seen = seen;
+      late = t.reportsLate;
+      history = t.history;
+      thread = t.name();
+      locks = Stacks.locks(t);
+      synchronization = t.prior.proved ? history.lastSync.describeAcquire() : null;
     }
-    StackTraceElement[] stack = Stacks.current();
-    boolean whole = true;
-    if (t.reportsLate) {
-      stack = Stacks.from(stack, place.frame());
-      whole = stack.length > 1;
-    } else {
-      stack = place.complete(stack);
+
+    AccessRecord describe() {
+      StackTraceElement[] stack =
+          late ? Stacks.from(chain.frames(), site.frame()) : site.complete(chain.frames());
+      return new AccessRecord(
+          write,
+          site,
+          thread,
+          creation(history),
+          stack,
+          !late || stack.length > 1,
+          locks,
+          site.operation(),
+          synchronization,
+          seen.value(),
+          seen.replaced());
     }
-    return new AccessRecord(
-        write,
-        place,
-        t.name(),
-        creation(t.history),
-        stack,
-        whole,
-        Stacks.locks(t),
-        operation(site),
-        t.prior.proved ? t.history.lastSync.describeAcquire() : null,
-        seen.value(),
-        seen.replaced());
   }
 
-  /** Describes the earlier access of a race, as far as its thread's history still has it. */
-  static AccessRecord earlier(PriorAccess prior, @Nullable Object holder, int index) {
-    int number = Epoch.site(prior.word);
-    Site site = Sites.site(number);
-    History history = Histories.find(prior.word);
-    History.Entry entry = history == null ? null : history.find(prior.word);
-    StackTraceElement[] stack = stackOf(site, index, entry);
-    boolean whole = stack != null;
-    Values.Seen seen = whole ? Values.remembered(entry, holder, index) : Values.Seen.NOTHING;
-    if (!whole && history != null) {
-      stack = stackOf(site, index, history.latestAt(number));
+  /**
+   * The earlier access of a race, as far as its thread's history still has it. It can be described
+   * later, in any thread.
+   */
+  static final class Earlier {
+    /** The test that its thread worked for, if that is known. */
+    final @Nullable Work work;
+
+    private final int number;
+    private final @Nullable Site site;
+    private final int index;
+    private final boolean write;
+    private final @Nullable History history;
+    private final History.@Nullable Entry entry;
+    private final String thread;
+    private final Values.Seen seen;
+    private final @Nullable String synchronization;
+
+    Earlier(PriorAccess prior, @Nullable Object holder, int index) {
+      this.index = index;
+      number = Epoch.site(prior.word);
+      site = Sites.site(number);
+      write = prior.write;
+      history = Histories.find(prior.word);
+      entry = history == null ? null : history.find(prior.word);
+      work = workOf(history, entry);
+      thread = history == null ? "unknown" : history.threadName;
+      seen = entry == null ? Values.Seen.NOTHING : Values.remembered(entry, holder, index);
+      synchronization =
+          prior.proved && history != null ? history.lastSync.describeRelease(prior.word) : null;
     }
-    if (stack == null) {
-      stack = site == null ? NO_STACK : new StackTraceElement[] {site.frame()};
-    } else if (site != null) {
-      stack = site.complete(stack);
+
+    /** Returns whether the history has an entry for this very access. */
+    boolean isRemembered() {
+      return entry != null;
     }
-    return new AccessRecord(
-        prior.write,
-        site,
-        history == null ? "unknown" : history.threadName,
-        creation(history),
-        stack,
-        whole,
-        whole && entry != null ? entry.locks : null,
-        operation(number),
-        prior.proved && history != null ? history.lastSync.describeRelease(prior.word) : null,
-        seen.value(),
-        seen.replaced());
+
+    boolean hasWholeStack() {
+      return stackOf(site, index, entry) != null;
+    }
+
+    AccessRecord describe() {
+      StackTraceElement[] stack = stackOf(site, index, entry);
+      boolean whole = stack != null;
+      if (!whole && history != null) {
+        stack = stackOf(site, index, history.latestAt(number));
+      }
+      if (stack == null) {
+        stack = site == null ? NO_STACK : new StackTraceElement[] {site.frame()};
+      } else if (site != null) {
+        stack = site.complete(stack);
+      }
+      return new AccessRecord(
+          write,
+          site,
+          thread,
+          creation(history),
+          stack,
+          whole,
+          whole && entry != null ? entry.locks : null,
+          site == null ? null : site.operation(),
+          synchronization,
+          whole ? seen.value() : null,
+          whole ? seen.replaced() : null);
+    }
   }
 
   /**
@@ -94,13 +147,10 @@ final class AccessRecords {
     return late ? null : chain;
   }
 
-  /** Returns the test that the thread of the earlier access worked for, if that is known. */
-  static @Nullable Work earlierWork(PriorAccess prior) {
-    History history = Histories.find(prior.word);
+  private static @Nullable Work workOf(@Nullable History history, History.@Nullable Entry entry) {
     if (history == null) {
       return null;
     }
-    History.Entry entry = history.find(prior.word);
     if (entry != null) {
       return entry.work;
     }
@@ -112,10 +162,5 @@ final class AccessRecords {
   static StackTraceElement[] creation(@Nullable History history) {
     StackTraceElement[] known = history == null ? null : history.creation();
     return known == null ? NO_STACK : known;
-  }
-
-  private static @Nullable String operation(int site) {
-    Site s = Sites.site(site);
-    return s == null ? null : s.operation();
   }
 }

@@ -2,16 +2,15 @@ package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.doubt.Doubts;
-import dev.redflag.runtime.doubt.FinalFields;
-import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
+import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteBindings;
+import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.work.Attribution;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +102,29 @@ public final class Races {
   /** Sets where records go. Without one they are only tallied. */
   public static void sink(RaceSink to) {
     sink = to;
+  }
+
+  /** Returns when the races so far have been reported. The caller has turned the hooks off. */
+  public static void drain() {
+    RaceSink to = sink;
+    if (to != null) {
+      to.drain();
+    }
+  }
+
+  /**
+   * Describes the caller as if it had raced, so that the JVM links that code before a real race
+   * holds a thread. Nothing is recorded. The caller has turned the hooks off.
+   */
+  public static RaceRecord warmUp(ThreadState t) {
+    Site site = new Site("", "", null, -1, -1, null, null, null, null, false);
+    return new Occurrence(
+            t,
+            new Occurrence.Location(LocationKind.STATIC, "", -1, 0),
+            new AccessRecords.Current(t, site, true, Values.Seen.NOTHING),
+            new AccessRecords.Earlier(t.prior, null, -1),
+            null)
+        .describe();
   }
 
   /** Hands a deadlock or check-then-act to the sink. The caller has turned the hooks off. */
@@ -315,6 +337,7 @@ public final class Races {
     boolean isNew = false;
     boolean hasNewCause;
     boolean isProvedNow;
+    boolean onlyTestIsNew;
     RaceRecord before;
     synchronized (TALLIES) {
       tally = TALLIES.get(key);
@@ -324,9 +347,16 @@ public final class Races {
         TALLIES.put(key, tally);
       }
       tally.count++;
-      hasNewCause = tally.tests.add(t);
-      hasNewCause |= tally.objects.add(site, holder);
+      boolean isInNewTest = tally.tests.add(t);
+      boolean isOnNewObject = tally.objects.add(site, holder);
+      hasNewCause = isInNewTest || isOnNewObject;
       before = tally.record;
+      onlyTestIsNew =
+          isInNewTest
+              && !isOnNewObject
+              && before != null
+              && before.doubt() == null
+              && !isBetter(prior, true, before);
       if (tally.count >= Repeats.FREQUENT && before != null && !tally.mayBeProved) {
         countRepeats(t, tally, kind, variable, site, holder, moment);
       }
@@ -339,14 +369,14 @@ public final class Races {
         return;
       }
     }
-    AccessRecord earlier =
-        AccessRecords.earlier(prior, kind == LocationKind.OBJECT ? null : holder, index);
-    if (!earlier.wholeStack()) {
+    AccessRecords.Earlier earlier =
+        new AccessRecords.Earlier(prior, kind == LocationKind.OBJECT ? null : holder, index);
+    boolean whole = onlyTestIsNew ? earlier.isRemembered() : earlier.hasWholeStack();
+    if (!whole) {
       Stacks.watch(priorSite);
+      Stacks.watch(site);
       if (isNew) {
-        Stacks.watchField(site);
-      } else {
-        Stacks.watch(site);
+        watchField(site);
       }
       if (!isNew && !hasNewCause && !isProvedNow && !isBetter(prior, false, tally.record)) {
         return;
@@ -354,44 +384,53 @@ public final class Races {
     }
     Values.Seen seen =
         moment == null ? Values.Seen.NOTHING : Values.seen(holder, index, site, moment);
-    String ofAccess = prior.proved ? Doubts.ofAccess(t, write) : null;
-    String doubt = ofAccess;
-    if (doubt == null && prior.proved && prior.write && !write) {
-      boolean keeps = before != null && !earlier.wholeStack() && !isProvedNow;
-      doubt = keeps ? before.doubt() : doubtOfFinalFields(t, kind, variable, earlier);
+    boolean isObject = kind == LocationKind.ARRAY || kind == LocationKind.OBJECT;
+    Occurrence occurrence =
+        new Occurrence(
+            t,
+            new Occurrence.Location(
+                kind, variable, index, isObject ? System.identityHashCode(holder) : 0),
+            new AccessRecords.Current(t, Sites.site(site), write, seen),
+            earlier,
+            moment);
+    RaceSink to = sink;
+    if (onlyTestIsNew) {
+      if (to != null) {
+        to.inFurtherTest(occurrence);
+      }
+      return;
     }
-    RaceRecord made =
-        new RaceRecord(
-            detector,
-            kind,
-            variable,
-            index,
-            prior.proved,
-            prior.level,
-            prior.accuracy,
-            false,
-            AccessRecords.current(t, site, write, seen),
-            prior.proved ? Values.agreed(earlier, seen, moment) : earlier,
-            doubt,
-            kind == LocationKind.ARRAY || kind == LocationKind.OBJECT
-                ? System.identityHashCode(holder)
-                : 0,
-            Attribution.of(t, AccessRecords.earlierWork(prior)),
-            prior.witness == null ? null : EvidenceRecord.ofRace(prior.witness));
+    RaceRecord made = occurrence.describe(whole || isProvedNow ? null : before);
+    String doubt = made.doubt();
     synchronized (TALLIES) {
       RaceRecord there = tally.record;
       boolean differsInDoubt = there != null && (doubt == null) != (there.doubt() == null);
-      if (isNew
-          || (differsInDoubt ? doubt == null : isBetter(prior, earlier.wholeStack(), there))) {
+      if (isNew || (differsInDoubt ? doubt == null : isBetter(prior, whole, there))) {
         tally.record = made;
-        tally.mayBeProved = ofAccess != null;
+        tally.mayBeProved = occurrence.mayBeProvedLater();
       } else if (!hasNewCause) {
         return; // another thread was faster
       }
     }
-    RaceSink to = sink;
     if (to != null) {
       to.race(made, !isNew);
+    }
+  }
+
+  /** Finding the other sites of a field takes a scan of all sites, which the sink may defer. */
+  private static void watchField(int site) {
+    Runnable scan =
+        new Runnable() {
+          @Override
+          public void run() {
+            Stacks.watchField(site);
+          }
+        };
+    RaceSink to = sink;
+    if (to == null) {
+      scan.run();
+    } else {
+      to.defer(scan);
     }
   }
 
@@ -416,16 +455,6 @@ public final class Races {
       tally.repeats = new Repeats();
     }
     tally.repeats.install(t, site, hash);
-  }
-
-  private static String doubtOfFinalFields(
-      ThreadState t, LocationKind kind, String variable, AccessRecord write) {
-    if (kind == LocationKind.STATIC) {
-      return null;
-    }
-    String type =
-        kind == LocationKind.FIELD ? variable.substring(0, variable.lastIndexOf('.')) : variable;
-    return FinalFields.doubt(type, write.stack(), AccessRecords.creation(t.history));
   }
 
   /**

@@ -146,7 +146,6 @@ public final class Stacks {
   /** As {@link #watch(int)}, at all sites known so far of the field that this one accesses. */
   static void watchField(int of) {
     Site field = Sites.site(of);
-    watch(of);
     if (field == null || field.field() == null) {
       return;
     }

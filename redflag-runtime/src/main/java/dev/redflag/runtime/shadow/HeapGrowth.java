@@ -25,6 +25,9 @@ public final class HeapGrowth {
   /** The same share for a heap of at least twice its allowance. */
   private static final int URGENT_TIME_SHARE = 4;
 
+  /** The multiple of its allowance that the heap may reach while a test runs. */
+  private static final int EXCESS_DURING_TEST = 4;
+
   private static final long CHECKING = Memory.offset(HeapGrowth.class, "checking");
 
   /** The heap of the JVM. */
@@ -56,21 +59,35 @@ public final class HeapGrowth {
    * @param shadowsCreated the bytes of all table entries that were ever created
    */
   public void check(long shadowsCreated) {
+    check(shadowsCreated, 1);
+  }
+
+  /**
+   * Collects the heap only if shadows have inflated it far beyond its allowance. A pause can make a
+   * running test fail, so it is better left until the next test starts.
+   *
+   * @param shadowsCreated the bytes of all table entries that were ever created
+   */
+  public void checkDuringTest(long shadowsCreated) {
+    check(shadowsCreated, EXCESS_DURING_TEST);
+  }
+
+  private void check(long shadowsCreated, int excess) {
     if (Memory.U.compareAndSetInt(this, CHECKING, 0, 1)) {
       try {
-        checkAlone(shadowsCreated);
+        checkAlone(shadowsCreated, excess);
       } finally {
         checking = 0;
       }
     }
   }
 
-  private void checkAlone(long shadowsCreated) {
+  private void checkAlone(long shadowsCreated, int excess) {
     long start = heap.nanos();
     int share = heap.committed() / 2 >= allowance ? URGENT_TIME_SHARE : TIME_SHARE;
     boolean isDue = start - lastEndNanos >= (share - 1) * lastDurationNanos;
     boolean causedByShadows = shadowsCreated - shadowsAtCollection >= heap.committed() / 16;
-    if (heap.committed() <= allowance || !causedByShadows || !isDue) {
+    if (heap.committed() / excess <= allowance || !causedByShadows || !isDue) {
       return;
     }
     if (!heap.collect()) {

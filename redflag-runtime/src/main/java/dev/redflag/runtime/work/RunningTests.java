@@ -24,6 +24,11 @@ public final class RunningTests {
     return seen;
   }
 
+  /** Returns true if a test is running now. */
+  public static boolean isAnyRunning() {
+    return running.length > 0;
+  }
+
   /** Starts a test, or a container of tests, in the current thread. */
   public static TestCase start(ThreadState t, String name, boolean container) {
     t.epochUsed = true; // the next release must publish this epoch, see knownTo

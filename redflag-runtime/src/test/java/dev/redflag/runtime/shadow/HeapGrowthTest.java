@@ -64,6 +64,16 @@ class HeapGrowthTest {
   }
 
   @Test
+  void aRunningTestIsPausedOnlyForAHeapFarBeyondItsAllowance() {
+    heap.committed = 1000 * MB;
+    growth.checkDuringTest(500 * MB);
+    assertThat(heap.collections).isZero();
+    heap.committed = 1100 * MB;
+    growth.checkDuringTest(500 * MB);
+    assertThat(heap.committed).isEqualTo(60 * MB);
+  }
+
+  @Test
   void aHeapThatTheProgramInflatedIsLeftAlone() {
     grow(2000, 10, 100);
     assertThat(heap.collections).isZero();

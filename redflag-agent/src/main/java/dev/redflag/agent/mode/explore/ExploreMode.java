@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore;
 
+import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
@@ -24,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import jdk.internal.misc.VM;
 import org.jspecify.annotations.Nullable;
 
 /** Full instrumentation, with a pass before and after it that puts threads under the scheduler. */
@@ -69,7 +69,7 @@ public record ExploreMode(Options options) implements AgentMode {
     Runnable finish = full.starter().start(context);
     instrumentation.addTransformer(new PointTransformer(true, loaded), true);
     weaveLoadedJdkClasses(instrumentation);
-    OwnThread.start("Redflag scheduler watchdog", new Watchdog(isDebugged()));
+    OwnThread.start("Redflag scheduler watchdog", new Watchdog(Debugger.isPresent()));
     JvmEnd.beforeReport(() -> reportIfIdle(explorer));
     return finish;
   }
@@ -91,15 +91,6 @@ public record ExploreMode(Options options) implements AgentMode {
         throw new IllegalStateException("the JDK cannot be instrumented for exploration", e);
       }
     }
-  }
-
-  private static boolean isDebugged() {
-    for (String argument : VM.getRuntimeArguments()) {
-      if (argument.startsWith("-agentlib:jdwp") || argument.startsWith("-Xrunjdwp")) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private void reportIfIdle(Explorer explorer) {

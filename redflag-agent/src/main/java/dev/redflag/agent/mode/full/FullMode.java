@@ -92,6 +92,11 @@ public record FullMode(Options options) implements AgentMode {
         context -> start(weaving, chosen, recording, context, instrumentation));
   }
 
+  @Override
+  public boolean allowsBackgroundReports() {
+    return !options.schedule().any(); // A launcher cannot recover the evidence of their findings.
+  }
+
   private Detector createDetector(@Nullable PairSelection pair) {
     return pair == null
         ? DetectorCatalog.create(options.detector(), options.stats())
@@ -118,14 +123,15 @@ public record FullMode(Options options) implements AgentMode {
       @Nullable Recording recording,
       RunContext context,
       Instrumentation instrumentation) {
-    weaving.start(context, instrumentation);
+    Sweeping sweeping = new Sweeping();
+    weaving.start(context, instrumentation, sweeping::beforeTest);
     if (chosen instanceof MultiRaceDetector multiRace) {
       AllocationSiteTransformer.register(multiRace, instrumentation);
     }
     if (recording != null) {
       new Flushing(recording.flusher()).start();
     }
-    Sweeping.begin();
+    sweeping.begin();
     PairSelection pair = weaving.pair();
     return pair == null ? () -> {} : pair::end;
   }

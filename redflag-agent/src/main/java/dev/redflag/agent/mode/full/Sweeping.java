@@ -5,7 +5,7 @@ import dev.redflag.runtime.shadow.HeapGrowth;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
-import java.lang.ref.Cleaner;
+import dev.redflag.runtime.work.RunningTests;
 import java.lang.ref.WeakReference;
 import jdk.internal.ref.CleanerFactory;
 
@@ -18,27 +18,21 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
   /** Collections that follow one another faster are left to the next one. */
   private static final long PERIOD_NANOS = 1_000_000_000L;
 
-  private final Cleaner cleaner;
   private final HeapGrowth growth = new HeapGrowth(this);
   private long last = System.nanoTime();
 
-  private Sweeping(Cleaner cleaner) {
-    this.cleaner = cleaner;
-  }
-
   /** From now on it is swept. Where the JVM has no such thread, insertions alone sweep. */
-  static void begin() {
+  void begin() {
     try {
-      Sweeping sweeping = new Sweeping(CleanerFactory.cleaner());
-      sweeping.enter();
-      ShadowRoom.watch(sweeping);
+      enter();
+      ShadowRoom.watch(this);
     } catch (LinkageError absent) {
       // as it is told: the tables sweep themselves where they grow
     }
   }
 
   private void enter() {
-    cleaner.register(new Object(), new Guarded(this));
+    CleanerFactory.cleaner().register(new Object(), new Guarded(this));
   }
 
   @Override
@@ -51,7 +45,7 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
       last = now;
       Sweeper.sweep();
     }
-    growth.check(ShadowRoom.created());
+    shadowsGrew();
     enter();
   }
 
@@ -61,6 +55,15 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
    */
   @Override
   public void shadowsGrew() {
+    if (RunningTests.isAnyRunning()) {
+      growth.checkDuringTest(ShadowRoom.created());
+    } else {
+      growth.check(ShadowRoom.created());
+    }
+  }
+
+  /** Makes up for a collection that the previous test was spared. */
+  void beforeTest() {
     growth.check(ShadowRoom.created());
   }
 

@@ -62,7 +62,7 @@ record Weaving(
     @Nullable ScheduleAnalyses analyses) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
-  void start(RunContext context, Instrumentation instrumentation) {
+  void start(RunContext context, Instrumentation instrumentation, Runnable beforeTest) {
     Consumer<String> warnings = StandardError::say;
     OwnRules appliedRules = new OwnRules(warnings);
     appliedRules.add(customRules);
@@ -117,11 +117,17 @@ record Weaving(
     if (analyses != null) {
       analyses.start(scope, suppressions::watches, context.coverage(), instrumentation);
     }
-    Runnable atTestStart =
+    Runnable rearm =
         options.fast() == null
             ? () -> {}
             : FastMode.start(options.fast(), options.reporting().projectCode(), instrumentation);
-    TestFrameworks.follow(instrumentation, context.tests(), atTestStart);
+    TestFrameworks.follow(
+        instrumentation,
+        context.tests(),
+        () -> {
+          beforeTest.run();
+          rearm.run();
+        });
     HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
     new LoadedClasses(instrumentation, jdkWeaver, libraries, context.coverage()).weave();
     if (libraries != null) {
