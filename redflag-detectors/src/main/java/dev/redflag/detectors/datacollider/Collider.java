@@ -5,14 +5,12 @@ import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.mode.sampling.Chance;
 import dev.redflag.runtime.mode.sampling.Clock;
 import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.runtime.mode.sampling.PauseEngine;
 import dev.redflag.runtime.mode.sampling.Place;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
 import dev.redflag.runtime.mode.sampling.ThreadMethods;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.mode.sampling.WaitingAccess;
-import dev.redflag.runtime.mode.sampling.WaitingRoom;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.race.RaceRecord;
 import java.util.Arrays;
 
 /**
@@ -24,15 +22,10 @@ import java.util.Arrays;
  * <p><b>Common case.</b> A hook reads the site's state and one counter, which nobody writes as long
  * as no thread waits.
  *
- * <p><b>Rare case.</b> A thread that waits is entered under the lock, which it gives back while it
- * waits. A thread that finds it there takes both stacks, the values and the locks under the lock,
- * so that the other stays where it is, tells of the race without the lock, and lets the other go
- * then. No code of the program runs under the lock.
- *
  * <p>A site's number is its for good: a call that runs keeps the hooks that it has, for as long as
  * it likes.
  */
-public final class Collider extends SiteProbe {
+public final class Collider extends PauseEngine {
   /** Sites that can have hooks in the life of a JVM. */
   static final int MAX_SITES = 1 << 20;
 
@@ -53,11 +46,6 @@ public final class Collider extends SiteProbe {
   /** The longest that a thread spins where it may not wait. */
   private static final int SPIN_NANOS = 1_000_000;
 
-  private static final long NANOS_A_MILLI = 1_000_000;
-  private static final WaitingAccess[] NOBODY = {};
-
-  private final Clock clock;
-  private final WaitingRoom lock;
   private final ThreadLocal<Boolean> busy = new ThreadLocal<>();
 
   /**
@@ -75,36 +63,17 @@ public final class Collider extends SiteProbe {
   /** Guarded by the lock, as all below that is not said to be otherwise. */
   private int siteCount = 1;
 
-  private final WaitingAccess.Some waiters = new WaitingAccess.Some();
-
-  /** A copy of the waiters, to be looked at without the lock. Written under the lock. */
-  private volatile WaitingAccess[] watched = NOBODY;
-
-  /** Their number. Written under the lock. */
-  private volatile int watching;
-
-  /** Whether threads wait at all. Written under the lock. */
-  private volatile boolean active;
-
   private ColliderSettings settings;
-  private WaitBudget budget;
   private Chance chance;
 
   /** Passes of hooks while a thread waited; lost counts do not matter. */
   private long passes;
 
-  /** As above. */
-  private long interrupted;
-
   private ReweavingCosts costs = new ReweavingCosts();
-
-  private long fired;
 
   /** How often sites fired that were armed once more, or would have if a wait was allowed. */
   private long repeated;
 
-  private long waits;
-  private long unaffordable;
   private long dangerous;
   private long idle;
   private long caught;
@@ -117,8 +86,7 @@ public final class Collider extends SiteProbe {
    * @param locks tells which locks threads hold; null where nobody knows
    */
   public Collider(Clock clock, HeldLocks locks) {
-    this.clock = clock;
-    this.lock = new WaitingRoom(DataColliderDetector.NAME, locks);
+    super(DataColliderDetector.NAME, clock, locks);
   }
 
   // ---- control ----------------------------------------------------------------------------------
@@ -127,21 +95,16 @@ public final class Collider extends SiteProbe {
   public void begin(ColliderSettings with) {
     synchronized (lock) {
       settings = with;
-      budget = new WaitBudget(with.maxShare(), with.delayNanos(), with.leastNanos(), clock.nanos());
       chance = new Chance(with.seed(), 0);
       forget();
-      active = true;
+      start(new WaitBudget(with.maxShare(), with.delayNanos(), with.leastNanos(), clock.nanos()));
     }
   }
 
   /** Counters are of one sampling. */
   private void forget() {
-    interrupted = 0;
     costs = new ReweavingCosts();
-    fired = 0;
     repeated = 0;
-    waits = 0;
-    unaffordable = 0;
     dangerous = 0;
     idle = 0;
     caught = 0;
@@ -151,24 +114,18 @@ public final class Collider extends SiteProbe {
   /** Nobody waits any more; who does is let go. */
   public void end() {
     synchronized (lock) {
-      active = false;
       Arrays.fill(states, 0, siteCount, (byte) 0);
-      lock.notifyAll();
+      stop();
     }
-  }
-
-  /** Whether threads may wait now. */
-  public boolean isActive() {
-    return active;
   }
 
   /** Waits until the end, or a while. Returns whether it has come. */
   public boolean awaitEnd(long millis) throws InterruptedException {
     synchronized (lock) {
-      if (active) {
+      if (isActive()) {
         lock.wait(millis);
       }
-      return !active;
+      return !isActive();
     }
   }
 
@@ -195,7 +152,7 @@ public final class Collider extends SiteProbe {
   /** The site's next pass fires it, if it has not been armed yet. */
   public void arm(int number) {
     synchronized (lock) {
-      if (active) {
+      if (isActive()) {
         states[number] = ARMED;
       }
     }
@@ -204,7 +161,7 @@ public final class Collider extends SiteProbe {
   /** The site's next pass fires it once more, where it has fired. It counts as fired still. */
   public void armAgain(int number) {
     synchronized (lock) {
-      if (active && states[number] == 0) {
+      if (isActive() && states[number] == 0) {
         states[number] = AGAIN;
       }
     }
@@ -218,7 +175,7 @@ public final class Collider extends SiteProbe {
   /** Sites that fired where the budget did not allow a wait are armed once more. */
   public void armMissed() {
     synchronized (lock) {
-      for (int i = 1; active && i < siteCount; i++) {
+      for (int i = 1; isActive() && i < siteCount; i++) {
         if (states[i] == MISSED) {
           states[i] = ARMED;
         }
@@ -235,14 +192,14 @@ public final class Collider extends SiteProbe {
   /** How often sites fired so far. */
   public long fired() {
     synchronized (lock) {
-      return fired;
+      return pauses;
     }
   }
 
   /** The same, with those where the budget did not allow a wait, less repeats. */
   public long met() {
     synchronized (lock) {
-      return fired + unaffordable - repeated;
+      return pauses + unaffordable - repeated;
     }
   }
 
@@ -263,37 +220,25 @@ public final class Collider extends SiteProbe {
     return passes;
   }
 
-  /** For how long threads waited so far, in nanoseconds. */
-  public long waitedNanos() {
-    synchronized (lock) {
-      return budget == null ? 0 : budget.waited(clock.nanos());
-    }
-  }
-
-  /** How many threads wait now. */
-  public int waiting() {
-    return watching;
-  }
-
   // ---- accesses ---------------------------------------------------------------------------------
 
   @Override
   public void read(Object base, int index, int number) {
-    if (watching != 0 || states[number] > 0) {
+    if (waiting() != 0 || states[number] > 0) {
       passed(base, index, 0, null, number);
     }
   }
 
   @Override
   public void write(Object base, int index, long bits, int number) {
-    if (watching != 0 || states[number] > 0) {
+    if (waiting() != 0 || states[number] > 0) {
       passed(base, index, bits, null, number);
     }
   }
 
   @Override
   public void write(Object base, int index, Object value, int number) {
-    if (watching != 0 || states[number] > 0) {
+    if (waiting() != 0 || states[number] > 0) {
       passed(base, index, 0, value, number);
     }
   }
@@ -313,7 +258,7 @@ public final class Collider extends SiteProbe {
       Place place = site.place(base, index);
       if (place != null) {
         if (watched) {
-          look(site, place, bits, value);
+          check(site, place, bits, value);
         }
         if (fires) {
           fire(site, place, bits, value, number, state == AGAIN);
@@ -326,22 +271,13 @@ public final class Collider extends SiteProbe {
     }
   }
 
-  private boolean mayBeWatched(Object base, int index) {
-    WaitingAccess[] all = watched;
-    for (int i = 0; i < all.length; i++) {
-      if (all[i].place.mayBe(base, index)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   // ---- an armed site ----------------------------------------------------------------------------
 
   private void fire(
       ArmedSite site, Place place, long bits, Object value, int number, boolean again) {
     synchronized (lock) {
-      if (active && !budget.affords(clock.nanos())) {
+      if (isActive() && !budget.affords(clock.nanos())) {
+        unaffordable++;
         missed(number, again);
         return;
       }
@@ -349,153 +285,70 @@ public final class Collider extends SiteProbe {
     Thread thread = Thread.currentThread();
     Danger.Delay allowed =
         ThreadMethods.isInterrupted(thread) ? Danger.Delay.NONE : Danger.at(thread, site);
-    WaitingAccess w = new WaitingAccess(thread, site, place, bits, value);
-    boolean wasInterrupted = false;
-    boolean met = false;
-    RaceRecord made = null;
+    boolean spin = allowed == Danger.Delay.SPIN;
+    long nanos;
     synchronized (lock) {
-      if (allowed != Danger.Delay.WAIT) {
-        dangerous++;
-      }
-      if (!active || allowed == Danger.Delay.NONE) {
+      dangerous += allowed == Danger.Delay.WAIT ? 0 : 1;
+      if (!isActive() || allowed == Danger.Delay.NONE) {
         return;
       }
-      long now = clock.nanos();
-      if (!budget.affords(now)) {
+      nanos = spin ? (long) (chance.next() * SPIN_NANOS) : settings.nextDelayNanos(chance.next());
+    }
+    Outcome outcome = pause(new WaitingAccess(thread, site, place, bits, value), nanos, spin);
+    if (outcome == Outcome.OCCUPIED) {
+      check(site, place, bits, value);
+      return;
+    }
+    synchronized (lock) {
+      if (outcome == Outcome.REFUSED) {
         missed(number, again);
-        return;
+      } else if (again) {
+        repeated++;
       }
-      fired++;
-      repeated += again ? 1 : 0;
-      met = waiters.at(place, thread, site.write) != null; // both came before one waited
-      if (!met && allowed == Danger.Delay.WAIT) {
-        waits++;
-
-        WaitBudget spent = budget;
-        long delay = settings.nextDelayNanos(chance.next());
-        enter(w, now);
-        try {
-          wasInterrupted = await(w, now, delay);
-        } finally {
-          leave(w, spent, now, delay);
-        }
-        made = change(w);
-      }
-    }
-    if (met) {
-      look(site, place, bits, value);
-    } else if (allowed == Danger.Delay.SPIN) {
-      made = spin(w);
-    }
-    if (made != null) {
-      lock.tellChanged(made, w);
-    }
-    if (wasInterrupted) {
-      interrupted++;
-      ThreadMethods.interrupt(thread); // it was for the program
     }
   }
 
   private void missed(int number, boolean again) {
-    unaffordable++;
     if (again) {
       repeated++;
-    } else {
+    } else if (isActive()) {
       Memory.U.putByteVolatile(states, Memory.BYTES + number, MISSED);
     }
   }
 
-  private void enter(WaitingAccess w, long now) {
-    budget.begin(now);
-    waiters.add(w);
-    publish();
+  @Override
+  protected boolean isOccupied(WaitingAccess w) {
+    return waiters.at(w.place, w.thread, w.site.write) != null; // both came before one waited
   }
 
-  /** By the budget by which it has begun: there may be another one now. */
-  private void leave(WaitingAccess w, WaitBudget spent, long start, long planned) {
-    waiters.remove(w);
-    publish();
-    long end = clock.nanos();
-    spent.end(end);
-    if (!w.caught) {
-      spent.overslept(end - start - planned);
-    }
-  }
-
-  private void publish() {
-    watched = waiters.count() == 0 ? NOBODY : waiters.toArray();
-    watching = waiters.count();
-  }
-
-  /** Waits; returns whether an interrupt came, which ends it. */
-  private boolean await(WaitingAccess w, long start, long delay) {
-    long progress = passes;
-    int part = 1;
-    boolean wasInterrupted = false;
-    while (active && !w.caught && !wasInterrupted) {
-      long left = start + delay * part / PARTS - clock.nanos();
-      if (left > 0) {
-        wasInterrupted = lock.pause((left + NANOS_A_MILLI - 1) / NANOS_A_MILLI);
-        continue;
+  @Override
+  protected boolean await(WaitingAccess w, long start, long nanos) {
+    for (int part = 1; part <= PARTS && isActive() && !w.caught; part++) {
+      long progress = passes;
+      if (awaitDeadline(w, start + nanos * part / PARTS)) {
+        return true;
       }
-      if (part == PARTS) {
-        break;
-      }
-      if (passes == progress && !lock.othersRun(w.thread)) {
+      boolean goesOn = part < PARTS && isActive() && !w.caught;
+      if (goesOn && passes == progress && !lock.othersRun(w.thread)) {
         idle++; // whoever could come may be waiting for what this thread holds
         break;
       }
-      progress = passes;
-      part++;
     }
-    return lock.awaitReport(w) || wasInterrupted;
+    return false;
   }
 
-  private RaceRecord change(WaitingAccess w) {
-    if (w.caught || !w.hasChanged()) {
-      return null;
-    }
-    changed++;
-    return lock.changed(w);
+  @Override
+  protected boolean isRacingChange(WaitingAccess w) {
+    return w.hasChanged();
   }
 
-  /** Where a thread may not wait, it is caught or not while it spins a little. */
-  private RaceRecord spin(WaitingAccess w) {
-    WaitBudget spent;
-    long start;
-    long nanos;
-    synchronized (lock) {
-      spent = budget;
-      start = clock.nanos();
-      nanos = (long) (chance.next() * SPIN_NANOS);
-
-      enter(w, start);
-    }
-    while (clock.nanos() - start < nanos && active) {
-      Thread.onSpinWait();
-    }
-    synchronized (lock) {
-      leave(w, spent, start, nanos);
-      return change(w);
-    }
-  }
-
-  // ---- any site, while a thread waits -----------------------------------------------------------
-
-  private void look(ArmedSite site, Place place, long bits, Object value) {
-    Thread thread = Thread.currentThread();
-    WaitingAccess found;
-    RaceRecord made;
-    synchronized (lock) {
-      found = waiters.at(place, thread, site.write);
-      if (found == null) {
-        lock.notePossibleWrite(waiters, site, place);
-        return;
-      }
+  @Override
+  protected void onRace(WaitingAccess paused, ArmedSite other) {
+    if (paused.caught) {
       caught++;
-      made = lock.caught(found, site, place, bits, value);
+    } else {
+      changed++;
     }
-    lock.tell(made, site, found);
   }
 
   // ---- counters ---------------------------------------------------------------------------------
@@ -505,13 +358,13 @@ public final class Collider extends SiteProbe {
     synchronized (lock) {
       long now = clock.nanos();
       ReweavingCosts spent = costs.copy();
-      long waited = budget == null ? 0 : budget.waited(now);
-      long lasted = budget == null ? 1 : Math.max(1, budget.lasted(now));
+      long waited = budget.waited(now);
+      long lasted = Math.max(1, budget.lasted(now));
       return new String[] {
         "sites that had a hook", Integer.toString(siteCount - 1),
-        "sites fired", Long.toString(fired),
-        "sites fired a second", Long.toString(fired * 1_000_000_000L / lasted),
-        "waits", Long.toString(waits),
+        "sites fired", Long.toString(pauses),
+        "sites fired a second", Long.toString(pauses * 1_000_000_000L / lasted),
+        "waits", Long.toString(pauses),
         "waits that the budget did not allow", Long.toString(unaffordable),
         "waits ended since nobody else made progress", Long.toString(idle),
         "waits ended by an interrupt", Long.toString(interrupted),

@@ -4,14 +4,12 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.mode.sampling.Clock;
 import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.runtime.mode.sampling.PauseEngine;
 import dev.redflag.runtime.mode.sampling.Place;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
 import dev.redflag.runtime.mode.sampling.ThreadMethods;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.mode.sampling.WaitingAccess;
-import dev.redflag.runtime.mode.sampling.WaitingRoom;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.race.RaceRecord;
 
 /**
  * Catches two threads at a pair of sites in the act. A thread waits before its access at the first
@@ -22,14 +20,8 @@ import dev.redflag.runtime.race.RaceRecord;
  * <p><b>Common case.</b> At the second site one volatile counter is read, which no thread writes as
  * long as none waits; at the first the thread decides by what it alone knows whether this pass is
  * sampled (4.3). Nothing is allocated, and no clock is read.
- *
- * <p><b>Rare case.</b> A thread that waits is entered under the lock, which it gives back while it
- * waits. A thread that finds it there takes both stacks, the values and the locks under the lock,
- * so that the other stays where it is, tells of the race without the lock, and lets the other go
- * then: a program that ends right after cannot outrun the report. No code of the program runs under
- * the lock.
  */
-public final class Chaser extends SiteProbe {
+public final class Chaser extends PauseEngine {
   /** Sites that can be armed: a pair, in classes that several loaders load anew. */
   private static final int MAX_SITES = 256;
 
@@ -43,16 +35,11 @@ public final class Chaser extends SiteProbe {
   private static final long PERIOD_NANOS = 1_000_000_000;
 
   private static final long THREAD_ID = Memory.offset(Thread.class, "tid");
-  private static final long NANOS_A_MILLI = 1_000_000;
   private static final long NANOS_A_MICRO = 1_000;
 
-  private final Clock clock;
-  private final WaitingRoom lock;
-
-  /** What a chase may spend; these three are replaced under the lock where one begins. */
+  /** What a chase may spend; these two are replaced under the lock where one begins. */
   private volatile ChaserSettings settings;
 
-  private volatile WaitBudget budget;
   private volatile Threads[] threads;
 
   /**
@@ -96,15 +83,6 @@ public final class Chaser extends SiteProbe {
   private int siteCount = 1;
   private long lastLook;
 
-  /** The threads that wait; guarded by the lock. */
-  private final WaitingAccess.Some waiters = new WaitingAccess.Some();
-
-  /** Their number: looked at before the lock is taken. Written under the lock. */
-  private volatile int waiting;
-
-  /** Whether the work is done: no thread waits any more. */
-  private volatile boolean over = true;
-
   /**
    * Whether P_budget may be more than 0: where it is not, a thread at the first site need not ask
    * whether it wants to wait. Written under the lock, read without, after {@link #waiting}: whoever
@@ -115,14 +93,10 @@ public final class Chaser extends SiteProbe {
   /** Whether a site was passed very often; guarded by the lock. */
   private boolean busy;
 
-  // counters of this chase; guarded by the lock, but for the last two, where a lost count does not
+  // counters of this chase; guarded by the lock, but for the last, where a lost count does not
   // matter
-  private long samples;
-  private long interrupted;
   private long hits;
-  private long reporting;
   private long checks;
-  private long unaffordable;
 
   /** The part of each thread that is its own. */
   private static final class Threads extends ThreadLocal<ChaserThread> {
@@ -145,8 +119,7 @@ public final class Chaser extends SiteProbe {
    * @param locks tells which locks caught threads hold; null where nobody knows
    */
   public Chaser(Clock clock, HeldLocks locks) {
-    this.clock = clock;
-    this.lock = new WaitingRoom(RaceChaserDetector.NAME, locks);
+    super(RaceChaserDetector.NAME, clock, locks);
   }
 
   /** A chase begins, with a pair that is armed from now on. Can be called anew once it is over. */
@@ -159,7 +132,6 @@ public final class Chaser extends SiteProbe {
     synchronized (lock) {
       long now = clock.nanos();
       settings = with;
-      budget = new WaitBudget(with.maxShare(), with.delayNanos(), with.leastNanos(), now);
       Threads[] perPair = new Threads[pairs];
       for (int i = 0; i < pairs; i++) {
         perPair[i] = new Threads(with.seed() + i);
@@ -177,14 +149,10 @@ public final class Chaser extends SiteProbe {
         before[i] = passes[i].passes();
         seen[i] = before[i];
       }
-      samples = 0;
-      interrupted = 0;
       hits = 0;
-      reporting = 0;
       checks = 0;
-      unaffordable = 0;
       busy = false;
-      over = false;
+      start(new WaitBudget(with.maxShare(), with.delayNanos(), with.leastNanos(), now));
       open = with.maxShare() > 0;
     }
   }
@@ -241,7 +209,7 @@ public final class Chaser extends SiteProbe {
 
   /** Whether nothing is left to do: a race is proved, or the chase was given up. */
   public boolean isOver() {
-    return over;
+    return !isActive();
   }
 
   /** Gives up: nobody waits any more. */
@@ -259,9 +227,10 @@ public final class Chaser extends SiteProbe {
   }
 
   /** Ends the pairs whose sites a race was seen at. */
-  private void proved(ArmedSite waited, ArmedSite came) {
+  @Override
+  protected void onRace(WaitingAccess paused, ArmedSite came) {
     hits++;
-    finishPairs(firstOf[numberOf(waited)] & secondOf[numberOf(came)]);
+    finishPairs(firstOf[numberOf(paused.site)] & secondOf[numberOf(came)]);
   }
 
   /** The sites of the last pair keep their roles, by which their passes are counted. */
@@ -283,9 +252,8 @@ public final class Chaser extends SiteProbe {
   }
 
   private void finish() {
-    over = true;
     open = false;
-    lock.notifyAll();
+    stop();
   }
 
   /**
@@ -297,10 +265,10 @@ public final class Chaser extends SiteProbe {
   public boolean awaitEnd(long millis) throws InterruptedException {
     synchronized (lock) {
       long left = untilOpen();
-      if (!over && !busy && left > 0) {
+      if (isActive() && !busy && left > 0) {
         lock.wait(Math.max(1, Math.min(millis, left / NANOS_A_MILLI)));
       }
-      return over;
+      return !isActive();
     }
   }
 
@@ -310,7 +278,7 @@ public final class Chaser extends SiteProbe {
    * @return how long that takes still, in nanoseconds; very long where they may, or never will
    */
   private long untilOpen() {
-    if (over || open || settings.maxShare() <= 0) {
+    if (!isActive() || open || settings.maxShare() <= 0) {
       return Long.MAX_VALUE;
     }
     long left = budget.nanosUntilAffordable(clock.nanos());
@@ -376,11 +344,6 @@ public final class Chaser extends SiteProbe {
     }
   }
 
-  /** How many threads wait now. */
-  public int waiting() {
-    return waiting;
-  }
-
   // ---- accesses ---------------------------------------------------------------------------------
 
   @Override
@@ -399,7 +362,7 @@ public final class Chaser extends SiteProbe {
   }
 
   private void passed(Object base, int index, long bits, Object value, int number) {
-    if (waiting != 0 && isSecond[number]) {
+    if (waiting() != 0 && isSecond[number]) {
       look(sites[number], base, index, bits, value);
     }
     if (hot[number]) {
@@ -448,9 +411,14 @@ public final class Chaser extends SiteProbe {
       Thread thread = Thread.currentThread();
       Place place = site.place(base, index);
       if (place != null && !ThreadMethods.isInterrupted(thread)) { // whose wait would end at once
-        boolean free = sample(t, new WaitingAccess(thread, site, place, bits, value));
-        if (!free && isSecond[number]) {
-          look(site, place, bits, value);
+        WaitingAccess w = new WaitingAccess(thread, site, place, bits, value);
+        Outcome outcome = pause(w, settings.delayNanos(), false);
+        if (outcome == Outcome.PAUSED) {
+          t.sampled();
+        } else if (outcome == Outcome.REFUSED) {
+          close();
+        } else if (isSecond[number]) {
+          check(site, place, bits, value);
         }
       }
     } catch (Throwable error) {
@@ -460,77 +428,27 @@ public final class Chaser extends SiteProbe {
     }
   }
 
-  /**
-   * Lets a thread wait, but where another one waits for the same: it is of more use on its way to
-   * the second site. Two that came at once have both found that nobody waits.
-   *
-   * @return whether no other thread waited there
-   */
-  private boolean sample(ChaserThread t, WaitingAccess w) {
-    boolean wasInterrupted = false;
-    RaceRecord made = null;
-    synchronized (lock) {
-      if (waiters.isAt(w.place)) {
-        return false;
-      }
-      long now = clock.nanos();
-      WaitBudget spent = budget;
-      if (over || !spent.affords(now)) {
-        close();
-        unaffordable++;
-        return true;
-      }
-      t.sampled();
-      samples++;
-      spent.begin(now);
-      waiters.add(w);
-      waiting = waiters.count();
-      try {
-        wasInterrupted = await(w, now + settings.delayNanos());
-      } finally {
-        waiters.remove(w);
-        waiting = waiters.count();
-        long ended = clock.nanos();
-        long end = w.caught ? w.caughtAt : ended; // what follows is the report's
-        reporting += ended - end;
-        spent.end(end);
-        spent.overslept(end - now - settings.delayNanos());
-      }
-      if (wasInterrupted) {
-        interrupted++;
-      }
-      if (!over && lock.wasChangedByCall(w)) {
-        proved(w.site, w.possibleWriter());
-        made = lock.changed(w);
-      }
-    }
-    if (made != null) {
-      lock.tellChanged(made, w);
-    }
-    if (wasInterrupted) {
-      ThreadMethods.interrupt(w.thread); // it was for the program
-    }
-    return true;
+  /** A second thread for the same location is of more use on its way to the second site. */
+  @Override
+  protected boolean isOccupied(WaitingAccess w) {
+    return waiters.isAt(w.place);
   }
 
-  /** Waits; returns whether an interrupt came, which ends it. */
-  private boolean await(WaitingAccess w, long deadline) {
-    boolean wasInterrupted = false;
-    while (!over && !w.caught && !wasInterrupted) {
-      long left = deadline - clock.nanos();
-      if (left <= 0) {
-        break;
-      }
-      wasInterrupted = lock.pause(Math.max(1, left / NANOS_A_MILLI));
-    }
-    return lock.awaitReport(w) || wasInterrupted;
+  @Override
+  protected boolean await(WaitingAccess w, long start, long nanos) {
+    return awaitDeadline(w, start + nanos);
+  }
+
+  @Override
+  protected boolean isRacingChange(WaitingAccess w) {
+    return isActive() && lock.wasChangedByCall(w);
   }
 
   // ---- at the second site -----------------------------------------------------------------------
 
   private void look(ArmedSite site, Object base, int index, long bits, Object value) {
     ChaserThread t = thread(1);
-    if (over || t.busy) {
+    if (!isActive() || t.busy) {
       return;
     }
     t.busy = true;
@@ -538,32 +456,13 @@ public final class Chaser extends SiteProbe {
       checks++;
       Place place = site.place(base, index);
       if (place != null) {
-        look(site, place, bits, value);
+        check(site, place, bits, value);
       }
     } catch (Throwable error) {
       Faults.caught("a check", error);
     } finally {
       t.busy = false;
     }
-  }
-
-  private void look(ArmedSite site, Place place, long bits, Object value) {
-    Thread thread = Thread.currentThread();
-    WaitingAccess found;
-    RaceRecord made;
-    synchronized (lock) {
-      found = over ? null : waiters.at(place, thread, site.write);
-      if (found == null) {
-        if (!over) {
-          lock.notePossibleWrite(waiters, site, place);
-        }
-        return;
-      }
-      proved(found.site, site);
-      found.caughtAt = clock.nanos();
-      made = lock.caught(found, site, place, bits, value);
-    }
-    lock.tell(made, site, found);
   }
 
   // ---- counters ---------------------------------------------------------------------------------
@@ -586,7 +485,7 @@ public final class Chaser extends SiteProbe {
       return new String[] {
         "passes of the first site", Long.toString(first),
         "passes of the second site", Long.toString(second),
-        "waits", Long.toString(samples),
+        "waits", Long.toString(pauses),
         "waits that the budget did not allow", Long.toString(unaffordable),
         "waits ended by an interrupt", Long.toString(interrupted),
         "milliseconds in which a thread waited", Long.toString(waited / NANOS_A_MILLI),
@@ -595,7 +494,7 @@ public final class Chaser extends SiteProbe {
         "microseconds by which the longest wait was too long",
             Long.toString(spent.tooLong(now) / NANOS_A_MICRO),
         "milliseconds in which a caught thread waited for the report",
-            Long.toString(reporting / NANOS_A_MILLI),
+            Long.toString(reportingNanos / NANOS_A_MILLI),
         "looks while a thread waited", Long.toString(checks),
         "threads caught", Long.toString(hits),
         "sites too hot for a hook", Integer.toString(tooHot)
