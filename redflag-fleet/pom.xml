@@ -14,7 +14,6 @@
 
   <properties>
     <flyway.version>13.12.1</flyway.version>
-    <hikari.version>7.1.0</hikari.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <excluded>postgresql</excluded>
   </properties>
@@ -36,11 +35,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <version>${hikari.version}</version>
-    </dependency>
-    <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
       <version>${flyway.version}</version>
@@ -59,7 +53,6 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

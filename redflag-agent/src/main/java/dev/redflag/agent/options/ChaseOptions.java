@@ -1,5 +1,6 @@
 package dev.redflag.agent.options;
 
+import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.litehb.LiteHbDetector;
 import dev.redflag.detectors.racechaser.ChaserSettings;
@@ -103,6 +104,7 @@ public record ChaseOptions(
       boolean isBudget = option == Option.BUDGET;
       if (texts.containsKey(option)
           && !detector.equals(DataColliderDetector.NAME)
+          && !detector.equals(CaperDetector.NAME) // All runs of a fleet share their options.
           && !(option == Option.SEED && ExploreOptions.isRequested(texts))
           && !(isBudget && FastOptions.isFast(texts.get(Option.MODE)))) {
         throw new OptionException(

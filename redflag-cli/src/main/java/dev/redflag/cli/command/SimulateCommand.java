@@ -121,6 +121,7 @@ final class SimulateCommand implements Callable<Integer> {
         "  %,d observed, %,d chased one of %,d pairs, %,d failed",
         of.observed(), of.chased(), of.pairs(), of.failed());
     if (of.trouble() != null) {
+      line("  %,d got no answer, %,d reported later", of.unanswered(), of.deferred());
       line("  the last failure: %s", of.trouble());
     }
     line(

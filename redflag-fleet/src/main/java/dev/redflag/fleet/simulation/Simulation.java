@@ -16,11 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 
 /**
  * Has many threads do what the launchers of a fleet do, each a run after the other: open the store,
  * ask, close it, open it anew, tell what came of the run. The store is true, the runs take no time,
  * so that the store has as much to do as it can.
+ *
+ * <p>Like a launcher, a run that gets no answer repeats its machine's last task, and a report that
+ * the store does not take is kept for a later run. What is left at the end is uploaded once more.
  */
 public final class Simulation {
   private static final int STACK = 256 * 1024;
@@ -54,8 +58,10 @@ public final class Simulation {
    * @param pairs that the program had
    * @param observed runs that observed
    * @param chased runs that chased
-   * @param failed runs to which the store gave no answer, or whose report it did not take
-   * @param trouble why the last of those failed; null where none did
+   * @param failed runs whose report never reached the store
+   * @param unanswered runs to which the store gave no answer
+   * @param deferred runs whose report was kept for later
+   * @param trouble why the store was last unavailable; null if it never was
    * @param seconds how long it took
    * @param asking time to open the store and be told what to do
    * @param telling time to open it and tell
@@ -69,6 +75,8 @@ public final class Simulation {
       int observed,
       int chased,
       int failed,
+      int unanswered,
+      int deferred,
       String trouble,
       double seconds,
       Latencies asking,
@@ -93,7 +101,10 @@ public final class Simulation {
   private int asked;
   private int ended;
   private int observed;
-  private int failed;
+  private int chased;
+  private int unanswered;
+  private int deferred;
+  private final List<RunReport> leftOver = new ArrayList<>();
   private String trouble;
   private StoreSize half;
 
@@ -133,6 +144,7 @@ public final class Simulation {
       for (Thread jvm : jvms) {
         join(jvm);
       }
+      upload(leftOver);
       return result((System.nanoTime() - start) / 1e9, store.size());
     }
   }
@@ -158,8 +170,10 @@ public final class Simulation {
     return new Result(
         program.pairs().pairs(),
         observed,
-        ended - observed,
-        failed,
+        chased,
+        settings.runs() - ended,
+        unanswered,
+        deferred,
         trouble,
         seconds,
         Latencies.of(Arrays.copyOf(asking, asked)),
@@ -172,26 +186,46 @@ public final class Simulation {
 
   /** What one JVM after the other does in a place. */
   private void runs() {
+    Assignment last = new Assignment.Idle("", false);
+    List<RunReport> kept = new ArrayList<>();
     for (int run = begin(); run >= 0; run = begin()) {
-      try {
-        long start = System.nanoTime();
-        Assignment assignment;
-        try (Store store = Store.open(address)) {
-          assignment = store.assignSeveralPairs(version, System.currentTimeMillis());
-        }
+      String id;
+      long start = System.nanoTime();
+      try (Store store = Store.open(address)) {
+        last = store.assignSeveralPairs(version, System.currentTimeMillis());
+        id = last.run();
         asked(System.nanoTime() - start);
-        RunReport report =
-            report(assignment, new SplittableRandom(settings.seed() * settings.runs() + run));
-        start = System.nanoTime();
-        try (Store store = Store.open(address)) {
-          store.report(report);
-          boolean halfway = ended(report, System.nanoTime() - start);
-          if (halfway) {
-            measureHalf(store);
-          }
-        }
       } catch (StoreException e) {
-        failed(e);
+        id = UUID.randomUUID().toString();
+        unanswered(e);
+      }
+      kept.add(0, report(id, last, new SplittableRandom(settings.seed() * settings.runs() + run)));
+      int before = kept.size();
+      upload(kept);
+      if (kept.size() == before) {
+        deferred();
+      }
+    }
+    synchronized (this) {
+      leftOver.addAll(kept);
+    }
+  }
+
+  /** Uploads reports, and removes those that the store has acknowledged. */
+  private void upload(List<RunReport> reports) {
+    long start = System.nanoTime();
+    try (Store store = Store.open(address)) {
+      while (!reports.isEmpty()) {
+        store.report(reports.get(0));
+        boolean halfway = ended(reports.remove(0), System.nanoTime() - start);
+        if (halfway) {
+          measureHalf(store);
+        }
+        start = System.nanoTime();
+      }
+    } catch (StoreException e) {
+      synchronized (this) {
+        trouble = e.getMessage();
       }
     }
   }
@@ -209,6 +243,7 @@ public final class Simulation {
     telling[ended++] = nanos;
     acknowledged.add(report.run());
     observed += report.kind() == Kind.OBSERVE ? 1 : 0;
+    chased += report.kind() == Kind.CHASE ? 1 : 0;
     if (report.proved()) {
       provedBy.putIfAbsent(program.race(report.first(), report.second()), ended);
     }
@@ -230,18 +265,22 @@ public final class Simulation {
     }
   }
 
-  private synchronized void failed(StoreException e) {
-    failed++;
+  private synchronized void deferred() {
+    deferred++;
+  }
+
+  private synchronized void unanswered(StoreException e) {
+    unanswered++;
     trouble = e.getMessage();
   }
 
-  private RunReport report(Assignment assignment, SplittableRandom luck) {
+  private RunReport report(String id, Assignment assignment, SplittableRandom luck) {
     if (assignment instanceof Assignment.Chase chase) {
       boolean proved = proves(chase.pairs().get(0), luck);
       List<SitePairName> others =
           chase.others().stream().filter(pair -> proves(pair, luck)).toList();
       Map<String, String> findings = proved ? Map.of(chase.first(), "{}") : Map.of();
-      return report(chase, Kind.CHASE, chase.first(), chase.second(), List.of(), findings, others);
+      return report(id, Kind.CHASE, chase.first(), chase.second(), List.of(), findings, others);
     }
     List<String> met = new ArrayList<>();
     if (assignment instanceof Assignment.Observe observe) {
@@ -254,7 +293,14 @@ public final class Simulation {
         }
       }
     }
-    return report(assignment, Kind.OBSERVE, null, null, met, Map.of(), List.of());
+    return report(
+        id,
+        assignment instanceof Assignment.Idle ? Kind.IDLE : Kind.OBSERVE,
+        null,
+        null,
+        met,
+        Map.of(),
+        List.of());
   }
 
   private boolean proves(SitePairName pair, SplittableRandom luck) {
@@ -262,7 +308,7 @@ public final class Simulation {
   }
 
   private RunReport report(
-      Assignment assignment,
+      String id,
       Kind kind,
       String first,
       String second,
@@ -270,7 +316,7 @@ public final class Simulation {
       Map<String, String> findings,
       List<SitePairName> othersProved) {
     return new RunReport(
-        assignment.run(),
+        id,
         version.program(),
         version.digest(),
         kind,

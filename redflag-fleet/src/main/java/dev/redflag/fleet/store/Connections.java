@@ -1,8 +1,5 @@
 package dev.redflag.fleet.store;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
 import dev.redflag.fleet.StoreAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,11 +10,7 @@ import org.sqlite.BusyHandler;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 
-/**
- * Where a store's transactions have their connections from. A server's come from a pool. A file has
- * one writer at a time, so that one connection does, and a launcher that asks once has no pool to
- * start.
- */
+/** The connection of a store. After {@link #close}, the next use connects again. */
 interface Connections extends AutoCloseable {
   /** What a transaction does with its connection. */
   interface Work<T> {
@@ -37,12 +30,14 @@ interface Connections extends AutoCloseable {
   void close();
 
   /**
-   * Opens them; one connection is made, so that it is known whether there are any.
+   * Opens a file, or prepares the connection to a server.
    *
    * @param readOnly whether nothing may be written
    */
   static Connections open(StoreAddress address, boolean readOnly) throws SQLException {
-    return address.isFile() ? new OfFile(address, readOnly) : new OfServer(address, readOnly);
+    return address.isFile()
+        ? new OfFile(address, readOnly)
+        : new ServerConnection(address, readOnly);
   }
 
   /** The one connection of a file. */
@@ -154,111 +149,6 @@ interface Connections extends AutoCloseable {
       } finally {
         connection = null;
       }
-    }
-  }
-
-  /** The pool of a server's. */
-  final class OfServer implements Connections {
-    /** A connection that is not there after so many milliseconds never will be. */
-    private static final long PATIENCE_MILLIS = 5_000;
-
-    private static final long PATIENCE_NANOS = 1_000_000 * PATIENCE_MILLIS;
-
-    /** Covers a server or network that has stopped answering; longer than a statement may take. */
-    private static final String SOCKET_SECONDS = "15";
-
-    /** The server cancels a statement that waits, and frees the locks of a frozen launcher. */
-    private static final String TIME_LIMITS =
-        "set statement_timeout = '10s'; set idle_in_transaction_session_timeout = '60s'";
-
-    private static final String TOO_MANY_CONNECTIONS = "53300";
-    private static final int LEAST_MILLIS = 20;
-    private static final int MOST_MILLIS = 100;
-
-    private final HikariDataSource pool;
-
-    OfServer(StoreAddress address, boolean readOnly) throws SQLException {
-      HikariConfig config = new HikariConfig();
-      config.setPoolName("redflag");
-      config.setMaximumPoolSize(2); // a migration takes two
-      config.setMinimumIdle(0);
-      config.setConnectionTimeout(PATIENCE_MILLIS);
-      config.setReadOnly(readOnly);
-      config.setDriverClassName("org.postgresql.Driver");
-      config.setUsername(address.user());
-      config.setPassword(address.password());
-      config.addDataSourceProperty("connectTimeout", "3");
-      config.addDataSourceProperty("loginTimeout", "3");
-      config.addDataSourceProperty("socketTimeout", SOCKET_SECONDS);
-      config.setConnectionInitSql(TIME_LIMITS);
-      config.setJdbcUrl(address.url());
-      pool = pool(config);
-    }
-
-    /** The pool, with a first connection; waits for one where the server has as many as it may. */
-    private static HikariDataSource pool(HikariConfig config) throws SQLException {
-      long begin = System.nanoTime();
-      while (true) {
-        try {
-          return new HikariDataSource(config);
-        } catch (PoolInitializationException e) {
-          if (!isFull(e) || System.nanoTime() - begin > PATIENCE_NANOS) {
-            throw new SQLException(e);
-          }
-        }
-        try {
-          Thread.sleep(ThreadLocalRandom.current().nextInt(LEAST_MILLIS, MOST_MILLIS));
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new SQLException(e);
-        }
-      }
-    }
-
-    private static boolean isFull(Throwable e) {
-      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-        if (cause instanceof SQLException sql && TOO_MANY_CONNECTIONS.equals(sql.getSQLState())) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    @Override
-    public <T> T use(Work<T> work) throws SQLException {
-      try (Connection connection = pool.getConnection()) {
-        return work.with(connection);
-      }
-    }
-
-    @Override
-    public <T> T transact(Work<T> work) throws SQLException {
-      return use(
-          c -> {
-            c.setAutoCommit(false);
-            try {
-              T result = work.with(c);
-              c.commit();
-              return result;
-            } catch (SQLException | RuntimeException e) {
-              try {
-                c.rollback();
-              } catch (SQLException broken) {
-                e.addSuppressed(broken);
-              }
-              throw e;
-            }
-          });
-    }
-
-    @Override
-    public DataSource source() {
-      return pool;
-    }
-
-    @Override
-    public void close() {
-      pool.close();
     }
   }
 }

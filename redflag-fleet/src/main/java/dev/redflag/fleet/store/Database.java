@@ -131,6 +131,7 @@ final class Database implements AutoCloseable {
             .loggers("slf4j")
             .dataSource(connections.source())
             .locations(MIGRATIONS)
+            .initSql(address.isFile() ? null : ServerConnection.TIME_LIMITS)
             .lockRetryCount(LOCK_RETRIES)
             .load()
             .migrate();

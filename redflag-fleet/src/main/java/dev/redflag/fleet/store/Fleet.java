@@ -31,6 +31,7 @@ public final class Fleet {
   private String trouble;
   private boolean damaged;
   private boolean lost;
+  private boolean away;
   private String remedy = "the run repeated the last task of this machine";
 
   /** What asks the store; null before. */
@@ -65,6 +66,9 @@ public final class Fleet {
       SqliteLibrary.keepIn(folder);
     }
     try (Store store = Store.open(address)) {
+      if (!address.isFile() && !asked.isDone()) {
+        store.disconnect(); // Reading the program's classes can take seconds.
+      }
       Assignment assignment = store.assignSeveralPairs(asked.join(), System.currentTimeMillis());
       if (!answer.complete(assignment)) {
         store.withdraw(assignment); // too late, nobody runs it
@@ -157,6 +161,7 @@ public final class Fleet {
       trouble = "cannot clean up the saved reports (" + e + ")";
       remedy = TOLD;
     }
+    away = !told;
     lost = !told && !kept;
     if (!told) {
       remedy =
@@ -194,6 +199,9 @@ public final class Fleet {
    * may have said so.
    */
   public boolean lacksPairs(Version version) {
+    if (away) {
+      return false;
+    }
     try (Store store = Store.open(address)) {
       return store.lacksPairs(version);
     } catch (StoreException e) {

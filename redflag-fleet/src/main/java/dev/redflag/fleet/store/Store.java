@@ -148,6 +148,11 @@ public final class Store implements AutoCloseable {
             });
   }
 
+  /** Frees the connection for other JVMs. The next transaction connects again. */
+  void disconnect() {
+    database.close();
+  }
+
   @Override
   public void close() {
     database.close();

@@ -23,17 +23,19 @@ class PostgresLoadTest {
   private static final int RUNS = 2_000;
 
   @Test
-  void noAcknowledgedRunOfAThousandJvmsIsLost(@TempDir Path folder) throws Exception {
+  void everyResultOfAThousandJvmsArrives(@TempDir Path folder) throws Exception {
     try (PostgresServer server = PostgresServer.start(folder)) {
       StoreAddress address =
           StoreAddress.of(server.url(), Map.of(StoreAddress.USER, PostgresServer.USER)::get);
       Simulation.Result result =
           new Simulation(address, new Simulation.Settings(JVMS, RUNS, 2_000, 10, 0.5, 1)).run();
       System.out.printf(
-          "%d of %d runs acknowledged in %.1f s; asking %s; reporting %s; last failure: %s%n",
+          "%d of %d runs acknowledged in %.1f s, %d unanswered, %d deferred; asking %s; reporting %s; last failure: %s%n",
           result.acknowledged().size(),
           RUNS,
           result.seconds(),
+          result.unanswered(),
+          result.deferred(),
           result.asking(),
           result.telling(),
           result.trouble());
@@ -41,7 +43,7 @@ class PostgresLoadTest {
       server.kill();
       server.startAnew();
 
-      assertThat(result.acknowledged()).isNotEmpty().hasSize(RUNS - result.failed());
+      assertThat(result.acknowledged()).hasSize(RUNS);
       assertThat(endedRuns(server)).containsAll(result.acknowledged());
     }
   }

@@ -1,0 +1,23 @@
+package dev.redflag.agent.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CaperOptionsTest {
+  @Test
+  void aRunThatObservesIgnoresTheBudgetOfItsFleet(@TempDir Path directory) throws Exception {
+    Path pairs = Files.createFile(directory.resolve("program.pairs"));
+    Map<String, String> environment =
+        Map.of("REDFLAG_BUDGET", "3%", "REDFLAG_DELAY", "2", "REDFLAG_SEED", "1");
+    Map<Option, String> given = Map.of(Option.DETECTOR, "caper", Option.PAIRS, pairs.toString());
+
+    Options options = Options.of(OptionReader.read(given, environment::get));
+
+    assertThat(options.caper().pairs()).isEqualTo(pairs);
+  }
+}
