@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +124,34 @@ class GradlePluginIT {
     assertThat(run(sample, check).passed()).contains("> Task :test\n", "Redflag: 0 findings (");
     Distribution.delete(sample.file("redflag-baseline.txt"));
     assertThat(run(sample, check).failed()).contains("Redflag found 1 data race");
+  }
+
+  @Test
+  void aSuppressionExpiresAlthoughTheTestsAreUpToDate() throws Exception {
+    Sample sample = withPlugin("late");
+    // For at least six hours, this date is past at GMT+18 but not at GMT-18.
+    LocalDate expiry = LocalDate.now(ZoneOffset.ofHours(-12));
+    sample.write(
+        "races.txt", "[a]\nreason = b\nexpires = " + expiry + "\nField com.acme.Counter.count\n");
+    String script =
+        """
+        redflag { suppressions.from('races.txt') }
+        def zone = TimeZone.getTimeZone(providers.gradleProperty('zone').get())
+        TimeZone.setDefault(zone)
+        test.systemProperty('user.timezone', 'GMT-18')
+        """;
+    sample.write("build.gradle", sample.read("build.gradle") + script);
+    assertThat(run(sample, "check", "-Pzone=GMT-18").passed()).contains("(1 suppressed)");
+    assertThat(run(sample, "check", "-Pzone=GMT-18").passed()).contains(":test UP-TO-DATE");
+    assertThat(run(sample, "check", "-Pzone=GMT+18").failed()).contains("found 1 data race");
+  }
+
+  @Test
+  void aFlagThatStopsTheTestJvmIsNamed() throws Exception {
+    Sample sample = withPlugin("junit5");
+    String flag = "test.jvmArgs('-XX:ArchiveClassesAtExit=a.jsa')";
+    sample.write("build.gradle", sample.read("build.gradle") + flag);
+    assertThat(run(sample, "check").failed()).contains("an agent and -XX:ArchiveClassesAtExit");
   }
 
   @Test

@@ -89,6 +89,13 @@ class MavenShapesIT {
   }
 
   @Test
+  void aFlagThatStopsTheTestJvmIsNamed() throws Exception {
+    Sample sample = Maven.withPlugin(Sample.copy("junit5", "archive"));
+    assertThat(Maven.run(sample, "verify", "-DargLine=-XX:ArchiveClassesAtExit=a.jsa").failed())
+        .contains("an agent and -XX:ArchiveClassesAtExit");
+  }
+
+  @Test
   void skipTakesTheValuesOfOtherFlags() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     sample.replace(

@@ -1,6 +1,7 @@
 package dev.redflag.gradle;
 
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.TestRun;
@@ -126,6 +127,8 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+      ClassArchiveFlags.warnings(((Test) task).getAllJvmArgs(), System.getenv())
+          .forEach(warning -> task.getLogger().warn("Redflag: {}", warning));
       ((Test) task).addTestListener(new TestsRan(run, "task " + task.getPath()));
     }
   }

@@ -165,6 +165,9 @@ final class CheckedProjects {
         if (task instanceof Test && task.getProject().equals(project) && task.getEnabled()) {
           File directory = resultsOf(project, task).get().getAsFile();
           results.add(directory);
+          if (!task.getName().equals("test") || hasTests(project)) {
+            writeReport.get().getScheduled().put(directory, task.getPath());
+          }
           task.usesService(reached);
           task.onlyIf(new ReachedTests.Note(reached, directory));
           if (writingBaseline) {

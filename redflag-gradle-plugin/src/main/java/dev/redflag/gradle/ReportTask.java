@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.provider.ListProperty;
+import org.gradle.api.provider.MapProperty;
 import org.gradle.api.tasks.Internal;
 import org.gradle.api.tasks.UntrackedTask;
 
@@ -30,12 +31,16 @@ public abstract class ReportTask extends ResultsTask {
   @Internal
   public abstract ListProperty<String> getUnchecked();
 
+  /** Returns the paths of the scheduled tasks that have tests, by their result directories. */
+  @Internal
+  abstract MapProperty<File, String> getScheduled();
+
   @Override
   void run(BuildResult found, ProjectSettings settings) throws BuildException {
     List<String> unchecked = new ArrayList<>(getUnchecked().get());
-    getResults().get().stream()
-        .filter(directory -> !getReached().get().contains(directory))
-        .forEach(directory -> unchecked.add("a task named " + directory.getName()));
+    getScheduled().get().entrySet().stream()
+        .filter(task -> !getReached().get().contains(task.getKey()))
+        .forEach(task -> unchecked.add(task.getValue()));
     BuildResult result = found.without(unchecked);
     List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();
     Path root = settings.directories().get(settings.directories().size() - 1).toPath();

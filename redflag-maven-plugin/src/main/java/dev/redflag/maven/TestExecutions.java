@@ -1,6 +1,7 @@
 package dev.redflag.maven;
 
 import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
@@ -83,6 +84,8 @@ final class TestExecutions {
           running.put(key, started);
           if (!isSkipped(event)) {
             tested.add(key.buildDirectory());
+            ClassArchiveFlags.warnings(List.of(valueOf(event, "argLine")), System.getenv())
+                .forEach(warning -> log.warn("Redflag: " + warning));
             if (valueOf(event, "forkMode").equals("never")
                 && Modules.hasTests(event.getProject())) {
               started.run().markTestsRan(nameOf(event));

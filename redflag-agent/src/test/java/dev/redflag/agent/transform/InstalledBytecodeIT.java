@@ -38,6 +38,7 @@ import org.objectweb.asm.tree.analysis.BasicVerifier;
 class InstalledBytecodeIT {
   private static final String CONDITION =
       "java.util.concurrent.locks.AbstractQueuedSynchronizer$ConditionObject";
+  private static final String PAIRS = "../redflag-cli/src/test/resources/compat/0.1.0/app.pairs";
 
   @TempDir Path directory;
   private Path spy;
@@ -78,7 +79,14 @@ class InstalledBytecodeIT {
             .option("-XX:+UnlockDiagnosticVMOptions", "-XX:+BytecodeVerificationLocal"),
         "cache=off",
         names);
-    for (String mode : List.of("cache=off", "cache=off,mode=fast", "detector=datacollider")) {
+    Path pairs = Files.copy(Path.of(PAIRS), directory.resolve("program.pairs"));
+    for (String mode :
+        List.of(
+            "cache=off",
+            "cache=off,mode=fast",
+            "detector=datacollider",
+            "detector=racechaser,pair=a.B.c(B.java:1),a.B.c(B.java:2)",
+            "detector=caper,pairs=" + pairs)) {
       verify(ForkedJvm.of(jdk).agent(spy, names.toString()), mode, names);
     }
   }

@@ -1,6 +1,7 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.fleet.run.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;

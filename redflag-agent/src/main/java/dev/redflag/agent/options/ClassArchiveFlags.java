@@ -1,4 +1,4 @@
-package dev.redflag.cli.launch;
+package dev.redflag.agent.options;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * before the agent can say anything, and the JVM's own message does not name them.
  */
 @NullMarked
-final class ClassArchiveFlags {
+public final class ClassArchiveFlags {
   private static final Pattern FLAG =
       Pattern.compile(
           "-XX:(AOTMode=on|ArchiveClassesAtExit|\\+AutoCreateSharedArchive"
@@ -31,7 +31,7 @@ final class ClassArchiveFlags {
   private ClassArchiveFlags() {}
 
   /** Returns a warning for each such flag in a command, its argument files or its environment. */
-  static List<String> warnings(List<String> command, Map<String, String> environment) {
+  public static List<String> warnings(List<String> command, Map<String, String> environment) {
     List<String> texts = new ArrayList<>();
     for (String word : command) {
       texts.add(word.startsWith("@") ? contentOf(word.substring(1)) : word);

@@ -1,4 +1,4 @@
-package dev.redflag.cli.launch;
+package dev.redflag.agent.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
