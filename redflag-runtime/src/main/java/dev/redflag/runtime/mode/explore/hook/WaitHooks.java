@@ -26,6 +26,8 @@ public final class WaitHooks {
   private enum Began {
     /** The operation returns or throws at once. */
     NOT_BLOCKED,
+    /** The monitor is a thread that has sent its last notification, but is still alive. */
+    JOINS_DYING_THREAD,
     CONTROLLED,
     FREE
   }
@@ -98,14 +100,12 @@ public final class WaitHooks {
   @SuppressWarnings("WaitNotInLoop")
   public static void waitOn(Object monitor, long millis, int nanos) throws InterruptedException {
     ProgramThread me = (isValid(millis, nanos) && Thread.holdsLock(monitor)) ? blocking() : null;
-    if (me != null && me.controlled && monitor instanceof Thread && Deaths.isDying(monitor)) {
-      Deaths.await();
-      return;
-    }
     long duration = (millis == 0 && nanos == 0) ? Long.MAX_VALUE : toNanos(millis, nanos);
     Began began = me == null ? Began.NOT_BLOCKED : begin(me, Status.WAITING, monitor, duration);
     if (me == null || began == Began.NOT_BLOCKED) {
       monitor.wait(millis, nanos);
+    } else if (began == Began.JOINS_DYING_THREAD) {
+      Deaths.await();
     } else if (began == Began.FREE) {
       try {
         monitor.wait(millis, nanos);
@@ -136,6 +136,9 @@ public final class WaitHooks {
       ProgramThread me, Status status, @Nullable Object monitor, long nanos) {
     SchedulerLock.lock();
     try {
+      if (me.controlled && monitor instanceof Thread thread && Deaths.isDying(thread)) {
+        return Began.JOINS_DYING_THREAD;
+      }
       boolean permitted = status == Status.PARKED && me.permit;
       me.permit &= !permitted;
       if (permitted || Handover.isInterrupted()) {

@@ -31,16 +31,23 @@ public final class Deaths {
     ENDED.add(thread);
   }
 
-  /** Returns true if an object is a thread that has ended in the model, and may still be alive. */
-  public static boolean isDying(Object object) {
+  /**
+   * Returns true if a thread has ended in the model and may be alive. The caller holds the lock.
+   */
+  public static boolean isDying(Thread thread) {
+    for (int i = ENDED.size() - 1; i >= dead; i--) {
+      if (ENDED.get(i) == thread) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns true if the current thread has ended in the model. The caller holds no lock. */
+  static boolean isCurrentThreadDying() {
     SchedulerLock.lock();
     try {
-      for (int i = ENDED.size() - 1; i >= dead; i--) {
-        if (ENDED.get(i) == object) {
-          return true;
-        }
-      }
-      return false;
+      return isDying(Thread.currentThread());
     } finally {
       SchedulerLock.unlock();
     }

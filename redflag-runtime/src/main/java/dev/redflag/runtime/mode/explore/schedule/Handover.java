@@ -28,7 +28,7 @@ public final class Handover {
     if (monitor == null) {
       thread.granted = true;
       Memory.U.unpark(thread.thread);
-    } else if (monitor == Thread.currentThread() && Deaths.isDying(monitor)) {
+    } else if (monitor == Thread.currentThread() && Deaths.isCurrentThreadDying()) {
       thread.granted = true; // The JVM notifies the joiners when this thread has ended.
     } else {
       synchronized (monitor) {
