@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.redflag.testkit.jvm.Batch;
 import dev.redflag.testkit.jvm.CorpusProgram;
 import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.ForkedJvm;
@@ -14,13 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No schedule of a race-free program fails or has a finding. */
-@EnabledIfSystemProperty(named = "corpus.schedules", matches = "\\d+")
+/** Exploration changes no verdict, and no schedule of a race-free program fails. */
 class ExploredCorpusIT {
   @TempDir Path directory;
 
@@ -28,8 +30,35 @@ class ExploredCorpusIT {
     return Corpus.batchable(Jdk.running()).stream().filter(p -> !p.races()).toList();
   }
 
+  /** One test with {@code @Explore} gives all other tests of its JVM this instrumentation. */
+  @Test
+  @Tag("full")
+  void theSchedulingPointsChangeNoVerdict() {
+    List<CorpusProgram> programs = Corpus.batchable(Jdk.running());
+    Path json = directory.resolve("findings.json");
+
+    Batch batch =
+        Batch.run(
+            ForkedJvm.of(Jdk.running())
+                .option("-XX:+UseSerialGC")
+                .agent(ForkedJvm.agentJar(), "json=" + json, "explore", "quiet"),
+            programs,
+            Corpus.CLASSES);
+
+    List<Findings.Finding> findings = Findings.read(json).findings();
+    assertThat(programs)
+        .allSatisfy(
+            program -> {
+              assertThat(batch.of(program).status()).as("%s", program).isZero();
+              List<Findings.Finding> own =
+                  findings.stream().filter(f -> f.isOf(program.mainClass())).toList();
+              assertThat(program.complaints(own)).as("%s", program).isEmpty();
+            });
+  }
+
   @ParameterizedTest
   @MethodSource("programs")
+  @EnabledIfSystemProperty(named = "corpus.schedules", matches = "\\d+")
   void everySchedulePasses(CorpusProgram program) throws IOException {
     Path json = directory.resolve("findings.json");
     int schedules = Integer.getInteger("corpus.schedules");

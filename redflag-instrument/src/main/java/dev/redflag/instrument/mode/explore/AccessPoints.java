@@ -6,6 +6,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -113,8 +114,13 @@ final class AccessPoints {
     return code.method.name.equals("<clinit>");
   }
 
+  /** The detector's pass must still see that such a method only reads fields. */
+  private boolean isComparison() {
+    return code.method.name.equals("equals") || code.method.name.equals("hashCode");
+  }
+
   private void weaveElement(int index, Operation operation, String type) {
-    if (!isInitializer()) {
+    if (!isInitializer() && !isComparison()) {
       insert(index, "access", operation, type);
     }
   }
@@ -125,11 +131,12 @@ final class AccessPoints {
     }
     Declarations.Field field = declarations.field(insn.owner, insn.name, insn.desc);
     int access = field == null ? 0 : field.access();
-    if ((access & Opcodes.ACC_FINAL) == 0) {
+    boolean isVolatile = (access & Opcodes.ACC_VOLATILE) != 0;
+    if (isVolatile || ((access & Opcodes.ACC_FINAL) == 0 && !isComparison())) {
       boolean reads = insn.getOpcode() == Opcodes.GETFIELD || insn.getOpcode() == Opcodes.GETSTATIC;
       insert(
           index,
-          (access & Opcodes.ACC_VOLATILE) != 0 ? "point" : "access",
+          isVolatile ? "point" : "access",
           reads ? Operation.READ : Operation.WRITE,
           (field == null ? insn.owner : field.owner()).replace('/', '.') + '.' + insn.name);
     }
@@ -151,9 +158,11 @@ final class AccessPoints {
         insert(index, "point", Operation.CALL, subject);
       }
     } else if (RECEIVERS.match(owner)) {
+      Type[] arguments = Type.getArgumentTypes(call.desc);
+      int pushed = pushesBefore(index, arguments.length);
       code.below(
-          call,
-          Type.getArgumentTypes(call.desc),
+          code.original[index - pushed],
+          Arrays.copyOf(arguments, arguments.length - pushed),
           new InsnNode(Opcodes.DUP),
           ExploreHooks.point(code, index, Operation.CALL, subject),
           ExploreHooks.call("call", "(" + OBJECT + STRING + ")V"));
@@ -162,8 +171,26 @@ final class AccessPoints {
 
   private void insert(int index, String hook, Operation operation, String subject) {
     code.before(
-        code.original[index],
+        code.original[index - pushesBefore(index, index)],
         ExploreHooks.point(code, index, operation, subject),
         ExploreHooks.call(hook, "(" + STRING + ")V"));
+  }
+
+  /**
+   * Counts the instructions directly before an index that only push a constant or a local variable.
+   * A point goes before them, because the detector's pass recognizes idioms such as coverage probes
+   * by adjacent instructions.
+   */
+  private int pushesBefore(int index, int limit) {
+    int count = 0;
+    while (count < limit && isPush(code.original[index - count - 1].getOpcode())) {
+      count++;
+    }
+    return count;
+  }
+
+  private static boolean isPush(int opcode) {
+    return (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.SIPUSH)
+        || (opcode >= Opcodes.ILOAD && opcode <= Opcodes.ALOAD);
   }
 }
