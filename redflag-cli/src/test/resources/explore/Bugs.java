@@ -442,6 +442,28 @@ public class Bugs {
     check(pool.submit(outer).get() + first.get() == 2);
   }
 
+  static void lostUpdateThroughMethodReferences() throws Exception {
+    AtomicInteger count = new AtomicInteger();
+    java.util.function.IntSupplier get = count::get;
+    java.util.function.ObjIntConsumer<AtomicInteger> set = AtomicInteger::set;
+    Body await = OTHER::wait;
+    Body signal = OTHER::notifyAll;
+    Body increment = () -> guarded(() -> set.accept(count, get.getAsInt() + 1));
+    start(
+        () -> {
+          increment.run();
+          synchronized (OTHER) {
+            flag = true;
+            signal.run();
+          }
+        });
+    increment.run();
+    synchronized (OTHER) {
+      while (!flag) await.run();
+    }
+    check(count.get() == 2);
+  }
+
   // Many threads.
 
   static void oneOfFiftyLate() throws Exception {

@@ -48,6 +48,9 @@ public final class ExploreWeaver {
     if (role != Role.JDK) {
       declarations.add(owner);
     }
+    if (role == Role.APPLICATION) {
+      MethodReferences.expand(owner);
+    }
     boolean changed = false;
     for (MethodNode method : owner.methods) {
       if (method.instructions.size() > 0) {

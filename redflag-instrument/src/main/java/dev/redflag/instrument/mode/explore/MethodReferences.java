@@ -1,0 +1,91 @@
+package dev.redflag.instrument.mode.explore;
+
+import dev.redflag.runtime.thread.Prefixes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Turns method references such as {@code latch::countDown} into lambdas. The JVM makes the call of
+ * a method reference in a hidden class, which cannot get a scheduling point.
+ */
+final class MethodReferences {
+  private static final Prefixes OWNERS = Prefixes.of("java/util/concurrent/", "java/lang/Thread");
+  private static final Set<String> MONITOR_METHODS = Set.of("wait", "notify", "notifyAll");
+  private static final int LAMBDA =
+      Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
+
+  private MethodReferences() {}
+
+  /** Expands the references to instance methods that synchronize, unless they are serializable. */
+  static void expand(ClassNode owner) {
+    boolean inInterface = (owner.access & Opcodes.ACC_INTERFACE) != 0;
+    List<MethodNode> lambdas = new ArrayList<>();
+    for (MethodNode method : owner.methods) {
+      int line = 0;
+      for (AbstractInsnNode insn : method.instructions) {
+        if (insn instanceof LineNumberNode number) {
+          line = number.line;
+        } else if (insn instanceof InvokeDynamicInsnNode dynamic
+            && dynamic.bsm.getName().equals("metafactory")
+            && dynamic.bsmArgs.length > 1
+            && dynamic.bsmArgs[1] instanceof Handle target
+            && synchronizes(target)) {
+          MethodNode lambda = lambda("lambda$" + target.getName() + "$r" + lambdas.size(), dynamic);
+          writeCall(lambda, target, line);
+          lambdas.add(lambda);
+          dynamic.bsmArgs[1] =
+              new Handle(Opcodes.H_INVOKESTATIC, owner.name, lambda.name, lambda.desc, inInterface);
+        }
+      }
+    }
+    owner.methods.addAll(lambdas);
+  }
+
+  private static boolean synchronizes(Handle target) {
+    return (target.getTag() == Opcodes.H_INVOKEVIRTUAL
+            || target.getTag() == Opcodes.H_INVOKEINTERFACE)
+        && (OWNERS.match(target.getOwner())
+            || (target.getOwner().equals("java/lang/Object")
+                && MONITOR_METHODS.contains(target.getName())));
+  }
+
+  /** A bound receiver must have exactly the type with which it is captured. */
+  private static MethodNode lambda(String name, InvokeDynamicInsnNode dynamic) {
+    Handle target = (Handle) dynamic.bsmArgs[1];
+    Type[] captured = Type.getArgumentTypes(dynamic.desc);
+    Type receiver = captured.length > 0 ? captured[0] : Type.getObjectType(target.getOwner());
+    String descriptor = "(" + receiver.getDescriptor() + target.getDesc().substring(1);
+    return new MethodNode(LAMBDA, name, descriptor, null, null);
+  }
+
+  private static void writeCall(MethodNode lambda, Handle target, int line) {
+    if (line > 0) {
+      Label start = new Label();
+      lambda.visitLabel(start);
+      lambda.visitLineNumber(line, start);
+    }
+    int local = 0;
+    for (Type parameter : Type.getArgumentTypes(lambda.desc)) {
+      lambda.visitVarInsn(parameter.getOpcode(Opcodes.ILOAD), local);
+      local += parameter.getSize();
+    }
+    lambda.visitMethodInsn(
+        target.isInterface() ? Opcodes.INVOKEINTERFACE : Opcodes.INVOKEVIRTUAL,
+        target.getOwner(),
+        target.getName(),
+        target.getDesc(),
+        target.isInterface());
+    lambda.visitInsn(Type.getReturnType(lambda.desc).getOpcode(Opcodes.IRETURN));
+    lambda.visitMaxs(Math.max(2, local), local);
+  }
+}
