@@ -46,7 +46,10 @@ class ExploreTestsIT {
     sample.write(TEST, manualsTest());
     String log =
         Maven.run(sample, "verify", "-Dredflag.schedules=1000", "-Dredflag.seed=1").failed();
-    assertThat(log).contains("Tests run: 1, Failures: 1", "calls AtomicInteger.decrementAndGet");
+    assertThat(log)
+        .contains("Tests run: 1, Failures: 1", "calls AtomicInteger.decrementAndGet")
+        .containsOnlyOnce("WARNING: FAILED SCHEDULE")
+        .doesNotContain("without a finding");
     assertThat(Maven.run(sample, "verify", "-D" + replayIn(log)).failed())
         .contains("WARNING: FAILED SCHEDULE", "explored 1 schedule ")
         .doesNotContain("differs");

@@ -1,8 +1,8 @@
 package dev.redflag.agent.tests;
 
-/** The failure of a test that caused a race. */
+/** The failure of a test that caused a race, or failed under one schedule. */
 @SuppressWarnings("OverrideThrowableToString") // Surefire prints the message a second time
-final class RaceFailure extends AssertionError {
+public final class RaceFailure extends AssertionError {
   private static final long serialVersionUID = 1L;
 
   private final String text;
@@ -11,11 +11,16 @@ final class RaceFailure extends AssertionError {
    * Creates the failure.
    *
    * @param text the headline, followed by the findings that are printed in full
-   * @param brief whether only the stack trace shows more than the headline
    */
-  RaceFailure(String text, boolean brief) {
-    super((Object) (brief ? text.lines().findFirst().orElse(text) : text));
+  public RaceFailure(String text) {
+    super((Object) messageOf(text));
     this.text = text;
+  }
+
+  /** Surefire prints the stack trace and then the message, so the headline suffices there. */
+  private static String messageOf(String text) {
+    boolean brief = System.getProperty("sun.java.command", "").contains("surefire");
+    return brief ? text.lines().findFirst().orElse(text) : text;
   }
 
   @Override

@@ -111,9 +111,7 @@ public final class TestFailures {
     }
     List<RaceGroup> groups =
         RaceGroup.of(Findings.merge(races.stream().map(Race::finding).toList()));
-    AssertionError error =
-        new RaceFailure(
-            message(groups), System.getProperty("sun.java.command", "").contains("surefire"));
+    AssertionError error = new RaceFailure(message(groups));
     String lead = groups.get(0).lead().id();
     races.stream()
         .filter(race -> race.finding().id().equals(lead))

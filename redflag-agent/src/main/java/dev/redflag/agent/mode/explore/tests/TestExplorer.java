@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.explore.tests;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.Subject;
 import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
@@ -74,7 +75,9 @@ public final class TestExplorer {
     Explorer.Result result = explorer.explore(subject, limits(mark, subject));
     Failure failure = result.failure();
     if (failure != null && options.failsTests()) {
-      throw new AssertionError(FailureText.ofTest(failure), result.error());
+      AssertionError error = new RaceFailure(FailureText.ofTest(failure));
+      error.setStackTrace(new StackTraceElement[0]); // The text and the cause say where it failed.
+      throw error.initCause(result.error());
     } else if (subject.skip != null && !inSuite) {
       throw subject.skip;
     }
