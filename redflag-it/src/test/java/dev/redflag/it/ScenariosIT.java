@@ -71,6 +71,18 @@ class ScenariosIT {
     return run(ForkedJvm.of(Jdk.running()), "", command);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "late, Fix: write the field before you send",
+    "flag, Fix: make the field volatile.",
+    "fixture, Fix: this Causes object is shared between threads",
+    "180, same-value-write",
+    "200, torn-value"
+  })
+  void theAdviceFitsTheCause(String argument, String expected) {
+    assertThat(run("Causes " + argument).outcome().stderr()).contains(expected);
+  }
+
   private static void check(Result result, String expected) {
     if (expected == null) {
       assertThat(result.outcome().status()).as(result.outcome().stderr()).isZero();

@@ -64,11 +64,11 @@ public final class FindingContexts {
 
   /**
    * Returns the finding to report for a result of {@link #findingOf}. All races inside one object
-   * of a JDK library become one finding.
+   * of a JDK library become one finding. It gets a fix for its cause, if that is recognized.
    */
   public synchronized Finding attribute(RaceRecord record, Finding finding) {
     try {
-      return withScope(jdkMisuse.attribute(record, finding));
+      return new Causes(classes).explain(record, withScope(jdkMisuse.attribute(record, finding)));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return finding;
     }

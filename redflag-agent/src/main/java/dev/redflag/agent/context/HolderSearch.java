@@ -224,7 +224,7 @@ final class HolderSearch {
   }
 
   /** Names the instruction that created a value, not the one that last copied it. */
-  private static final class Sources extends SourceInterpreter {
+  static final class Sources extends SourceInterpreter {
     Sources() {
       super(Opcodes.ASM9);
     }

@@ -94,6 +94,9 @@ public final class Advice {
     if (fix != null) {
       return fix;
     }
+    if (context.fix() != null) {
+      return context.fix();
+    }
     SharedObject object = context.object();
     if (object != null && !object.type().equals(finding.variable())) {
       return "this "

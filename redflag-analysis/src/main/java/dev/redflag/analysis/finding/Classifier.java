@@ -449,9 +449,9 @@ final class Classifier {
    */
   private boolean storesUnchangedValue() {
     String value = write.value();
-    boolean readBefore = current.write() && !earlier.write() && !record.caught();
+    boolean seenBefore = current.write() && !record.caught();
     return value != null
-        && (value.equals(write.replaced()) || (readBefore && value.equals(earlier.value())));
+        && (value.equals(write.replaced()) || (seenBefore && value.equals(earlier.value())));
   }
 
   private Classification torn() {

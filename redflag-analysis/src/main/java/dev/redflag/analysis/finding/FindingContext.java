@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubt a sentence that says why the accesses may be ordered after all
  * @param evidence what supports the finding, unless it is simply a race that was observed
  * @param inTestCode whether the variable and both accesses are in test code
+ * @param fix advice for the cause of the race, which replaces the usual advice of its pattern
  */
 @NullMarked
 public record FindingContext(
@@ -29,7 +30,8 @@ public record FindingContext(
     @Nullable SharedObject object,
     @Nullable String doubt,
     @Nullable Evidence evidence,
-    boolean inTestCode) {
+    boolean inTestCode,
+    @Nullable String fix) {
   /** The scope, as files name it, of a finding that lies wholly in test code. */
   public static final String TEST_SCOPE = "test";
 
@@ -41,7 +43,7 @@ public record FindingContext(
       List<String> tests,
       @Nullable SharedObject object,
       @Nullable String doubt) {
-    this(origin, jar, module, tests, object, doubt, null, false);
+    this(origin, jar, module, tests, object, doubt, null, false, null);
   }
 
   /** The context of a finding about which nothing more is known. It counts as the project's. */
@@ -94,21 +96,26 @@ public record FindingContext(
     TreeSet<String> all = new TreeSet<>(tests);
     all.addAll(more);
     return new FindingContext(
-        origin, jar, module, List.copyOf(all), object, doubt, evidence, inTestCode);
+        origin, jar, module, List.copyOf(all), object, doubt, evidence, inTestCode, fix);
   }
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
-    return new FindingContext(origin, jar, module, tests, object, newDoubt, evidence, inTestCode);
+    return new FindingContext(origin, jar, module, tests, object, newDoubt, evidence, inTestCode, fix);
   }
 
   /** Returns this context with other evidence. */
   public FindingContext withEvidence(@Nullable Evidence newEvidence) {
-    return new FindingContext(origin, jar, module, tests, object, doubt, newEvidence, inTestCode);
+    return new FindingContext(origin, jar, module, tests, object, doubt, newEvidence, inTestCode, fix);
   }
 
   /** Returns this context for a finding that does or does not lie wholly in test code. */
   public FindingContext withTestCode(boolean test) {
-    return new FindingContext(origin, jar, module, tests, object, doubt, evidence, test);
+    return new FindingContext(origin, jar, module, tests, object, doubt, evidence, test, fix);
+  }
+
+  /** Returns this context with another fix. */
+  public FindingContext withFix(@Nullable String newFix) {
+    return new FindingContext(origin, jar, module, tests, object, doubt, evidence, inTestCode, newFix);
   }
 }

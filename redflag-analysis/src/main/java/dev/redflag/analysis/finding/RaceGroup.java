@@ -69,12 +69,15 @@ public record RaceGroup(List<Finding> findings) {
     return one.compareTo(other) <= 0 ? one : other;
   }
 
-  /** Returns the finding that stands for the group, with the tests of all of them. */
+  /** Returns the finding that stands for the group, with the tests and the cause of all of them. */
   public Finding lead() {
     Finding first = findings.get(0);
     FindingContext context = first.context();
     for (Finding other : others()) {
       context = context.withTests(other.context().tests());
+      if (context.fix() == null) {
+        context = context.withFix(other.context().fix());
+      }
     }
     return first.withContext(context);
   }

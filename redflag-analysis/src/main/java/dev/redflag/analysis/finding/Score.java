@@ -18,6 +18,7 @@ public record Score(List<Part> parts) {
   private static final int WHOLE_STACKS = 10;
   private static final int FAR_APART = 7;
   private static final int BOTH_WRITE = 5;
+  private static final int SAME_VALUE = -25;
   private static final int A_LEVEL = -10;
 
   /** Packages of code that few users can mend. */
@@ -75,6 +76,9 @@ public record Score(List<Part> parts) {
     }
     if (f.kind().isRace() && f.current().write() && f.earlier().write()) {
       parts.add(new Part("both-write", BOTH_WRITE));
+    }
+    if (f.raceClass() == RaceClass.SAME_VALUE_WRITE) {
+      parts.add(new Part("same-value", SAME_VALUE));
     }
     if (f.level() > 0) {
       parts.add(new Part("coarse", A_LEVEL * f.level()));

@@ -35,6 +35,10 @@ final class ContextRecords {
       return new Read(finding.withTestCode(true), current, earlier);
     }
 
+    Read withFix(@Nullable String fix) {
+      return new Read(finding.withFix(fix), current, earlier);
+    }
+
     Finding applyTo(Finding f) {
       return f.withContext(finding, current, earlier);
     }
@@ -68,10 +72,15 @@ final class ContextRecords {
       numbers.add(access.startedByTest() ? 1 : 0);
       addAll(numbers, access.submittedAt(), text);
     }
+    int fix = text.applyAsInt(context.fix());
     out.begin(SessionFormat.CONTEXT);
     numbers.forEach(out::number);
     if (context.inTestCode()) {
       out.begin(SessionFormat.TEST_CODE);
+    }
+    if (context.fix() != null) {
+      out.begin(SessionFormat.FIX);
+      out.number(fix);
     }
   }
 

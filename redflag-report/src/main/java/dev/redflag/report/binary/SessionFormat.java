@@ -45,6 +45,9 @@ final class SessionFormat {
   /** Follows the context of a finding that lies wholly in test code. Since release 0.3.0. */
   static final int TEST_CODE = 9;
 
+  /** A text. Follows the context of a finding that has its own fix. Since release 0.3.0. */
+  static final int FIX = 10;
+
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 

@@ -130,6 +130,10 @@ public final class SessionReader {
         case SessionFormat.EVIDENCE -> evidence = EvidenceRecords.read(in, this::text);
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
         case SessionFormat.TEST_CODE -> context = context == null ? null : context.inTestCode();
+        case SessionFormat.FIX -> {
+          String fix = text();
+          context = context == null ? null : context.withFix(fix);
+        }
         case SessionFormat.EXPLORATION -> exploration = exploration();
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));

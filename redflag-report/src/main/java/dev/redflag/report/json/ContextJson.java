@@ -33,6 +33,7 @@ final class ContextJson {
       out.endObject();
     }
     optional(out, "doubt", context.doubt());
+    optional(out, "advice", context.fix());
     if (context.evidence() != null) {
       EvidenceJson.write(out, context.evidence());
     }
@@ -54,7 +55,8 @@ final class ContextJson {
         shared,
         optional(o, "doubt"),
         EvidenceJson.read(o),
-        FindingContext.TEST_SCOPE.equals(optional(o, "scope")));
+        FindingContext.TEST_SCOPE.equals(optional(o, "scope")),
+        optional(o, "advice"));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {

@@ -101,6 +101,21 @@ final class AccessRecords {
       return entry != null;
     }
 
+    /**
+     * Returns true if the access wrote a long or double that one of the two threads had seen there
+     * last. A hook that follows the write cannot see what it has replaced.
+     */
+    boolean rewroteValue(Current current) {
+      String value = seen.value();
+      boolean wide =
+          site != null && ("J".equals(site.descriptor()) || "D".equals(site.descriptor()));
+      if (!write || !wide || value == null || entry == null || history == null) {
+        return false;
+      }
+      History.Entry last = current.history.latestBefore(entry, history.latestBefore(entry, null));
+      return last != null && value.equals(last.value());
+    }
+
     boolean hasWholeStack() {
       return stackOf(site, index, entry) != null;
     }

@@ -73,6 +73,9 @@ final class Occurrence implements RaceSink.Captured {
   RaceRecord describe(@Nullable RaceRecord judged) {
     AccessRecord second = current.describe();
     AccessRecord first = earlier.describe();
+    if (first.value() != null && first.replaced() == null && earlier.rewroteValue(current)) {
+      first = first.withValue(first.value(), first.value());
+    }
     String doubt = doubtOfAccess;
     if (doubt == null && proved && first.write() && !second.write()) {
       doubt = judged == null ? doubtOfFinalFields(first, second) : judged.doubt();

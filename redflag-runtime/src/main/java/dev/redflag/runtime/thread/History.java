@@ -54,6 +54,8 @@ public final class History {
     /** The test that the thread worked for, or null. */
     public final Work work;
 
+    private final long nanos = System.nanoTime();
+
     /** A {@link CallChain}, or its frames once they were asked for; null when forgotten. */
     private volatile Object chain;
 
@@ -221,6 +223,27 @@ public final class History {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns the latest remembered access to the location of another one that is older than it.
+   *
+   * @param known such an access from another history, or null
+   */
+  public Entry latestBefore(Entry later, Entry known) {
+    Entry[] ring = entries;
+    Entry latest = known;
+    if (ring != null) {
+      for (Entry e : ring) {
+        if (e != null
+            && e.place == later.place
+            && e.nanos - later.nanos < 0
+            && (latest == null || e.nanos - latest.nanos > 0)) {
+          latest = e;
+        }
+      }
+    }
+    return latest;
   }
 
   /**

@@ -1,0 +1,147 @@
+package dev.redflag.agent.context;
+
+import static dev.redflag.runtime.site.AccessShape.AFTER_TEST;
+import static dev.redflag.runtime.site.AccessShape.AFTER_ZERO_TEST;
+import static dev.redflag.runtime.site.AccessShape.CALL;
+import static dev.redflag.runtime.site.AccessShape.ENDS_LOOP;
+import static dev.redflag.runtime.site.AccessShape.LEAVES;
+import static dev.redflag.runtime.site.AccessShape.NEW;
+import static dev.redflag.runtime.site.AccessShape.UPDATE;
+
+import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.race.RaceRecord.AccessRecord;
+import dev.redflag.runtime.site.AccessShape;
+import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.thread.Work;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes causes of a race that the usual fix of its pattern would not repair. A volatile field
+ * removes such a race, but the code still does things in the wrong order.
+ */
+record Causes(ProgramClasses classes) {
+  /** Returns the finding with a fix for its cause, or unchanged if no cause is recognized. */
+  Finding explain(RaceRecord race, Finding finding) {
+    if (!finding.kind().isRace() || finding.context().origin() != Origin.PROJECT) {
+      return finding;
+    }
+    String wait = missingWait(race);
+    if (wait != null && finding.context().inTestCode()) {
+      return withCause(finding, "a test does not wait for its thread", wait);
+    }
+    Finding explained = finding.context().object() == null ? ofField(race, finding) : finding;
+    return wait == null
+        ? explained
+        : withFix(explained, wait + ". If the threads may overlap, " + Advice.of(explained));
+  }
+
+  private Finding ofField(RaceRecord race, Finding finding) {
+    if (isWrittenAfterHandOver(race)) {
+      return withCause(
+          finding,
+          "the writer creates the object, and passes it on before it sets the field",
+          "write the field before you send or hand over the object, and leave the object to the"
+              + " receiver afterwards");
+    }
+    if (finding.raceClass() != RaceClass.LAZY_INITIALIZATION && storesOwnObjects(race)) {
+      String owner = finding.variable().substring(0, finding.variable().lastIndexOf('.'));
+      boolean isStatic = finding.kind() == Finding.Kind.STATIC;
+      return withFix(
+          finding,
+          (isStatic ? "this static field" : "this " + owner + " object")
+              + " is shared between threads, and each replaces what another has stored; "
+              + (isStatic ? "use a ThreadLocal or" : "give each thread its own instance, use")
+              + " a local variable, or hold one lock from the write to the last use");
+    }
+    return finding;
+  }
+
+  /** Returns the advice for a test that does not wait properly for another thread, or null. */
+  private @Nullable String missingWait(RaceRecord race) {
+    Work current = race.attribution().current();
+    Work earlier = race.attribution().earlier();
+    if (current != null && earlier != null) {
+      for (TestCase test : race.attribution().tests()) {
+        boolean outlived =
+            (earlier.source() == Work.Source.THREAD_OF_RUNNING_TEST && test.endedBefore(current.test()))
+                || (current.source() == Work.Source.THREAD_START && test.endedBefore(earlier.test()));
+        if (outlived && race.attribution().tests().size() == 1) {
+          return "make "
+              + test.name()
+              + " wait for the thread that it starts, with Thread.join or awaitTermination; sleep"
+              + " does not order anything";
+        }
+      }
+    }
+    String sleeper = sleeper(race.current(), current);
+    return sleeper == null
+        ? null
+        : "the test uses sleep to wait before "
+            + sleeper
+            + ", which does not order anything; wait with Thread.join, Future.get or a CountDownLatch";
+  }
+
+  /** Returns the frame of test code that a test reaches after a sleep, or null. */
+  private @Nullable String sleeper(AccessRecord access, @Nullable Work work) {
+    if (work == null || work.source() != Work.Source.TEST) {
+      return null;
+    }
+    for (StackTraceElement frame : access.stack()) {
+      CodeLocation location = classes.locationOf(frame.getClassName());
+      PrecedingCode code = location != null && location.test() ? codeOf(frame) : null;
+      if (code != null && code.endsWithSleep()) {
+        return Findings.frame(frame);
+      }
+    }
+    return null;
+  }
+
+  private boolean isWrittenAfterHandOver(RaceRecord race) {
+    AccessRecord write = race.current().write() ? race.current() : race.earlier();
+    AccessRecord read = race.current().write() ? race.earlier() : race.current();
+    Site site = write.site();
+    if (read.write() || site == null || site.field() == null || has(write, UPDATE)) {
+      return false;
+    }
+    boolean isSignal = has(read, ENDS_LOOP) && !has(read, LEAVES);
+    PrecedingCode code = isSignal || "Z".equals(site.descriptor()) ? null : codeOf(site.frame());
+    return code != null && code.initializesAfterHandOver(site.field());
+  }
+
+  /** Returns true if both threads store an object that they have just made, whatever was there. */
+  private static boolean storesOwnObjects(RaceRecord race) {
+    return Stream.of(race.current(), race.earlier())
+        .allMatch(
+            access ->
+                access.write()
+                    && has(access, NEW | CALL)
+                    && !has(access, UPDATE | AFTER_TEST | AFTER_ZERO_TEST)
+                    && String.valueOf(access.site().descriptor()).matches("[L\\[].*"));
+  }
+
+  private static boolean has(AccessRecord access, long anyOf) {
+    return access.site() != null && AccessShape.hasAny(access.site().shape(), anyOf);
+  }
+
+  private @Nullable PrecedingCode codeOf(StackTraceElement frame) {
+    return PrecedingCode.of(classes.classFile(frame.getClassName()), frame);
+  }
+
+  /** The patterns that blame visibility would mislead, so they are replaced. */
+  private static Finding withCause(Finding finding, String reason, String fix) {
+    boolean misleads =
+        finding.raceClass() == RaceClass.FLAG || finding.raceClass() == RaceClass.UNSAFE_PUBLICATION;
+    return withFix(misleads ? finding.withClass(RaceClass.UNORDERED, reason) : finding, fix);
+  }
+
+  private static Finding withFix(Finding finding, String fix) {
+    return finding.withContext(finding.context().withFix(fix));
+  }
+}

@@ -1,0 +1,157 @@
+package dev.redflag.agent.context;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.SourceValue;
+
+/**
+ * What a method does before it reaches the line of a stack frame. "Before" means earlier in the
+ * code, which is good enough for advice.
+ */
+final class PrecedingCode {
+  private static final Set<String> WAITS =
+      Set.of("sleep", "sleepUninterruptibly", "await", "join", "wait", "parkNanos");
+
+  private final String owner;
+  private final MethodNode method;
+
+  /** The instructions of the frame's line. */
+  private final List<AbstractInsnNode> onLine;
+
+  private PrecedingCode(String owner, MethodNode method, List<AbstractInsnNode> onLine) {
+    this.owner = owner;
+    this.method = method;
+    this.onLine = onLine;
+  }
+
+  /** Returns the code of a frame, or null if its class file or its line is unknown. */
+  static @Nullable PrecedingCode of(@Nullable ClassNode code, StackTraceElement frame) {
+    if (code == null) {
+      return null;
+    }
+    for (MethodNode method : code.methods) {
+      if (!method.name.equals(frame.getMethodName())) {
+        continue;
+      }
+      List<AbstractInsnNode> onLine = new ArrayList<>();
+      int line = -1;
+      for (AbstractInsnNode instruction : method.instructions) {
+        if (instruction instanceof LineNumberNode number) {
+          line = number.line;
+        } else if (line == frame.getLineNumber()) {
+          onLine.add(instruction);
+        }
+      }
+      if (!onLine.isEmpty()) {
+        return new PrecedingCode(code.name, method, onLine);
+      }
+    }
+    return null;
+  }
+
+  /** Returns true if the method's last wait before the line is a sleep that does not poll it. */
+  boolean endsWithSleep() {
+    AbstractInsnNode line = onLine.get(0);
+    for (AbstractInsnNode at = line.getPrevious(); at != null; at = at.getPrevious()) {
+      if (at instanceof MethodInsnNode call && WAITS.contains(call.name)) {
+        return call.name.startsWith("sleep") && !isInLoop(line, null);
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns true if the line sets a field of an object that the method has created and already
+   * passed on, without a wait in between. Such a write is meant to be part of the object's set-up.
+   */
+  boolean initializesAfterHandOver(String field) {
+    try {
+      Frame<SourceValue>[] frames = new Analyzer<>(new HolderSearch.Sources()).analyze(owner, method);
+      for (AbstractInsnNode store : onLine) {
+        if (isStore(store, field) && isLate(store, frames)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (AnalyzerException e) {
+      return false;
+    }
+  }
+
+  private boolean isLate(AbstractInsnNode store, Frame<SourceValue>[] frames) {
+    Set<AbstractInsnNode> sources = operand(frames, store, 1);
+    AbstractInsnNode creation = sources.size() == 1 ? sources.iterator().next() : null;
+    if (creation == null || creation.getOpcode() != Opcodes.NEW || isInLoop(store, creation)) {
+      return false;
+    }
+    for (AbstractInsnNode at = store.getPrevious(); at != null; at = at.getPrevious()) {
+      if (at instanceof MethodInsnNode call && WAITS.contains(call.name)) {
+        return false;
+      }
+      for (int depth = 0; depth < passedOperands(at); depth++) {
+        if (operand(frames, at, depth).contains(creation)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isStore(AbstractInsnNode instruction, String field) {
+    return instruction instanceof FieldInsnNode access
+        && access.getOpcode() == Opcodes.PUTFIELD
+        && access.name.equals(field);
+  }
+
+  /** Returns how many of the topmost operands an instruction passes to a method or a lambda. */
+  private static int passedOperands(AbstractInsnNode instruction) {
+    if (instruction instanceof MethodInsnNode call) {
+      return Type.getArgumentTypes(call.desc).length;
+    }
+    return instruction instanceof InvokeDynamicInsnNode lambda
+        ? Type.getArgumentTypes(lambda.desc).length
+        : 0;
+  }
+
+  /** Returns the instructions that may have created an operand. Unreachable code has none. */
+  private Set<AbstractInsnNode> operand(
+      Frame<SourceValue>[] frames, AbstractInsnNode instruction, int depth) {
+    Frame<SourceValue> frame = frames[indexOf(instruction)];
+    return frame == null ? Set.of() : frame.getStack(frame.getStackSize() - 1 - depth).insns;
+  }
+
+  /**
+   * Returns true if a loop contains an instruction.
+   *
+   * @param outside an earlier instruction that the loop must not contain
+   */
+  private boolean isInLoop(AbstractInsnNode inside, @Nullable AbstractInsnNode outside) {
+    for (AbstractInsnNode at = inside; at != null; at = at.getNext()) {
+      if (at instanceof JumpInsnNode jump
+          && indexOf(jump.label) <= indexOf(inside)
+          && (outside == null || indexOf(jump.label) > indexOf(outside))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int indexOf(AbstractInsnNode instruction) {
+    return method.instructions.indexOf(instruction);
+  }
+}
