@@ -119,12 +119,7 @@ public final class BuildResult {
   public String nextSteps(String baseline) {
     return run.findings().stream().noneMatch(options.policy()::fails)
         ? ""
-        : "Next, choose one:\n"
-            + "  fix       follow the line \"Fix:\" of each race\n"
-            + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
-            + "  baseline  accept today's races and fail on new ones: "
-            + baseline
-            + "\n";
+        : RaceSummary.nextSteps(baseline);
   }
 
   /** Returns the lines that a baseline needs for the findings that it does not cover yet. */

@@ -188,8 +188,8 @@ class LaunchIT {
     assertThat(outcome.status()).isEqualTo(66);
     assertThat(outcome.stdout()).isEqualTo("ran!\nran!\n");
     assertThat(outcome.said())
-        .anyMatch(
-            line -> line.matches("  1\\. programs.Racy.shared \\(static field\\), .* 2 times"))
+        .containsSubsequence("Redflag found 1 data race:", "  1. programs.Racy.shared")
+        .anyMatch(line -> line.endsWith(" redflag baseline known.txt " + json))
         .last()
         .isEqualTo(
             "Redflag: 1 finding (0 suppressed) in 2 JVMs; exit status 66 because a data race"

@@ -5,6 +5,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.text.Colors;
+import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;
 import org.jspecify.annotations.NullMarked;
@@ -36,12 +37,7 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
    */
   String text(String suppressionUses) {
     RunText text = new RunText(run, options.reporting().policy());
-    String findings;
-    if (options.reporting().quiet()) {
-      findings = Colors.forStandardError(text.blocks());
-    } else {
-      findings = (jvms > 1 || text.groupsFindings() || hasTests(text)) ? text.list() : "";
-    }
+    String findings = options.reporting().quiet() ? Colors.forStandardError(text.blocks()) : "";
     String reason =
         (programFailed() || status() == 0)
             ? ""
@@ -50,6 +46,7 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
                 + " because "
                 + verdict.reason(run, options.reporting().policy());
     return findings
+        + (needsSummary(text) ? summary(text) : "")
         + suppressionUses
         + text.remarks()
         + text.summary(Plural.of(jvms, "JVM"))
@@ -57,7 +54,26 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
         + "\n";
   }
 
-  /** A build's own output follows the findings, so they are listed again at the end. */
+  /** A program's only finding needs no summary, because it has been printed in full. */
+  private boolean needsSummary(RunText text) {
+    return jvms > 1 || text.shown().size() > 1 || text.groupsFindings() || hasTests(text);
+  }
+
+  private String summary(RunText text) {
+    String summary = RaceSummary.of(text.shown());
+    if (run.findings().stream().noneMatch(options.reporting().policy()::fails)) {
+      return summary;
+    }
+    String json = options.json();
+    boolean written = json != null && !json.contains("%p");
+    return summary
+        + RaceSummary.nextSteps(
+            (written ? "" : "run again with --json races.json\n")
+                + "redflag baseline known.txt "
+                + (written ? json : "races.json")
+                + "\nfrom then on, run with --baseline known.txt");
+  }
+
   private static boolean hasTests(RunText text) {
     return text.shown().stream().anyMatch(group -> !group.lead().context().tests().isEmpty());
   }

@@ -8,7 +8,7 @@ import dev.redflag.text.Plural;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The end of a build's log: its races in lines of at most 100 columns. */
+/** The end of a build's or a command's output: its races in lines of at most 100 columns. */
 @NullMarked
 public final class RaceSummary {
   /** Leaves room for the prefix of Maven's log. */
@@ -55,6 +55,19 @@ public final class RaceSummary {
                   + (tests.isEmpty() ? "" : ", " + Printable.of(where))));
     }
     return out.toString();
+  }
+
+  /**
+   * Returns what to do about the races that fail a run.
+   *
+   * @param baseline how to write the baseline
+   */
+  public static String nextSteps(String baseline) {
+    return "Next, choose one:\n"
+        + "  fix       follow the line \"Fix:\" of each race\n"
+        + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
+        + "  baseline  accept today's races and fail on new ones:"
+        + (baseline.contains("\n") ? "\n" + baseline.indent(14) : " " + baseline + "\n");
   }
 
   /** Breaks long lines at spaces. A word that is longer than a line stays whole. */
