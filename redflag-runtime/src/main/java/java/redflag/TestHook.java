@@ -72,6 +72,16 @@ public final class TestHook {
     return ignored || control().junit4Ignores(runner, method);
   }
 
+  /** See {@link TestControl#junit4Children}. */
+  public static Object junit4Children(Object children, Object runner, Object notifier) {
+    return control().junit4Children(children, runner, notifier);
+  }
+
+  /** See {@link TestControl#junit3Starting}. */
+  public static void junit3Starting(Object test, Object notifier) {
+    control().junit3Starting(test, notifier);
+  }
+
   /** See {@link TestControl#junit4Failed}. */
   public static void junit4Failed(Object failure) {
     control().junit4Failed(failure);

@@ -90,16 +90,17 @@ final class TestControls implements TestControl {
 
   @Override
   public boolean junit4Ignores(Object runner, Object method) {
-    return Boolean.TRUE.equals(
-        unobserved(
-            t -> {
-              Object testClass =
-                  Objects.requireNonNull(
-                      call(runner, "org.junit.runners.ParentRunner", "getTestClass"));
-              return trySkip(
-                  call(testClass, "org.junit.runners.model.TestClass", "getJavaClass"),
-                  call(method, "org.junit.runners.model.FrameworkMethod", "getMethod"));
-            }));
+    return Boolean.TRUE.equals(unobserved(t -> new Junit4Skips(this).trySkip(runner, method)));
+  }
+
+  @Override
+  public Object junit4Children(Object children, Object runner, Object notifier) {
+    return new Junit4Skips(this).enabledChildren(children, runner, notifier);
+  }
+
+  @Override
+  public void junit3Starting(Object test, Object notifier) {
+    new Junit4Skips(this).removeDisabled(test, notifier);
   }
 
   @Override
@@ -159,7 +160,8 @@ final class TestControls implements TestControl {
         });
   }
 
-  private boolean trySkip(@Nullable Object testClass, @Nullable Object testMethod) {
+  /** Returns true if a test method is disabled, and counts it as skipped. */
+  boolean trySkip(@Nullable Object testClass, @Nullable Object testMethod) {
     if (testClass instanceof Class<?> c
         && testMethod instanceof Method method
         && isDisabled(c, method)) {

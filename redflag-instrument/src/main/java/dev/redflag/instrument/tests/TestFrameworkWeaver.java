@@ -6,6 +6,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * Adds calls of {@code java.redflag.TestHook} at the start of the methods through which test
@@ -34,6 +35,8 @@ public final class TestFrameworkWeaver {
           TESTNG,
           "org/junit/platform/engine/support/hierarchical/NodeTestTask",
           "org/junit/runners/BlockJUnit4ClassRunner",
+          "org/junit/runners/ParentRunner",
+          "org/junit/internal/runners/JUnit38ClassRunner",
           "org/testng/internal/invokers/BaseInvoker",
           "org/testng/internal/BaseInvoker",
           "org/testng/internal/Invoker" ->
@@ -80,6 +83,7 @@ public final class TestFrameworkWeaver {
       case "fireTestFailure(Lorg/junit/runner/notification/Failure;)V" ->
           atStart(out, code -> call(code, "junit4Failed", "V", 1));
       case "isIgnored(Lorg/junit/runners/model/FrameworkMethod;)Z" -> withIgnoreHook(out);
+      case "runChildren(L" + JUNIT4 + ";)V", "run(L" + JUNIT4 + ";)V" -> withChildrenHook(out);
       case "runInvokedMethodListeners(Lorg/testng/internal/invokers/InvokedMethodListenerMethod;Lorg/testng/IInvokedMethod;Lorg/testng/ITestResult;)V" ->
           atStart(out, code -> call(code, "testNgInvocation", "V", 1, 3));
       default -> withSkipHook(out);
@@ -97,6 +101,33 @@ public final class TestFrameworkWeaver {
               Opcodes.INVOKESTATIC, HOOK, "junit4Ignores", "(Z" + OBJECT + OBJECT + ")Z", false);
         }
         super.visitInsn(opcode);
+      }
+    };
+  }
+
+  /** Covers the runners that never ask {@code isIgnored}. Local variable 1 is the notifier. */
+  private static MethodVisitor withChildrenHook(MethodVisitor out) {
+    return new MethodVisitor(Opcodes.ASM9, out) {
+      @Override
+      public void visitMethodInsn(
+          int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        if (name.equals("getFilteredChildren")) {
+          out.visitVarInsn(Opcodes.ALOAD, 0);
+          out.visitVarInsn(Opcodes.ALOAD, 1); // children, runner, notifier
+          out.visitMethodInsn(
+              Opcodes.INVOKESTATIC,
+              HOOK,
+              "junit4Children",
+              "(" + OBJECT.repeat(3) + ")" + OBJECT,
+              false);
+          out.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
+        } else if (name.equals("getTest")) {
+          out.visitInsn(Opcodes.DUP);
+          out.visitVarInsn(Opcodes.ALOAD, 1); // test, test, notifier
+          out.visitMethodInsn(
+              Opcodes.INVOKESTATIC, HOOK, "junit3Starting", "(" + OBJECT.repeat(2) + ")V", false);
+        }
       }
     };
   }

@@ -15,6 +15,12 @@ public interface TestControl {
   /** Returns true if a JUnit 4 runner must ignore a {@code FrameworkMethod}. */
   boolean junit4Ignores(Object runner, Object method);
 
+  /** Returns the children that a JUnit 4 runner is to run, and reports the others as ignored. */
+  Object junit4Children(Object children, Object runner, Object notifier);
+
+  /** JUnit 4 is about to run a test or a suite in the style of JUnit 3. */
+  void junit3Starting(Object test, Object notifier);
+
   /** JUnit 4 reports a {@code Failure}. */
   void junit4Failed(Object failure);
 
