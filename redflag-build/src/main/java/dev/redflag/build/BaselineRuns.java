@@ -30,7 +30,10 @@ public final class BaselineRuns {
     return value == null ? DEFAULT_STABLE_RUNS : Integer.parseInt(value.strip());
   }
 
-  /** Repeats tests that have run once, until several runs in a row add nothing to the baseline. */
+  /**
+   * Explores tests that have run once, and repeats them until several runs in a row add nothing to
+   * the baseline.
+   */
   public static void repeat(TestRun run, BuildOptions options, Tests tests, Consumer<String> log)
       throws BuildException {
     BuildResult first = BuildResult.of(List.of(run), options);
@@ -40,13 +43,22 @@ public final class BaselineRuns {
     }
     Set<String> known = new HashSet<>(first.baselineLines());
     int runs = 1;
+    BuildOptions exploring = options.exploring();
+    if (exploring != null) {
+      runs++;
+      log.accept("Redflag: baseline run 2 explores schedules; the option explore=false skips it.");
+      boolean finished = new ExploredRun(run).execute(exploring, () -> tests.run(2));
+      int added = addLines(known, run, options);
+      log.accept(
+          "Redflag: baseline run 2 added "
+              + (added == 0 ? "nothing" : Plural.of(added, "line"))
+              + (finished ? "." : "; the exploration ended early."));
+    }
     int stable = 0;
     while (stable < wanted && runs < wanted * MAX_RUNS_PER_STABLE_RUN) {
       runs++;
       boolean passed = tests.run(runs);
-      int before = known.size();
-      known.addAll(BuildResult.of(List.of(run), options).baselineLines());
-      int added = known.size() - before;
+      int added = addLines(known, run, options);
       stable = added == 0 ? stable + 1 : 0;
       log.accept(
           "Redflag: baseline run "
@@ -63,5 +75,13 @@ public final class BaselineRuns {
             + " after "
             + Plural.of(runs, "run")
             + ".");
+  }
+
+  /** Adds the baseline lines of all runs so far, and returns how many of them are new. */
+  private static int addLines(Set<String> known, TestRun run, BuildOptions options)
+      throws BuildException {
+    int before = known.size();
+    known.addAll(BuildResult.of(List.of(run), options).baselineLines());
+    return known.size() - before;
   }
 }

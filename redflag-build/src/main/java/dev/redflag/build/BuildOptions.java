@@ -190,6 +190,25 @@ public final class BuildOptions {
   }
 
   /**
+   * Returns the options of a short exploration for a baseline. Returns null if the user has decided
+   * about exploration, or if these options do not allow it.
+   */
+  @Nullable BuildOptions exploring() {
+    if (texts.containsKey(Option.EXPLORE) || texts.containsKey(Option.REPLAY)) {
+      return null;
+    }
+    Map<Option, String> all = new EnumMap<>(texts);
+    all.put(Option.EXPLORE, "true");
+    all.putIfAbsent(Option.SCHEDULES, "20");
+    all.putIfAbsent(Option.FOR, "1s");
+    try {
+      return new BuildOptions(all, baseline, 0);
+    } catch (OptionException | SuppressionException e) {
+      return null;
+    }
+  }
+
+  /**
    * Returns the ids of the suppressions that have expired. They affect the result of a test run.
    */
   public List<String> expiredSuppressions() {

@@ -69,6 +69,96 @@ class AdoptionIT {
   }
 
   @Test
+  void junit4SkipsTestsOfAnyRunner() throws Exception {
+    Sample sample = Maven.withPlugin("junit4");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        import org.junit.runners.model.*;
+        @org.junit.runner.RunWith(CounterTest.Own.class)
+        public class CounterTest {
+          public static class Own extends org.junit.runners.BlockJUnit4ClassRunner {
+            public Own(Class<?> c) throws InitializationError { super(c); }
+            @Override protected boolean isIgnored(FrameworkMethod m) { return false; }
+          }
+          @org.junit.Test public void testSlow() { throw new Error(); }
+          @org.junit.Test public void testQuick() {}
+        }
+        """);
+    sample.write(
+        "src/test/java/com/acme/OldTest.java",
+        """
+        package com.acme;
+        public class OldTest extends junit.framework.TestCase {
+          public void testSlow() { fail(); }
+          public void testQuick() {}
+        }
+        """);
+    assertThat(Maven.run(sample, "verify", "-Dredflag.disabledTests=*#testSlow").passed())
+        .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 2", "; 2 tests skipped");
+  }
+
+  @Test
+  void aTestThatDoesNotWaitForItsThreadIsToldSo() throws Exception {
+    Sample sample = Maven.withPlugin("junit5");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        import org.junit.jupiter.api.*;
+        @TestMethodOrder(MethodOrderer.MethodName.class)
+        class CounterTest {
+          static Object fixture;
+          int n;
+          static void unordered(Runnable work) {
+            var done = new java.util.concurrent.atomic.AtomicBoolean();
+            new Thread(() -> { work.run(); done.setOpaque(true); }).start();
+            while (!done.getOpaque()) Thread.onSpinWait();
+          }
+          @Test void first() { unordered(() -> String.valueOf(fixture)); }
+          @Test void second() { fixture = new Object(); }
+          @Test void sleeps() throws Exception {
+            unordered(() -> n = 1);
+            Thread.sleep(0);
+            System.out.println(n);
+          }
+        }
+        """);
+    assertThat(Maven.run(sample, "verify").failed())
+        .contains(
+            "Fix: make com.acme.CounterTest#first wait for the thread that it starts",
+            "Fix: the test uses sleep to wait before com.acme.CounterTest.sleeps(")
+        .doesNotContain("unsafe-publication");
+  }
+
+  @Test
+  void theBaselineKeepsTheRacesOfExplorationButNotItsFailures() throws Exception {
+    Sample sample = Maven.withPlugin("junit5");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        class CounterTest {
+          static int executions;
+          int n;
+          @org.junit.jupiter.api.Test void racesOnlyWhenExplored() throws Exception {
+            Thread t = new Thread(() -> n = 1);
+            t.start();
+            if (++executions > 1) n = 2;
+            t.join();
+            if (executions > 3) throw new AssertionError();
+          }
+        }
+        """);
+    assertThat(Maven.run(sample, "verify", "redflag:baseline", "-Dredflag.stableRuns=1").passed())
+        .contains("baseline run 2 explores schedules", "stable after 3 runs");
+    assertThat(sample.read("redflag-baseline.txt"))
+        .contains("Field com.acme.CounterTest.n\n")
+        .doesNotContain("Finding ");
+  }
+
+  @Test
   void apacheRatAcceptsTheBaseline() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     Maven.run(sample, "verify", "redflag:baseline", "-Dredflag.stableRuns=0").passed();

@@ -186,7 +186,7 @@ class GradlePluginIT {
     assertThat(
             run(sample, "redflagBaseline", "--configuration-cache", "-Predflag.stableRuns=2")
                 .passed())
-        .contains("the baseline is stable after 3 runs", "in 3 JVMs");
+        .contains("the baseline is stable after 4 runs", "in 3 JVMs");
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     assertThat(run(sample, "redflagCheck", "redflagReport").passed())
         .contains("Redflag: 0 findings (");

@@ -85,7 +85,7 @@ class MavenPluginIT {
     assertThat(Maven.run(sample, "verify", "redflag:baseline").passed())
         .contains(
             "[INFO] Redflag: the baseline now covers these findings",
-            "the baseline is stable after 6 runs")
+            "the baseline is stable after 7 runs")
         .doesNotContain("[WARNING] Redflag");
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     String counter = "src/main/java/com/acme/Counter.java";
