@@ -1,6 +1,7 @@
 package dev.redflag.agent;
 
 import dev.redflag.agent.attach.AttachRequests;
+import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.AgentRun;
 import dev.redflag.agent.mode.caper.CaperMode;
@@ -42,6 +43,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
       Options options =
           Options.of(OptionReader.read(argument, System::getProperty, System::getenv));
       if (!skipBuildTool(options)) {
+        ModuleAccess.open(instrumentation);
         requests.serveDumpsFrom(AgentRun.start(mode(options), options, instrumentation));
       }
     } catch (OptionException | SuppressionException e) {

@@ -4,7 +4,6 @@ import dev.redflag.agent.lifecycle.AttachMark;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.Warnings;
 import dev.redflag.agent.options.OptionException;
@@ -46,7 +45,6 @@ public final class AgentRun {
   public static EndReport start(AgentMode mode, Options options, Instrumentation instrumentation)
       throws IOException, OptionException, SuppressionException {
     Suppressions suppressions = Suppressions.read(options.suppressions());
-    ModuleAccess.open(instrumentation);
     AgentMode.Installed installed = mode.install(suppressions, instrumentation);
     ThreadState t = Threads.current();
     boolean outer = t.enterRuntime();
