@@ -18,6 +18,9 @@ final class Managed {
     MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     ObjectName name = new ObjectName("dev.redflag:type=Redflag");
     System.out.println(server.getAttribute(name, "Findings"));
+    if (!server.getAttribute(name, "SpentPercent").equals(0.0)) {
+      throw new AssertionError("a detector without a budget has spent some");
+    }
     Thread one = new Thread(Managed::write, "one");
     Thread two = new Thread(Managed::write, "two");
     one.start();

@@ -339,6 +339,19 @@ class ColliderTest {
     assertThat(was).containsExactly(true);
   }
 
+  @Test
+  void pausesAndInstrumentationAreSpentTogether() throws Exception {
+    int write = count(true);
+    collider.arm(write);
+    Thread waiter = waiter(() -> collider.write(target, -1, 8, write));
+    clock.addAndGet(250 * MILLI);
+    waiter.join();
+    collider.costs().addBatch(1, 500 * MILLI);
+    collider.costs().addRecompilation(250 * MILLI);
+    clock.set(4_000 * MILLI);
+    assertThat(collider.spentShare()).isEqualTo(0.25);
+  }
+
   private String counter(String name) {
     List<String> all = Arrays.asList(collider.statistics());
     return all.get(all.indexOf(name) + 1);

@@ -201,6 +201,8 @@ final class Sampler {
       nothingChecked = sentence != null;
       if (nothingChecked) {
         notes.add(sentence);
+      } else if (collide.describeCost() != null) {
+        notes.add(collide.describeCost());
       }
     }
     if (nothingChecked) {

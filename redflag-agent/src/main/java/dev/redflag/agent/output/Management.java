@@ -4,6 +4,8 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.text.RunText;
+import dev.redflag.runtime.mode.sampling.PauseEngine;
+import dev.redflag.runtime.mode.sampling.SiteProbe;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;
@@ -73,6 +75,11 @@ public final class Management implements RedflagMBean {
           RunText text = new RunText(run, FailurePolicy.ALL);
           return text.blocks() + text.ending(MainClass.name());
         });
+  }
+
+  @Override
+  public double getSpentPercent() {
+    return SiteProbe.installed() instanceof PauseEngine engine ? 100 * engine.spentShare() : 0;
   }
 
   private Run run() {

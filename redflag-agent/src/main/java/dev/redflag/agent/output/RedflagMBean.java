@@ -10,4 +10,7 @@ public interface RedflagMBean {
 
   /** Those that are neither suppressed nor known, as they were printed, by rank. */
   String getText();
+
+  /** The percentage of the run that a production detector has charged to its budget; else 0. */
+  double getSpentPercent();
 }

@@ -45,6 +45,9 @@ public final class Windows {
   /** How a note begins of a pair of which a class was never loaded: it is chased, in vain. */
   private static final String NOT_MET = "the pair was not checked: the class ";
 
+  /** How the notes on the number of samples begin. A window without a sample counts too. */
+  private static final String SAMPLED = "datacollider ";
+
   /** What part of the while that a program settles is enough where nothing is passed. */
   private static final int SHORT = 10;
 
@@ -181,7 +184,7 @@ public final class Windows {
     }
     boolean refused = false;
     for (String note : Files.readAllLines(folder.resolve(NOTES))) {
-      if (!note.startsWith(NOT_MET)) {
+      if (!note.startsWith(NOT_MET) && !note.startsWith(SAMPLED)) {
         System.out.println(REFUSED + number + ": " + note);
         refused = true;
       }

@@ -189,6 +189,11 @@ public final class Collider extends PauseEngine {
     return state == ARMED || state == MISSED;
   }
 
+  /** Whether a site is neither armed nor waiting to be armed again. */
+  public boolean isIdle(int number) {
+    return Memory.U.getByteVolatile(states, Memory.BYTES + number) == 0;
+  }
+
   /** How often sites fired so far. */
   public long fired() {
     synchronized (lock) {
@@ -213,6 +218,12 @@ public final class Collider extends PauseEngine {
     synchronized (lock) {
       return costs;
     }
+  }
+
+  @Override
+  protected long instrumentationNanos() {
+    ReweavingCosts spent = costs().copy();
+    return spent.instrumentation + spent.recompilation + spent.hooks;
   }
 
   /** How often threads passed hooks so far while another one waited, about. */

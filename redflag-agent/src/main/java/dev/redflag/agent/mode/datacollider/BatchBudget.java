@@ -2,40 +2,63 @@ package dev.redflag.agent.mode.datacollider;
 
 import dev.redflag.agent.lifecycle.JvmTime;
 import dev.redflag.detectors.datacollider.Collider;
-import dev.redflag.runtime.mode.sampling.WaitBudget;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Accounts for what batches of retransformed classes cost: the retransformation, the recompilation
- * after it, and the hooks. All times are in nanoseconds. The caller serializes the calls.
+ * Charges what sampling has cost, and says what it may still spend. Instrumentation, which is the
+ * agent's own work, the recompilation after it, and the hooks, may take a part of the budget. Half
+ * of that part is reserved for preferred code while some is waiting.
+ *
+ * <p>All times are in nanoseconds. The caller serializes the calls.
  */
 @NullMarked
 final class BatchBudget {
+  /** The part of the budget for instrumentation. Pauses have the rest. */
+  static final double INSTRUMENTATION = 0.5;
+
+  /** A batch waits for this many times the cost of preparing it. */
+  private static final int WORTHWHILE = 3;
+
   private final Collider collider;
-  private final double share;
-  private final long start;
-  private final BatchSize batchSize;
+  private final Supplier<CodeCache> codeCache;
+  private final Account total;
+  private final Account instrumentation;
+  private final Account random;
+  private final ClassPrices prices = new ClassPrices();
   private final Recovery recovery = new Recovery();
   private final HookCost hooks = new HookCost();
   private final JvmTime time = new JvmTime();
+  private final long compilerTimeAtStart = time.compiling();
+  private final long start;
 
-  private long spent;
-  private long spentBeforeBatch;
-  private int classesInBatch;
-  private long compilerTime = time.compiling();
+  private long lastCharge;
+  private long paused;
+  private long periodStart;
+  private long compilerTime = compilerTimeAtStart;
 
   /** The share of the time in which the JVM compiled during a period without a batch. */
-  private double usualCompilerShare;
+  private double usualCompilerShare = 1;
 
-  /** Whether the cost of the last batch is still being measured. */
-  private boolean measuring;
+  private boolean periodHadBatch;
+  private long overhead;
 
-  /** Creates an account for a share of the time since {@code start}, with one batch per period. */
-  BatchBudget(Collider collider, double share, long start, long period) {
+  /** After a batch that changed nothing, the next one waits for this credit. */
+  private long inVain;
+
+  /** The price of the cheapest preferred class that could not be afforded; 0 if there is none. */
+  private long savingFor;
+
+  BatchBudget(Collider collider, Supplier<CodeCache> codeCache, double share, long start) {
     this.collider = collider;
-    this.share = share;
+    this.codeCache = codeCache;
+    total = new Account(share, start);
+    instrumentation = new Account(share * INSTRUMENTATION, start);
+    random = new Account(share * INSTRUMENTATION / 2, start);
     this.start = start;
-    this.batchSize = new BatchSize((long) (share * period));
+    lastCharge = start;
+    periodStart = start;
   }
 
   /** Returns the processor time of the current thread. */
@@ -43,76 +66,132 @@ final class BatchBudget {
     return time.ofThisThread();
   }
 
-  /** Returns how many classes the next batch may change. */
-  int maxClasses() {
-    return batchSize.classes();
+  ClassPrices prices() {
+    return prices;
   }
 
-  boolean isRecovering() {
-    return recovery.isWatching();
-  }
-
-  /** Charges a period's hooks, and the time that its threads spent instrumenting new classes. */
-  void chargePeriod(long duration, long loading) {
-    long total = time.compiling();
-    if (!measuring) {
-      if (classesInBatch > 0) {
-        batchSize.passed();
-      }
-      usualCompilerShare = (total - compilerTime) / (double) duration;
-    } else if (!recovery.isWatching()) {
-      finishMeasuring();
-    }
-    compilerTime = total;
-    hooks.learn(collider.passes(), collider.waitedNanos());
-    long inHooks = (long) (hooks.share() * duration);
-    spent += inHooks + loading;
+  /** Charges the pauses, hooks and recompilation since the last call. */
+  void chargeElapsed() {
+    long now = System.nanoTime();
+    long pausedNow = collider.waitedNanos();
+    total.charge(now, pausedNow - paused);
+    paused = pausedNow;
+    hooks.learn(collider.passes(), pausedNow);
+    long inHooks = (long) (hooks.share() * (now - lastCharge));
+    lastCharge = now;
+    long lost = recovery.look(now, time.compiling());
     collider.costs().addHooks(inHooks);
-    collider.costs().addInstrumentation(loading);
+    collider.costs().addRecompilation(lost);
+    charge(inHooks + lost);
   }
 
-  /** Adapts the batch size to what the last batch has cost. */
-  void finishMeasuring() {
-    if (measuring) {
-      batchSize.learn(classesInBatch, spent - spentBeforeBatch);
-      measuring = false;
-    }
+  /**
+   * Charges the time spent on classes while they loaded. Most of it falls in the start of the
+   * program, before any pause, so the whole budget pays for it.
+   */
+  void chargeLoading(long nanos) {
+    collider.costs().addInstrumentation(nanos);
+    total.charge(System.nanoTime(), nanos);
   }
 
-  /** Charges what the program has lost to recompilation since the last call. */
-  void chargeRecovery() {
-    long lost = recovery.look(System.nanoTime(), time.compiling());
-    if (lost > 0) {
-      spent += lost;
-      collider.costs().addRecompilation(lost);
+  /** Returns true if work on loading classes, which cannot wait, may add to the debt. */
+  boolean affordsLoading() {
+    return total.credit(System.nanoTime()) > -total.limit() / 4;
+  }
+
+  /** Charges the agent's work outside a batch. */
+  void chargeWork(long nanos) {
+    collider.costs().addInstrumentation(nanos);
+    charge(nanos);
+  }
+
+  private void charge(long nanos) {
+    long now = System.nanoTime();
+    total.charge(now, nanos);
+    instrumentation.charge(now, nanos);
+  }
+
+  /** Ends a period, and learns how much the JVM compiles when it is left alone. */
+  void endPeriod() {
+    long now = System.nanoTime();
+    long compiled = time.compiling();
+    if (!periodHadBatch) {
+      // One period can miss a long compilation, which is counted when it ends.
+      usualCompilerShare =
+          Math.max(
+              (compiled - compilerTime) / (double) (now - periodStart),
+              (compiled - compilerTimeAtStart) / (double) (now - start));
     }
+    periodHadBatch = recovery.isWatching();
+    compilerTime = compiled;
+    periodStart = now;
+  }
+
+  /** Returns true if pauses and instrumentation together have exceeded the budget. */
+  boolean isInDebt() {
+    return total.credit(System.nanoTime()) < 0;
+  }
+
+  /** Returns what a batch may spend on preferred code. */
+  long credit() {
+    long now = System.nanoTime();
+    return Math.min(total.credit(now), instrumentation.credit(now));
+  }
+
+  /** Returns what a batch may spend on other code. */
+  long creditForRandomCode() {
+    return savingFor == 0 ? credit() : Math.min(credit(), random.credit(System.nanoTime()));
   }
 
   boolean affordsBatch() {
-    long elapsed = Math.max(WaitBudget.LEAST_NANOS, System.nanoTime() - start);
-    long next = Math.max(batchSize.expected(), measuring ? spent - spentBeforeBatch : 0);
-    return spent + next <= elapsed * share;
+    long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), random.limit() / 2);
+    return creditForRandomCode() >= least || (savingFor > 0 && credit() >= savingFor + overhead);
   }
 
-  /** Returns whether the hooks alone take more than half of the share. */
-  boolean areHooksTooExpensive() {
-    return hooks.share() > share / 2;
-  }
-
-  /** Starts a batch. Its one-time preparation does not count toward the cost of later batches. */
-  void startBatch(long preparation) {
-    spentBeforeBatch = spent + preparation;
-  }
-
-  /** Charges a batch that changed some classes, of which {@code hot} were seen running. */
-  void chargeBatch(int classes, int hot, long cost) {
-    measuring = classes > 0;
-    classesInBatch = classes;
-    spent += cost;
-    if (measuring) {
-      collider.costs().addBatch(classes, cost);
-      recovery.begin(hot, classes - hot, System.nanoTime(), time.compiling(), usualCompilerShare);
-      hooks.woven(collider.passes(), collider.waitedNanos());
+  /** Notes a preferred class that the credit does not cover yet. */
+  void saveFor(long price) {
+    if (price + overhead <= instrumentation.limit()) {
+      savingFor = savingFor == 0 ? price : Math.min(savingFor, price);
     }
+  }
+
+  /** Returns whether the hooks alone take more than half of the part for instrumentation. */
+  boolean areHooksTooExpensive() {
+    return hooks.share() * Account.MINUTE > random.limit();
+  }
+
+  /** Updates the prices for a batch. */
+  void startBatch() {
+    long begun = threadTime();
+    prices.update(codeCache.get(), time.compiling());
+    savingFor = 0;
+    long cost = 2 * (threadTime() - begun); // A second snapshot follows the batch.
+    overhead = overhead == 0 ? cost / 2 : cost; // The first snapshot also loads classes.
+  }
+
+  /**
+   * Charges a batch, with the compiled code that it has discarded.
+   *
+   * @param work the time that the agent and the JVM took for it
+   * @param preferred whether it was for preferred code
+   */
+  void chargeBatch(Set<String> changed, long work, boolean preferred) {
+    inVain = changed.isEmpty() ? 2 * creditForRandomCode() : 0;
+    long discarded = 0;
+    long cost = work;
+    if (changed.isEmpty()) {
+      collider.costs().addInstrumentation(cost);
+    } else {
+      long begun = threadTime();
+      discarded = prices.learn(changed, codeCache.get());
+      cost += threadTime() - begun;
+      collider.costs().addBatch(changed.size(), cost);
+      collider.costs().addRecompilation(discarded);
+      recovery.begin(discarded, System.nanoTime(), time.compiling(), usualCompilerShare);
+      hooks.woven(collider.passes(), collider.waitedNanos());
+      periodHadBatch = true;
+    }
+    charge(cost + discarded);
+    random.charge(System.nanoTime(), preferred ? 0 : cost + discarded);
   }
 }

@@ -18,9 +18,6 @@ final class BusyCode {
 
   private final Supplier<Map<Thread, StackTraceElement[]>> stacks;
 
-  /** Classes of which a call did work at a look. */
-  private final Set<String> seen = new HashSet<>();
-
   /** Calls seen at the last look, by thread, method and distance from the bottom of the stack. */
   private Set<String> last = new HashSet<>();
 
@@ -46,11 +43,6 @@ final class BusyCode {
     all.forEach(
         (thread, stack) -> {
           boolean works = thread.getState() == Thread.State.RUNNABLE;
-          for (StackTraceElement frame : works ? stack : NONE) {
-            if (checked.test(frame.getClassName())) {
-              seen.add(frame.getClassName());
-            }
-          }
           int i = 0;
           while (i < stack.length && !checked.test(stack[i].getClassName())) {
             i++;
@@ -65,11 +57,6 @@ final class BusyCode {
         });
     last = now;
     return busy;
-  }
-
-  /** Whether a call of a class did work, or had it done, at a look. */
-  boolean wasSeen(String className) {
-    return seen.contains(className);
   }
 
   @SuppressWarnings("deprecation") // its successor is newer than JDK 17

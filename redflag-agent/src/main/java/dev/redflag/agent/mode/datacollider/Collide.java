@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.datacollider;
 
-import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
 import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.Reweaver;
 import dev.redflag.agent.mode.reweave.SiteRun;
@@ -11,26 +10,29 @@ import dev.redflag.detectors.datacollider.ColliderSettings;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.instrument.mode.sampling.EndlessLoops;
+import dev.redflag.instrument.mode.sampling.ObjectCalls;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
-import dev.redflag.runtime.mode.sampling.Chance;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.race.Faults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
  * The sampling of this JVM's accesses. As a thread of ours it changes once a period what is armed,
- * in one batch: sites that have fired lose their hooks, and others get some.
+ * in one batch, if the budget allows it. Hooks stay until they cost too much or are too many, since
+ * taking them out would discard compiled code again.
  */
 public final class Collide implements SiteRun {
   /** How often classes are changed at most. */
@@ -39,11 +41,8 @@ public final class Collide implements SiteRun {
   /** How often is looked whether sites that have fired are to fire once more. */
   private static final long AGAIN_MILLIS = 250;
 
-  /** The part of the budget that changing classes may take; waiting has the rest. */
-  private static final double BATCHES = 0.5;
-
-  /** How long groups are chosen for one batch at most. */
-  private static final long CHOOSING_NANOS = 100_000_000;
+  /** Stacks are sampled for at most one part in this many of the time. */
+  private static final int STACK_SAMPLING = 500;
 
   /** The part of the groups that makes room where too many are armed and never met. */
   private static final int SOME = 10;
@@ -60,8 +59,8 @@ public final class Collide implements SiteRun {
   private final LoadedCode code;
   private final BusyCode busy = new BusyCode(Thread::getAllStackTraces);
   private final Rate rate;
-  private final Rotation rotation;
-  private final Rotation suspected;
+  private final SharedCode shared = new SharedCode();
+  private final BatchChooser chooser;
   private final NamedSites named;
   private final BatchBudget budget;
   private final long start = System.nanoTime();
@@ -83,8 +82,7 @@ public final class Collide implements SiteRun {
   /** How many sites had fired then, repeats included. */
   private long fired;
 
-  /** Until when they are not armed once more. */
-  private long again;
+  private long nextStackSample = start;
 
   private Collide(
       CollideOptions options,
@@ -96,17 +94,15 @@ public final class Collide implements SiteRun {
       Consumer<String> says) {
     this.options = options;
     this.budget =
-        new BatchBudget(
-            collider, options.maxShare() * BATCHES, start, PERIOD_MILLIS * NANOS_A_MILLI);
+        new BatchBudget(collider, CodeCache.of(instrumentation), options.maxShare(), start);
     this.named = new NamedSites(options.sites(), collider, says);
     this.says = says;
     this.collider = collider;
     this.instrumentation = instrumentation;
     this.rate = new Rate(options.rate());
-    this.rotation = new Rotation(new Chance(options.seed(), 1));
-    this.suspected = new Rotation(new Chance(options.seed(), 2));
     this.sampling = new Sampling(collider, coverage, scope, refused, named);
     this.code = new LoadedCode(instrumentation, scope, suspects, refused);
+    this.chooser = new BatchChooser(code, sampling, budget, options.seed());
     this.looked = start;
   }
 
@@ -131,7 +127,7 @@ public final class Collide implements SiteRun {
       Consumer<String> says) {
     Collide made = new Collide(options, suspects, collider, coverage, scope, instrumentation, says);
     boolean named = !options.sites().isEmpty();
-    double maxShare = options.maxShare() * (named ? 1 : 1 - BATCHES);
+    double maxShare = options.maxShare() * (named ? 1 : 1 - BatchBudget.INSTRUMENTATION);
     long delay = options.delayMillis() * NANOS_A_MILLI;
     collider.begin(
         new ColliderSettings(
@@ -143,7 +139,7 @@ public final class Collide implements SiteRun {
     made.met = collider.met();
     made.sampling.learning(made.code);
     if (!named && options.rate() > 0) {
-      made.sampling.hookEndlessLoops();
+      made.sampling.hookEndlessLoops(true);
     }
     warmUp();
     made.look();
@@ -156,7 +152,12 @@ public final class Collide implements SiteRun {
   private static void warmUp() {
     try (InputStream in = ClassLoader.getSystemResourceAsStream("java/redflag/SiteHook.class")) {
       if (in != null) {
-        SiteWeaver.of(in.readAllBytes()).weave(Map.of());
+        byte[] bytes = in.readAllBytes();
+        Map<AccessSite, Integer> hooks = new HashMap<>();
+        SiteWeaver weaver = SiteWeaver.of(bytes, ObjectCalls::isWatchable);
+        weaver.accesses().stream().filter(a -> a.bar() == null).forEach(a -> hooks.put(a, 1));
+        weaver.weave(hooks);
+        EndlessLoops.accessesIn(bytes);
       }
     } catch (IOException e) {
       // the first batch costs more
@@ -166,8 +167,8 @@ public final class Collide implements SiteRun {
   /** Has what makes up a batch loaded, too, and reads the classes that are loaded already. */
   private void look() {
     if (options.rate() > 0 && options.sites().isEmpty()) {
-      code.scan();
-      code.count(rotation, suspected);
+      budget.startBatch();
+      chooser.update(Set.of());
       busy.look(code::isKnown);
     }
   }
@@ -180,7 +181,6 @@ public final class Collide implements SiteRun {
           break;
         }
         watch();
-        again();
         if (System.nanoTime() >= next) {
           step();
           next = System.nanoTime() + PERIOD_MILLIS * NANOS_A_MILLI;
@@ -197,8 +197,7 @@ public final class Collide implements SiteRun {
 
   private long pause() {
     long now = System.nanoTime();
-    long pause =
-        budget.isRecovering() ? Recovery.SLICE_MILLIS : Math.min(AGAIN_MILLIS, millis(next - now));
+    long pause = Math.min(AGAIN_MILLIS, millis(next - now));
     return options.forMillis() == 0
         ? pause
         : Math.min(pause, millis(start + options.forMillis() * NANOS_A_MILLI - now));
@@ -250,6 +249,19 @@ public final class Collide implements SiteRun {
             : "Check that the program reaches the sites that option 'sites' names.");
   }
 
+  /** Returns a sentence about the cost of sampling at random, or null if sites were named. */
+  public String describeCost() {
+    if (!options.sites().isEmpty() || options.rate() == 0) {
+      return null;
+    }
+    return String.format(
+        Locale.ROOT,
+        "datacollider took %d samples and spent %.1f%% of the run, of a budget of %.1f%%.",
+        collider.fired(),
+        100 * collider.spentShare(),
+        100 * options.maxShare());
+  }
+
   // ---- a period ---------------------------------------------------------------------------------
 
   private synchronized void step() {
@@ -261,74 +273,93 @@ public final class Collide implements SiteRun {
       weaveNamed();
       sampling.arm();
     } else if (options.rate() > 0) {
-      sampling.armEndlessLoops((int) Math.ceil(options.rate() / 2));
       measure();
-      if (budget.affordsBatch()) {
-        budget.finishMeasuring();
+      sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
+      if (budget.areHooksTooExpensive() && !stale.isEmpty()) {
+        unweave(); // These classes were busy at the last attempt.
+      } else if (budget.affordsBatch()) {
         batch();
-      } else if (budget.areHooksTooExpensive()) {
-        budget.finishMeasuring();
-        unweave();
-      } else {
-        sampling.armAgain();
       }
     }
   }
 
-  /** Learns what the last period brought, and what it cost. */
+  /** Learns what the last period brought. */
   private void measure() {
     long now = System.nanoTime();
     double seconds = (now - looked) / NANOS_A_SECOND;
     long metNow = collider.met();
     rate.learn(metNow - met, seconds);
-    budget.chargePeriod(now - looked, reweaver.takeLoading());
+    budget.endPeriod();
     looked = now;
     fired = collider.fired();
     met = metNow;
   }
 
-  /** Looks what the last batch costs the program still. */
+  /**
+   * Charges the latest costs. If too few sites have fired in this period, they are armed again,
+   * which costs only the pauses.
+   */
   private synchronized void watch() {
-    budget.chargeRecovery();
+    if (reweaver == null || !options.sites().isEmpty() || options.rate() == 0) {
+      return;
+    }
+    budget.chargeLoading(reweaver.takeLoading());
+    sampling.hookEndlessLoops(budget.affordsLoading());
+    budget.chargeElapsed();
+    long now = System.nanoTime();
+    if (budget.areHooksTooExpensive() && sampling.size() > 0) {
+      unweave();
+    } else if (!budget.isInDebt()) {
+      if (collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
+        sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
+      }
+      if (now >= nextStackSample) {
+        sampleStacks();
+      }
+    }
   }
 
-  /**
-   * Where fewer sites fired in this period than are wanted, those that have fired do once more: it
-   * costs no more than a wait, as long as their hooks are there.
-   */
-  private synchronized void again() {
-    long now = System.nanoTime();
-    if (reweaver != null
-        && options.sites().isEmpty()
-        && now >= again
-        && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
-      again = now + AGAIN_MILLIS * NANOS_A_MILLI;
-      sampling.armAgain();
-    }
+  private void sampleStacks() {
+    long begun = budget.threadTime();
+    Map<Thread, StackTraceElement[]> stacks = Thread.getAllStackTraces();
+    stacks.forEach(
+        (thread, stack) -> {
+          Thread.State state = thread.getState();
+          if (state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED) {
+            shared.add(thread, stack, code::isKnown);
+          }
+        });
+    long cost = budget.threadTime() - begun;
+    budget.chargeWork(cost);
+    nextStackSample = System.nanoTime() + STACK_SAMPLING * cost;
   }
 
   private void batch() {
     long begun = budget.threadTime();
-    code.scan();
-    code.count(rotation, suspected);
-    budget.startBatch(budget.threadTime() - begun); // reading new classes is not to be repeated
-    stale.addAll(sampling.removeFired());
+    budget.startBatch();
+    chooser.update(shared.classes());
     Set<String> kept = busy.look(code::isKnown);
     if (sampling.size() >= Rate.MOST) {
       stale.addAll(sampling.removeSome(Rate.MOST / SOME));
     }
-    choose(rate.groups(), kept);
-    code.forget();
-    change(kept, begun, false);
+    boolean preferred = chooser.choose(rate.groups(), stale, kept);
+    sampling.publish();
+    Set<String> changed = change(kept, false);
+    budget.chargeBatch(changed, workSince(begun), preferred);
     sampling.arm();
   }
 
   /** Takes out the hooks that cost too much, with all others, until another batch fits in. */
   private void unweave() {
     long begun = budget.threadTime();
-    budget.startBatch(0);
+    budget.startBatch();
     stale.addAll(sampling.removeSome(sampling.size()));
-    change(busy.look(code::isKnown), begun, true);
+    Set<String> changed = change(busy.look(code::isKnown), true);
+    budget.chargeBatch(changed, workSince(begun), true);
+  }
+
+  private long workSince(long threadTime) {
+    return Math.max(budget.threadTime() - threadTime, reweaver.takeChanging());
   }
 
   /**
@@ -336,7 +367,7 @@ public final class Collide implements SiteRun {
    *
    * @param all whether all of a name are, however many there are
    */
-  private void change(Set<String> kept, long begun, boolean all) {
+  private Set<String> change(Set<String> kept, boolean all) {
     Set<String> now = new TreeSet<>(stale);
     now.removeAll(kept);
     if (all) {
@@ -346,54 +377,7 @@ public final class Collide implements SiteRun {
       collider.costs().addSkipped(reweaver.takeLeftOut());
     }
     stale.removeAll(now);
-    long taken = Math.max(budget.threadTime() - begun, reweaver.takeChanging());
-    budget.chargeBatch(now.size(), (int) now.stream().filter(busy::wasSeen).count(), taken);
-  }
-
-  /** Chooses what is sampled besides: suspects have half of the room, as long as there are some. */
-  private void choose(int wanted, Set<String> kept) {
-    int classes = Math.max(budget.maxClasses(), stale.size() + 1);
-    long deadline = System.nanoTime() + CHOOSING_NANOS;
-    int most = (sampling.size() + wanted + 1) / 2;
-    choose(suspected, code::suspected, most, (stale.size() + classes + 1) / 2, kept, deadline);
-    choose(rotation, code::group, wanted, classes, kept, deadline);
-  }
-
-  /** Adds groups until so many are armed, or so many classes are to be changed. */
-  private void choose(
-      Rotation from,
-      BiFunction<String, Integer, Group> groups,
-      int wanted,
-      int classes,
-      Set<String> kept,
-      long deadline) {
-    from.again();
-    long left = from.groups();
-    while (left > 0
-        && sampling.size() < wanted
-        && stale.size() < classes
-        && System.nanoTime() < deadline) {
-      Rotation.Block block = from.next();
-      left -= block.numbers().length;
-      if (kept.contains(block.className())) {
-        from.putBack(block);
-        continue;
-      }
-      for (int number : block.numbers()) {
-        Group group = groups.apply(block.className(), number);
-        if (group != null) {
-          add(group, kept);
-        }
-      }
-    }
-  }
-
-  private void add(Group group, Set<String> kept) {
-    Map<String, List<FieldName>> touching =
-        group.field() == null ? Map.of() : code.touching(group.className(), group.field());
-    if (Collections.disjoint(touching.keySet(), kept)) {
-      stale.addAll(sampling.add(group, touching));
-    }
+    return now;
   }
 
   /** Arms the named sites in classes that are loaded, and watches their fields elsewhere. */

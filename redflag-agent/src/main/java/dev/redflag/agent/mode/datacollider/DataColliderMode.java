@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.datacollider;
 
+import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.AgentMode;
@@ -15,6 +16,7 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.UnmodelledMethods;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Scope;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -51,6 +53,9 @@ public record DataColliderMode(Options options) implements AgentMode {
       RunContext context,
       Instrumentation instrumentation)
       throws IOException, OptionException {
+    if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
+      CompilerDirectives.give(instrumentation); // Every loaded class passes the instrumenter.
+    }
     Scope scope = scope(options, suppressions, context.hidden());
     UnusedPatterns.reportAtEnd(scope, instrumentation);
     Collide collide =
@@ -65,7 +70,12 @@ public record DataColliderMode(Options options) implements AgentMode {
     OwnThread.start(ProbeDetectors.THREAD_NAME, collide);
     return () -> {
       collide.complain();
-      RunNotices.nothingChecked(collide.nothingSampled());
+      String nothing = collide.nothingSampled();
+      RunNotices.nothingChecked(nothing);
+      String cost = collide.describeCost();
+      if (nothing == null && cost != null) {
+        StandardError.say(cost);
+      }
     };
   }
 

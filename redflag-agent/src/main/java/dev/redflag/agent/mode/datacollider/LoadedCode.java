@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.datacollider;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.runtime.memory.Memory;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -11,8 +12,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.reflect.ConstantPool;
@@ -123,6 +126,9 @@ final class LoadedCode {
    */
   void count(Rotation all, Rotation suspected) {
     for (Entry e : entries.values()) {
+      if (!canRun(e.loaded.get())) {
+        continue;
+      }
       int ofElements = elements.getOrDefault(e.name, 1);
       all.has(e.name, e.fields.length + ofElements);
       boolean also = suspects.contains(e.name, null);
@@ -150,6 +156,15 @@ final class LoadedCode {
    */
   Group group(String className, int at) {
     return refused.contains(className) ? null : group(entries.get(className), at);
+  }
+
+  /** Returns all groups of a class whose accesses can race. */
+  List<Group> groups(String className) {
+    int count = entries.get(className).fields.length + elements.getOrDefault(className, 1);
+    return IntStream.range(0, count)
+        .mapToObj(at -> group(className, at))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private Group group(Entry e, int at) {
@@ -183,7 +198,7 @@ final class LoadedCode {
     Map<String, List<FieldName>> found = new HashMap<>();
     for (Entry e : entries.values()) {
       Class<?> c = Arrays.binarySearch(e.fields, hash) < 0 ? null : e.loaded.get();
-      if (c != null && !refused.contains(e.name)) {
+      if (canRun(c) && !refused.contains(e.name)) {
         fields(c)
             .forEach(
                 (name, named) -> {
@@ -207,6 +222,11 @@ final class LoadedCode {
       }
     }
     return found;
+  }
+
+  /** A class that is not initialized has not run, and may be one that the JVM cannot link. */
+  private static boolean canRun(Class<?> c) {
+    return c != null && !Memory.U.shouldBeInitialized(c);
   }
 
   private static boolean related(Class<?> a, Class<?> b) {

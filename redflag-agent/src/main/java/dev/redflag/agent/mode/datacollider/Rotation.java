@@ -72,6 +72,11 @@ final class Rotation {
     later.add(block);
   }
 
+  /** Whether some groups could not be sampled when their turn came. */
+  boolean isWaiting() {
+    return !later.isEmpty();
+  }
+
   /** From now on what was put back has its turn again, after all others of this round. */
   void again() {
     pending.addAll(0, later);

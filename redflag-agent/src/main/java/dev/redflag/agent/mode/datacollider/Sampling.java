@@ -10,6 +10,7 @@ import dev.redflag.instrument.mode.sampling.EndlessLoops;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /**
  * What is sampled now: groups of accesses that are armed, and with each all other accesses that may
@@ -61,8 +61,14 @@ final class Sampling implements SiteSelector {
    */
   private final Map<String, Set<EndlessLoops.Position>> endless = new ConcurrentHashMap<>();
 
-  /** The numbers of those hooks, the one that is armed next first. */
+  /** By class, the hash of the code that was last searched for such loops. */
+  private final Map<String, Integer> analyzed = new ConcurrentHashMap<>();
+
+  /** The numbers of those hooks. */
   private final Set<Integer> endlessNumbers = new LinkedHashSet<>();
+
+  /** The sites that can be armed again, the next one first. */
+  private final Set<Integer> queue = new LinkedHashSet<>();
 
   private volatile boolean hooksEndlessLoops;
 
@@ -103,63 +109,40 @@ final class Sampling implements SiteSelector {
     return armed.size();
   }
 
+  synchronized boolean contains(Group group) {
+    return armed.containsKey(group);
+  }
+
+  synchronized boolean hasGroupsOf(String className) {
+    return armed.keySet().stream().anyMatch(group -> group.className().equals(className));
+  }
+
   /**
-   * Adds a group.
+   * Adds a group. It takes effect with {@link #publish}.
    *
    * @param watched as of {@link LoadedCode#touching}; empty for elements
-   * @return names of the classes whose hooks change
    */
-  synchronized Set<String> add(Group group, Map<String, List<FieldName>> watched) {
-    Set<String> changed = new HashSet<>();
-    if (armed.containsKey(group)) {
-      return changed;
-    }
-    armed.put(group, new Armed(watched));
-    changed.add(group.className());
-    changed.addAll(watched.keySet());
-    reckon();
-    return changed;
+  synchronized void add(Group group, Map<String, List<FieldName>> watched) {
+    armed.putIfAbsent(group, new Armed(watched));
   }
 
-  /** Takes out the groups whose sites have all fired; returns the classes whose hooks change. */
-  synchronized Set<String> removeFired() {
-    return remove(a -> a.woven && a.sites.stream().noneMatch(collider::isArmed));
-  }
-
-  /**
-   * Takes out those that were not met for longest, to make room; returns the classes whose hooks
-   * change.
-   */
+  /** Takes out the oldest groups, to make room; returns the classes whose hooks change. */
   synchronized Set<String> removeSome(int some) {
-    int[] left = {some};
-    return remove(
-        a -> {
-          boolean goes = left[0]-- > 0;
-          if (goes) {
-            a.sites.forEach(collider::disarm);
-          }
-          return goes;
-        });
-  }
-
-  private Set<String> remove(Predicate<Armed> which) {
     Set<String> changed = new HashSet<>();
-    armed
-        .entrySet()
-        .removeIf(
-            e -> {
-              boolean goes = which.test(e.getValue());
-              if (goes) {
-                changed.add(e.getKey().className());
-                changed.addAll(e.getValue().watched.keySet());
-              }
-              return goes;
-            });
-    reckon();
+    for (Group group : armed.keySet().stream().limit(some).toList()) {
+      Armed a = armed.remove(group);
+      a.sites.forEach(collider::disarm);
+      queue.removeAll(a.sites);
+      changed.add(group.className());
+      changed.addAll(a.watched.keySet());
+    }
+    queue.addAll(endlessNumbers);
+    publish();
     return changed;
   }
 
-  private void reckon() {
+  /** Lets the threads that load classes see the groups. */
+  synchronized void publish() {
     Map<String, Map<FieldName, Integer>> now = new HashMap<>();
     armed.forEach(
         (group, a) -> {
@@ -180,23 +163,15 @@ final class Sampling implements SiteSelector {
       if (!a.woven) {
         a.woven = true;
         a.sites.forEach(collider::arm);
+        queue.addAll(a.sites);
       }
     }
     named.armAll();
   }
 
-  /** From now on, loops that may never end get hooks when their class loads. */
-  void hookEndlessLoops() {
-    hooksEndlessLoops = true;
-  }
-
-  /** Arms the next sites in such loops, in rotation. */
-  synchronized void armEndlessLoops(int most) {
-    for (int number : endlessNumbers.stream().limit(most).toList()) {
-      collider.armAgain(number);
-      endlessNumbers.remove(number);
-      endlessNumbers.add(number);
-    }
+  /** Sets whether loops that may never end get hooks when their class loads. */
+  void hookEndlessLoops(boolean wanted) {
+    hooksEndlessLoops = wanted;
   }
 
   /** Sites where the budget did not allow a wait fire still. */
@@ -204,12 +179,12 @@ final class Sampling implements SiteSelector {
     collider.armMissed();
   }
 
-  /** Sites that have fired fire once more: it costs nothing as long as their hooks are there. */
-  synchronized void armAgain() {
-    for (Armed a : armed.values()) {
-      if (a.woven) {
-        a.sites.forEach(collider::armAgain);
-      }
+  /** Arms some idle sites in turn, so that a hot site gets no more pauses than any other. */
+  synchronized void armAgain(int most) {
+    for (int number : queue.stream().filter(collider::isIdle).limit(most).toList()) {
+      collider.armAgain(number);
+      queue.remove(number);
+      queue.add(number);
     }
   }
 
@@ -218,6 +193,10 @@ final class Sampling implements SiteSelector {
   @Override
   public void loads(String className, byte[] bytes) {
     if (hooksEndlessLoops && scope.of(className) == Scope.Verdict.WHOLE) {
+      Integer hash = Arrays.hashCode(bytes);
+      if (hash.equals(analyzed.put(className, hash))) {
+        return; // A program that reloads its classes would spend its whole budget here.
+      }
       Set<EndlessLoops.Position> positions = EndlessLoops.accessesIn(bytes);
       if (!positions.isEmpty()) {
         endless.put(className, positions);
@@ -265,6 +244,7 @@ final class Sampling implements SiteSelector {
       if (endless.getOrDefault(className, Set.of()).contains(EndlessLoops.Position.of(access))
           && hook(access, hooks) != 0) {
         endlessNumbers.add(hooks.get(access));
+        queue.add(hooks.get(access));
       }
       FieldName field = FieldName.of(access);
       if (field == null) {

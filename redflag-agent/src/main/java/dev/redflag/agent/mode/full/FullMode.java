@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.full;
 
+import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;

@@ -11,7 +11,7 @@ class RecoveryTest {
 
   @Test
   void theTimeThatIsCompiledIsLost() {
-    recovery.begin(1, 1, 0, 500 * MILLI, 0);
+    recovery.begin(0, 0, 500 * MILLI, 0);
     assertThat(recovery.look(100 * MILLI, 510 * MILLI)).isEqualTo(10 * MILLI);
     assertThat(recovery.look(200 * MILLI, 510 * MILLI)).isZero(); // a long one is not over yet
     assertThat(recovery.look(300 * MILLI, 650 * MILLI)).isEqualTo(140 * MILLI);
@@ -22,25 +22,22 @@ class RecoveryTest {
   }
 
   @Test
-  void whatIsCompiledAsUsualIsNotTheBatchs() {
-    recovery.begin(100, 0, 0, 0, 0.5);
-    assertThat(recovery.look(100 * MILLI, 50 * MILLI)).isZero();
-    assertThat(recovery.look(200 * MILLI, 130 * MILLI)).isEqualTo(30 * MILLI);
-    assertThat(recovery.look(300 * MILLI, 150 * MILLI)).isZero(); // what was said stays said
-    assertThat(recovery.look(400 * MILLI, 240 * MILLI)).isEqualTo(10 * MILLI);
+  void whatIsCompiledAsUsualOrWasChargedIsNotChargedAgain() {
+    recovery.begin(30 * MILLI, 0, 0, 0.1);
+    assertThat(recovery.look(100 * MILLI, 40 * MILLI)).isZero();
+    assertThat(recovery.look(200 * MILLI, 60 * MILLI)).isEqualTo(10 * MILLI);
+    assertThat(recovery.look(300 * MILLI, 60 * MILLI)).isZero();
   }
 
   @Test
-  void whereMuchIsCompiledAnywayAClassLosesSoMuchAtMost() {
-    recovery.begin(3, 5, 0, 0, 0.4);
-    assertThat(recovery.look(500 * MILLI, 500 * MILLI))
-        .isEqualTo(3 * Recovery.HOT + 5 * Recovery.COLD);
-    assertThat(recovery.look(600 * MILLI, 600 * MILLI)).isZero();
+  void nothingIsMeasuredWhileMuchIsCompiledAnyway() {
+    recovery.begin(0, 0, 0, 0.4);
+    assertThat(recovery.look(500 * MILLI, 500 * MILLI)).isZero();
   }
 
   @Test
   void severalCompilersLoseNoMoreThanTheTimeThatHasPassed() {
-    recovery.begin(1, 1, 0, 0, 0.2);
+    recovery.begin(0, 0, 0, 0.2);
     assertThat(recovery.look(100 * MILLI, 180 * MILLI)).isEqualTo(100 * MILLI);
   }
 }

@@ -95,6 +95,17 @@ public abstract class PauseEngine extends SiteProbe {
     return budget.waited(clock.nanos());
   }
 
+  /** Returns the share of the run that was charged to the budget, where 1 is all of it. */
+  public final double spentShare() {
+    long lasted = Math.max(WaitBudget.LEAST_NANOS, budget.lasted(clock.nanos()));
+    return (waitedNanos() + instrumentationNanos()) / (double) lasted;
+  }
+
+  /** Returns what was charged besides the pauses. */
+  protected long instrumentationNanos() {
+    return 0;
+  }
+
   /** Returns false if no thread is paused at a location. It takes no lock. */
   protected final boolean mayBeWatched(Object base, int index) {
     for (WaitingAccess access : watched) {

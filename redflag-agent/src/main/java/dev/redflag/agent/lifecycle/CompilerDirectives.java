@@ -1,23 +1,22 @@
-package dev.redflag.agent.mode.full;
+package dev.redflag.agent.lifecycle;
 
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What HotSpot's compilers are told of our code (JEP 165): the first one calls hooks and does not
  * inline them, the second one leaves the weaver to the first. Nothing but speed depends on it; see
  * {@code docs/internals/decisions/compiler-directives.md}.
  */
-final class CompilerDirectives {
+@NullMarked
+public final class CompilerDirectives {
   private static final String DIRECTIVES =
       """
       [{match: ["dev/redflag/shaded/*.*", "dev/redflag/instrument/*.*",
@@ -41,8 +40,6 @@ final class CompilerDirectives {
           "JVMCI",
           "Graal");
 
-  private static final String COMMANDS = "com.sun.management.internal";
-
   private CompilerDirectives() {}
 
   /**
@@ -50,19 +47,15 @@ final class CompilerDirectives {
    *
    * @return why they were not given; null where they were
    */
-  static String give(Instrumentation instrumentation) {
+  public static @Nullable String give(Instrumentation instrumentation) {
     String flag = steering(VM.getRuntimeArguments());
     if (flag != null) {
       return "the JVM was started with " + flag;
     }
-    Module management = ModuleLayer.boot().findModule("jdk.management").orElse(null);
-    if (management == null) {
-      return "the JVM is without the module jdk.management";
-    }
     try {
-      Map<String, Set<Module>> opens =
-          Map.of(COMMANDS, Set.of(CompilerDirectives.class.getModule()));
-      instrumentation.redefineModule(management, Set.of(), Map.of(), opens, Set.of(), Map.of());
+      if (!DiagnosticCommands.open(instrumentation)) {
+        return "the JVM is without the module jdk.management";
+      }
       String answer = add();
       return answer.contains("directives added") ? null : answer.strip();
     } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
@@ -71,7 +64,7 @@ final class CompilerDirectives {
   }
 
   /** The first of the JVM's arguments that steers its compilers, or null. */
-  private static String steering(String[] arguments) {
+  private static @Nullable String steering(String @Nullable [] arguments) {
     for (int i = 0; arguments != null && i < arguments.length; i++) {
       for (String part : STEERING) {
         if (arguments[i].startsWith("-XX:") && arguments[i].contains(part)) {
@@ -94,18 +87,9 @@ final class CompilerDirectives {
       try (FileOutputStream out = new FileOutputStream(file)) {
         out.write(DIRECTIVES.getBytes(StandardCharsets.UTF_8));
       }
-      return execute("Compiler.directives_add \"" + file + "\"");
+      return DiagnosticCommands.execute("Compiler.directives_add \"" + file + "\"");
     } finally {
       file.delete();
     }
-  }
-
-  /** Not by the platform's MBean server, which would set up the program's logging. */
-  private static String execute(String command) throws ReflectiveOperationException {
-    Class.forName(COMMANDS + ".PlatformMBeanProviderImpl", true, null); // loads the native code
-    Class<?> commands = Class.forName(COMMANDS + ".DiagnosticCommandImpl", true, null);
-    Method execute = commands.getDeclaredMethod("executeDiagnosticCommand", String.class);
-    execute.setAccessible(true);
-    return (String) execute.invoke(Unsafe.getUnsafe().allocateInstance(commands), command);
   }
 }

@@ -1,0 +1,55 @@
+package dev.redflag.agent.mode.datacollider;
+
+import dev.redflag.runtime.mode.sampling.WaitBudget;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A share of the time, both of the whole run and of the last minute. So an idle hour does not pay
+ * for an expensive minute, and a debt is repaid in full. Times are in nanoseconds.
+ */
+@NullMarked
+final class Account {
+  static final long MINUTE = 60_000_000_000L;
+
+  private record Charge(long time, long nanos) {}
+
+  private final double share;
+  private final long start;
+  private final Deque<Charge> recent = new ArrayDeque<>();
+  private long spentRecently;
+  private long spent;
+
+  Account(double share, long start) {
+    this.share = share;
+    this.start = start;
+  }
+
+  void charge(long now, long nanos) {
+    expire(now);
+    if (nanos > 0) {
+      recent.add(new Charge(now, nanos));
+      spentRecently += nanos;
+      spent += nanos;
+    }
+  }
+
+  /** Returns what may be spent now. A debt is negative. */
+  long credit(long now) {
+    expire(now);
+    long elapsed = Math.max(WaitBudget.LEAST_NANOS, now - start);
+    return Math.min((long) (share * elapsed) - spent, limit() - spentRecently);
+  }
+
+  /** Returns the largest possible credit. */
+  long limit() {
+    return (long) (share * MINUTE);
+  }
+
+  private void expire(long now) {
+    while (!recent.isEmpty() && now - recent.getFirst().time() >= MINUTE) {
+      spentRecently -= recent.removeFirst().nanos();
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package dev.redflag.agent.mode.datacollider;
+
+import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
+import dev.redflag.runtime.mode.sampling.Chance;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the accesses that a batch arms, within the credit. Suspects come first, then classes that
+ * run in several threads, then classes that run often, then the rest. A class that runs is armed as
+ * a whole, so that it is recompiled once and not once per field.
+ */
+@NullMarked
+final class BatchChooser {
+  /** How long one batch may take to choose. */
+  private static final long CHOOSING_NANOS = 100_000_000;
+
+  private final LoadedCode code;
+  private final Sampling sampling;
+  private final BatchBudget budget;
+  private final Rotation all;
+  private final Rotation suspected;
+  private final Rotation shared;
+  private final Rotation running;
+
+  /** The compiled classes that were examined for fields that can race. */
+  private final Set<String> examined = new HashSet<>();
+
+  /** The classes of the batch being chosen, and those that must keep their code. */
+  private Set<String> changed = Set.of();
+
+  private Set<String> kept = Set.of();
+  private long deadline;
+
+  BatchChooser(LoadedCode code, Sampling sampling, BatchBudget budget, long seed) {
+    this.code = code;
+    this.sampling = sampling;
+    this.budget = budget;
+    all = new Rotation(new Chance(seed, 1));
+    suspected = new Rotation(new Chance(seed, 2));
+    shared = new Rotation(new Chance(seed, 3));
+    running = new Rotation(new Chance(seed, 4));
+  }
+
+  /** Takes in the classes that were loaded, or were seen to run, since the last call. */
+  void update(Set<String> sharedClasses) {
+    code.scan();
+    code.count(all, suspected);
+    sharedClasses.forEach(name -> shared.has(name, 1));
+    budget.prices().compiled().stream()
+        .filter(code::isKnown)
+        .filter(examined::add)
+        .filter(name -> code.groups(name).stream().anyMatch(group -> group.field() != null))
+        .sorted()
+        .forEach(name -> running.has(name, 1));
+  }
+
+  /**
+   * Adds groups to the sampling, and their classes to {@code toChange}.
+   *
+   * @param wanted how many groups should be armed
+   * @param busy the classes that must keep their code
+   * @return whether a suspect or a shared class was chosen
+   */
+  boolean choose(int wanted, Set<String> toChange, Set<String> busy) {
+    changed = toChange;
+    kept = busy;
+    deadline = System.nanoTime() + CHOOSING_NANOS;
+    long credit = budget.credit();
+    int before = sampling.size();
+    choose(suspected, block -> groups(block, code::suspected), (before + wanted + 1) / 2, credit);
+    choose(shared, this::wholeClass, Math.max(wanted, sampling.size() + 1), credit);
+    boolean preferred = sampling.size() > before;
+    long rest = budget.creditForRandomCode();
+    choose(running, this::wholeClass, wanted, rest);
+    if (running.isWaiting()) {
+      rest =
+          Math.min(
+              rest, budget.prices().of(changed) + rest / 4); // The rest is saved for running code.
+    }
+    choose(
+        all,
+        block -> isCompiled(block) ? wholeClass(block) : groups(block, code::group),
+        wanted,
+        rest);
+    code.forget();
+    return preferred;
+  }
+
+  private boolean isCompiled(Rotation.Block block) {
+    return budget.prices().compiled().contains(block.className());
+  }
+
+  private List<Group> wholeClass(Rotation.Block block) {
+    return code.groups(block.className());
+  }
+
+  private static List<Group> groups(
+      Rotation.Block block, BiFunction<String, Integer, @Nullable Group> lookUp) {
+    return Arrays.stream(block.numbers())
+        .mapToObj(number -> lookUp.apply(block.className(), number))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private void choose(
+      Rotation from, Function<Rotation.Block, List<Group>> groups, int wanted, long credit) {
+    ClassPrices prices = budget.prices();
+    boolean preferred = from == suspected || from == shared;
+    from.again();
+    long left = from.groups();
+    while (left > 0 && sampling.size() < wanted && System.nanoTime() < deadline) {
+      if (!preferred && prices.of(changed) + ClassPrices.COLD > credit) {
+        return;
+      }
+      Rotation.Block block = from.next();
+      String name = block.className();
+      left -= block.numbers().length;
+      if (sampling.hasGroupsOf(name) && (from == shared || from == running)) {
+        continue;
+      }
+      if (kept.contains(name)) {
+        from.putBack(block);
+      } else if (priceWith(name) <= credit) {
+        arm(groups.apply(block), name, credit);
+      } else {
+        from.putBack(block);
+        if (preferred && !sampling.hasGroupsOf(name)) {
+          budget.saveFor(prices.of(List.of(name)));
+        }
+      }
+    }
+  }
+
+  /**
+   * Arms groups of a class. The other classes that access their fields get hooks as far as the
+   * credit goes; a write in the rest is still noticed by the changed value.
+   */
+  private void arm(List<Group> groups, String className, long credit) {
+    List<Group> fresh = new ArrayList<>(groups);
+    fresh.removeIf(sampling::contains);
+    if (!fresh.isEmpty()) {
+      changed.add(className);
+    }
+    for (Group group : fresh) {
+      Map<String, List<FieldName>> touching =
+          group.field() == null ? Map.of() : code.touching(className, group.field());
+      Map<String, List<FieldName>> watched = new HashMap<>();
+      touching.forEach(
+          (name, fields) -> {
+            if (changed.contains(name) || (!kept.contains(name) && priceWith(name) <= credit)) {
+              changed.add(name);
+              watched.put(name, fields);
+            }
+          });
+      sampling.add(group, watched);
+    }
+  }
+
+  private long priceWith(String className) {
+    Set<String> classes = new HashSet<>(changed);
+    classes.add(className);
+    return budget.prices().of(classes);
+  }
+}

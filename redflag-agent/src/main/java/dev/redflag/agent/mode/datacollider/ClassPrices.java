@@ -1,0 +1,76 @@
+package dev.redflag.agent.mode.datacollider;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What it costs to retransform each class, in nanoseconds. The JVM discards the compiled code of
+ * the class and of every method that has inlined it, and runs slower code until it has compiled
+ * them again. That time is counted as lost, at the speed at which this JVM has compiled so far.
+ */
+@NullMarked
+final class ClassPrices {
+  /** The price of a class without compiled code. */
+  static final long COLD = 3_000_000;
+
+  /** The assumed share of all optimized code that has inlined a class with optimized code. */
+  private static final double INLINED = 0.03;
+
+  /** The assumed share for a class that has only code of the profiling tiers. */
+  private static final double PERHAPS_INLINED = 0.01;
+
+  /** Bounds the rate in a JVM that has discarded most of what it ever compiled. */
+  private static final double MAX_NANOS_PER_BYTE = 20_000;
+
+  /** By class, the bytes that its last retransformation discarded. */
+  private final Map<String, Long> measured = new HashMap<>();
+
+  private CodeCache cache = CodeCache.EMPTY;
+  private long totalBytes;
+  private double nanosPerByte;
+
+  /** Takes the state before a batch, with the time that the JVM has spent compiling. */
+  void update(CodeCache now, long compilerNanos) {
+    cache = now;
+    totalBytes = now.bytes();
+    nanosPerByte = Math.min(MAX_NANOS_PER_BYTE, compilerNanos / (double) Math.max(1, totalBytes));
+  }
+
+  /** Returns the classes that have run often enough to be compiled. */
+  Set<String> compiled() {
+    return cache.bytesByClass().keySet();
+  }
+
+  private boolean isExpensive(String className) {
+    return bytes(className) > 0;
+  }
+
+  /** Returns the expected cost of retransforming classes in one batch. */
+  long of(Collection<String> classes) {
+    long bytes = Math.min(totalBytes, classes.stream().mapToLong(this::bytes).sum());
+    return classes.size() * COLD + (long) (bytes * nanosPerByte);
+  }
+
+  private long bytes(String className) {
+    Long own = cache.bytesByClass().get(className);
+    if (own == null) {
+      return measured.getOrDefault(className, 0L);
+    }
+    long assumed = (long) (totalBytes * (own > 0 ? INLINED : PERHAPS_INLINED));
+    return own + measured.getOrDefault(className, assumed);
+  }
+
+  /** Returns the cost of the code that a batch has discarded, and corrects its classes' prices. */
+  long learn(Collection<String> changed, CodeCache after) {
+    long discarded = cache.bytesMissingIn(after);
+    List<String> suspects = changed.stream().filter(this::isExpensive).toList();
+    for (String className : suspects) {
+      measured.merge(className, discarded / suspects.size(), Math::max);
+    }
+    return (long) (discarded * nanosPerByte);
+  }
+}

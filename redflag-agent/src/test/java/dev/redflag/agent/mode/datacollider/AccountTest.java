@@ -1,0 +1,34 @@
+package dev.redflag.agent.mode.datacollider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AccountTest {
+  private static final long SECOND = 1_000_000_000;
+
+  private final Account account = new Account(0.25, 0);
+
+  @Test
+  void creditGrowsWithTheRun() {
+    assertThat(account.credit(0)).isEqualTo(SECOND / 4);
+    account.charge(4 * SECOND, SECOND / 2);
+    assertThat(account.credit(8 * SECOND)).isEqualTo(3 * SECOND / 2);
+  }
+
+  @Test
+  void anIdleHourPaysForOneMinuteOnly() {
+    long hour = 60 * Account.MINUTE;
+    assertThat(account.credit(hour)).isEqualTo(15 * SECOND);
+    account.charge(hour, 15 * SECOND);
+    assertThat(account.credit(hour + 59 * SECOND)).isZero();
+    assertThat(account.credit(hour + Account.MINUTE)).isEqualTo(15 * SECOND);
+  }
+
+  @Test
+  void aDebtOutlastsItsMinute() {
+    account.charge(0, 40 * SECOND);
+    assertThat(account.credit(2 * Account.MINUTE)).isEqualTo(-10 * SECOND);
+    assertThat(account.credit(3 * Account.MINUTE)).isEqualTo(5 * SECOND);
+  }
+}
