@@ -21,7 +21,7 @@ final class OrderPicture {
   private static final int PADDING = 8;
 
   /** About how many letters fit into a box. */
-  private static final int LETTERS = 42;
+  private static final int LETTERS = 38;
 
   /** A box of a thread. */
   private record Box(boolean right, String look, List<String> lines, int top) {
