@@ -196,11 +196,18 @@ public final class SessionFolder implements AutoCloseable {
   /** Deletes the folder. JVMs that run on find it gone. */
   @Override
   public void close() throws IOException {
+    boolean empty = true;
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {
-        Files.deleteIfExists(file);
+        if (file.toString().endsWith(SessionFile.CAPTURED)) {
+          empty &= file.toFile().delete(); // Windows refuses while its JVM is running.
+        } else {
+          Files.deleteIfExists(file);
+        }
       }
     }
-    Files.deleteIfExists(folder);
+    if (empty) {
+      Files.deleteIfExists(folder);
+    }
   }
 }
