@@ -46,7 +46,7 @@ public final class KnownRaces {
 
     void access(Fixture fixture) {
       if (this == LONG_FIELD) {
-        fixture.limit++;
+        fixture.limit = Math.max(fixture.limit, 1);
       } else if (this == FLAG) {
         fixture.stopped = !fixture.stopped;
       } else if (this == ARRAY_ELEMENT) {

@@ -70,8 +70,10 @@ record Causes(ProgramClasses classes) {
     if (current != null && earlier != null) {
       for (TestCase test : race.attribution().tests()) {
         boolean outlived =
-            (earlier.source() == Work.Source.THREAD_OF_RUNNING_TEST && test.endedBefore(current.test()))
-                || (current.source() == Work.Source.THREAD_START && test.endedBefore(earlier.test()));
+            (earlier.source() == Work.Source.THREAD_OF_RUNNING_TEST
+                    && test.endedBefore(current.test()))
+                || (current.source() == Work.Source.THREAD_START
+                    && test.endedBefore(earlier.test()));
         if (outlived && race.attribution().tests().size() == 1) {
           return "make "
               + test.name()
@@ -137,7 +139,8 @@ record Causes(ProgramClasses classes) {
   /** The patterns that blame visibility would mislead, so they are replaced. */
   private static Finding withCause(Finding finding, String reason, String fix) {
     boolean misleads =
-        finding.raceClass() == RaceClass.FLAG || finding.raceClass() == RaceClass.UNSAFE_PUBLICATION;
+        finding.raceClass() == RaceClass.FLAG
+            || finding.raceClass() == RaceClass.UNSAFE_PUBLICATION;
     return withFix(misleads ? finding.withClass(RaceClass.UNORDERED, reason) : finding, fix);
   }
 

@@ -81,7 +81,8 @@ final class PrecedingCode {
    */
   boolean initializesAfterHandOver(String field) {
     try {
-      Frame<SourceValue>[] frames = new Analyzer<>(new HolderSearch.Sources()).analyze(owner, method);
+      Frame<SourceValue>[] frames =
+          new Analyzer<>(new HolderSearch.Sources()).analyze(owner, method);
       for (AbstractInsnNode store : onLine) {
         if (isStore(store, field) && isLate(store, frames)) {
           return true;

@@ -101,12 +101,14 @@ public record FindingContext(
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
-    return new FindingContext(origin, jar, module, tests, object, newDoubt, evidence, inTestCode, fix);
+    return new FindingContext(
+        origin, jar, module, tests, object, newDoubt, evidence, inTestCode, fix);
   }
 
   /** Returns this context with other evidence. */
   public FindingContext withEvidence(@Nullable Evidence newEvidence) {
-    return new FindingContext(origin, jar, module, tests, object, doubt, newEvidence, inTestCode, fix);
+    return new FindingContext(
+        origin, jar, module, tests, object, doubt, newEvidence, inTestCode, fix);
   }
 
   /** Returns this context for a finding that does or does not lie wholly in test code. */
@@ -116,6 +118,7 @@ public record FindingContext(
 
   /** Returns this context with another fix. */
   public FindingContext withFix(@Nullable String newFix) {
-    return new FindingContext(origin, jar, module, tests, object, doubt, evidence, inTestCode, newFix);
+    return new FindingContext(
+        origin, jar, module, tests, object, doubt, evidence, inTestCode, newFix);
   }
 }
