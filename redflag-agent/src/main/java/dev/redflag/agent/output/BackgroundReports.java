@@ -20,6 +20,9 @@ public final class BackgroundReports implements RaceSink, Runnable {
   /** A thread that finds this many tasks waiting helps with them, which bounds their memory. */
   private static final int CAPACITY = 1_000;
 
+  /** Races come in bursts, and their threads should finish before this one competes with them. */
+  private static final int HEAD_START_MILLIS = 5;
+
   private final RaceSink printer;
   private final @Nullable CapturedRaces captured;
 
@@ -75,7 +78,8 @@ public final class BackgroundReports implements RaceSink, Runnable {
       if (captured != null) {
         captured.append(encoded);
       }
-      defer(new Report(printer, record, repeat));
+      tasks.add(new Report(printer, record, repeat));
+      tasks.notifyAll();
     }
     helpIfNeeded();
   }
@@ -89,11 +93,11 @@ public final class BackgroundReports implements RaceSink, Runnable {
     helpIfNeeded();
   }
 
+  /** Does not wake the agent thread, because the race that needs this work is about to. */
   @Override
   public void defer(Runnable work) {
     synchronized (tasks) {
       tasks.add(work);
-      tasks.notifyAll();
     }
   }
 
@@ -130,8 +134,7 @@ public final class BackgroundReports implements RaceSink, Runnable {
     while (true) {
       try {
         awaitTask();
-        // The racing thread may have lost its processor to this one, and gets it back.
-        Thread.sleep(1);
+        Thread.sleep(HEAD_START_MILLIS);
       } catch (InterruptedException e) {
         continue; // A program may interrupt all threads, but this one has to go on.
       }
