@@ -132,6 +132,12 @@ final class BatchBudget {
     return total.credit(System.nanoTime()) < 0;
   }
 
+  /** Returns true if more pauses would not take the credit that a batch is waiting for. */
+  boolean affordsMorePauses() {
+    long now = System.nanoTime();
+    return total.credit(now) >= Math.max(0, instrumentation.credit(now));
+  }
+
   /** Returns what a batch may spend on preferred code. */
   long credit() {
     long now = System.nanoTime();

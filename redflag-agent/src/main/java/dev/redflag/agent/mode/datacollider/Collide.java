@@ -310,7 +310,8 @@ public final class Collide implements SiteRun {
     if (budget.areHooksTooExpensive() && sampling.size() > 0) {
       unweave();
     } else if (!budget.isInDebt()) {
-      if (collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
+      if (budget.affordsMorePauses()
+          && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
         sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
       }
       if (now >= nextStackSample) {
