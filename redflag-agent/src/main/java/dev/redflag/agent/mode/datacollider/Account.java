@@ -42,6 +42,11 @@ final class Account {
     return Math.min((long) (share * elapsed) - spent, limit() - spentRecently);
   }
 
+  /** Returns what may be spent now if half of a minute's share is granted in advance. */
+  long advance(long now) {
+    return Math.max(credit(now), limit() / 2 - spent);
+  }
+
   /** Returns the largest possible credit. */
   long limit() {
     return (long) (share * MINUTE);

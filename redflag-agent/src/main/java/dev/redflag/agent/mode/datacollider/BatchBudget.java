@@ -21,6 +21,9 @@ final class BatchBudget {
   /** A batch waits for this many times the cost of preparing it. */
   private static final int WORTHWHILE = 3;
 
+  /** A run that has no sample after this time gets an advance. */
+  private static final long ADVANCE_AFTER = 5_000_000_000L;
+
   private final Collider collider;
   private final Supplier<CodeCache> codeCache;
   private final Account total;
@@ -41,6 +44,7 @@ final class BatchBudget {
   /** The share of the time in which the JVM compiled during a period without a batch. */
   private double usualCompilerShare = 1;
 
+  private boolean hadBatch;
   private boolean periodHadBatch;
   private long overhead;
 
@@ -141,12 +145,25 @@ final class BatchBudget {
   /** Returns what a batch may spend on preferred code. */
   long credit() {
     long now = System.nanoTime();
-    return Math.min(total.credit(now), instrumentation.credit(now));
+    return needsAdvance()
+        ? Math.min(total.advance(now), instrumentation.advance(now))
+        : Math.min(total.credit(now), instrumentation.credit(now));
+  }
+
+  boolean hasSampled() {
+    return collider.fired() > 0;
+  }
+
+  /** In a large program, all code that runs may cost more than a short run earns. */
+  private boolean needsAdvance() {
+    return !hasSampled() && System.nanoTime() - start >= ADVANCE_AFTER;
   }
 
   /** Returns what a batch may spend on other code. */
   long creditForRandomCode() {
-    return savingFor == 0 ? credit() : Math.min(credit(), random.credit(System.nanoTime()));
+    return (savingFor == 0 || needsAdvance())
+        ? credit()
+        : Math.min(credit(), random.credit(System.nanoTime()));
   }
 
   boolean affordsBatch() {
@@ -189,11 +206,18 @@ final class BatchBudget {
       collider.costs().addInstrumentation(cost);
     } else {
       long begun = threadTime();
-      discarded = prices.learn(changed, codeCache.get());
+      CodeCache after = codeCache.get();
+      // Some JVMs discard everything at the first retransformation after an attach, whatever the
+      // classes. That cost is shown, but no choice could avoid it, and it is not repaid.
+      boolean flushed = !hadBatch && prices.isFlushed(after);
+      hadBatch = true;
+      long lost = prices.learn(flushed ? Set.of() : changed, after);
+      discarded = flushed ? 0 : lost;
       cost += threadTime() - begun;
       collider.costs().addBatch(changed.size(), cost);
-      collider.costs().addRecompilation(discarded);
-      recovery.begin(discarded, System.nanoTime(), time.compiling(), usualCompilerShare);
+      collider.costs().addRecompilation(lost);
+      recovery.begin(
+          discarded, System.nanoTime(), time.compiling(), flushed ? 1 : usualCompilerShare);
       hooks.woven(collider.passes(), collider.waitedNanos());
       periodHadBatch = true;
     }

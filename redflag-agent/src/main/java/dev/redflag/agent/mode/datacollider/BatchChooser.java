@@ -83,7 +83,9 @@ final class BatchChooser {
     boolean preferred = sampling.size() > before;
     long rest = budget.creditForRandomCode();
     choose(running, this::wholeClass, wanted, rest);
-    if (running.isWaiting()) {
+    if (!budget.hasSampled() && !changed.isEmpty()) {
+      rest = 0; // Code that is known to run is the surest way to a first sample.
+    } else if (running.isWaiting()) {
       rest =
           Math.min(
               rest, budget.prices().of(changed) + rest / 4); // The rest is saved for running code.

@@ -23,6 +23,8 @@ final class ClassPrices {
   /** The assumed share for a class that has only code of the profiling tiers. */
   private static final double PERHAPS_INLINED = 0.01;
 
+  private static final double FLUSHED = 0.9;
+
   /** Bounds the rate in a JVM that has discarded most of what it ever compiled. */
   private static final double MAX_NANOS_PER_BYTE = 20_000;
 
@@ -62,6 +64,11 @@ final class ClassPrices {
     }
     long assumed = (long) (totalBytes * (own > 0 ? INLINED : PERHAPS_INLINED));
     return own + measured.getOrDefault(className, assumed);
+  }
+
+  /** Returns true if a batch has discarded nearly all optimized code. */
+  boolean isFlushed(CodeCache after) {
+    return cache.bytesMissingIn(after) > totalBytes * FLUSHED;
   }
 
   /** Returns the cost of the code that a batch has discarded, and corrects its classes' prices. */

@@ -26,6 +26,13 @@ class AccountTest {
   }
 
   @Test
+  void anAdvanceIsGrantedOnce() {
+    assertThat(account.advance(SECOND)).isEqualTo(15 * SECOND / 2);
+    account.charge(SECOND, 15 * SECOND / 2);
+    assertThat(account.advance(2 * SECOND)).isZero();
+  }
+
+  @Test
   void aDebtOutlastsItsMinute() {
     account.charge(0, 40 * SECOND);
     assertThat(account.credit(2 * Account.MINUTE)).isEqualTo(-10 * SECOND);

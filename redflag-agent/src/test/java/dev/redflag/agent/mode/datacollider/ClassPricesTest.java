@@ -19,6 +19,13 @@ class ClassPricesTest {
   }
 
   @Test
+  void aFlushDiscardsNearlyEverything() {
+    prices.update(BEFORE, 1_000_000);
+    assertThat(prices.isFlushed(CodeCache.EMPTY)).isTrue();
+    assertThat(prices.isFlushed(new CodeCache(Map.of(), Map.of(2, 900L)))).isFalse();
+  }
+
+  @Test
   void aBatchPaysForTheCallersThatItDiscarded() {
     prices.update(BEFORE, 1_000_000);
     assertThat(prices.of(List.of("a.Hot"))).isEqualTo(ClassPrices.COLD + 130_000);
