@@ -33,12 +33,14 @@ final class ClassPrices {
 
   private CodeCache cache = CodeCache.EMPTY;
   private long totalBytes;
+  private long distinctBytes;
   private double nanosPerByte;
 
   /** Takes the state before a batch, with the time that the JVM has spent compiling. */
   void update(CodeCache now, long compilerNanos) {
     cache = now;
     totalBytes = now.bytes();
+    distinctBytes = now.bytesByClass().values().stream().mapToLong(Long::longValue).sum();
     nanosPerByte = Math.min(MAX_NANOS_PER_BYTE, compilerNanos / (double) Math.max(1, totalBytes));
   }
 
@@ -62,7 +64,7 @@ final class ClassPrices {
     if (own == null) {
       return measured.getOrDefault(className, 0L);
     }
-    long assumed = (long) (totalBytes * (own > 0 ? INLINED : PERHAPS_INLINED));
+    long assumed = (long) (distinctBytes * (own > 0 ? INLINED : PERHAPS_INLINED));
     return own + measured.getOrDefault(className, assumed);
   }
 

@@ -4,7 +4,9 @@ import dev.redflag.agent.lifecycle.DiagnosticCommands;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
  * A snapshot of the JVM's compiled methods. Optimized code is that of the last tier, which is
  * expensive to replace.
  *
- * @param bytesByClass the size of the optimized code of each class that has any compiled method
+ * @param bytesByClass the size of the optimized code of each class that has any compiled method. A
+ *     method counts once, however many loaders have its class.
  * @param bytesById the size of each optimized method, by its compilation id
  */
 @NullMarked
@@ -37,6 +40,7 @@ record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById) {
   static CodeCache parse(String list) {
     Map<String, Long> byClass = new HashMap<>();
     Map<Integer, Long> byId = new HashMap<>();
+    Set<String> signatures = new HashSet<>();
     for (int from = 0, end; (end = list.indexOf("]\n", from)) >= 0; from = end + 2) {
       int tier = list.indexOf(' ', from) + 1;
       if (!list.startsWith(" 0 ", tier + 1)) {
@@ -56,7 +60,8 @@ record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById) {
                 - Long.parseUnsignedLong(list, begin, dash, HEX);
         byId.put(Integer.valueOf(list.substring(from, tier - 1)), bytes);
       }
-      byClass.merge(className, bytes, Long::sum);
+      String signature = list.substring(tier, list.indexOf(" [0x", method));
+      byClass.merge(className, signatures.add(signature) ? bytes : 0, Long::sum);
     }
     return new CodeCache(byClass, byId);
   }

@@ -23,6 +23,11 @@ class CodeCacheTest {
   }
 
   @Test
+  void copiesOfAClassDoNotRaiseItsPrice() {
+    assertThat(CodeCache.parse(HOT + "1" + HOT).bytesByClass()).isEqualTo(Map.of("a.Hot", 64L));
+  }
+
+  @Test
   void aMethodThatWasCompiledAgainWasDiscarded() {
     CodeCache later = CodeCache.parse(OTHERS + "1" + HOT);
     assertThat(CodeCache.parse(HOT + OTHERS).bytesMissingIn(later)).isEqualTo(64);
