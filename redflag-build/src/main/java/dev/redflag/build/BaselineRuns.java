@@ -46,7 +46,8 @@ public final class BaselineRuns {
     BuildOptions exploring = options.exploring();
     if (exploring != null) {
       runs++;
-      log.accept("Redflag: baseline run 2 explores schedules; the option explore=false skips it.");
+      log.accept(
+          "Redflag: baseline run 2 explores schedules; skip it with -Dredflag.explore=false (Gradle: -P).");
       boolean finished = new ExploredRun(run).execute(exploring, () -> tests.run(2));
       int added = addLines(known, run, options);
       log.accept(

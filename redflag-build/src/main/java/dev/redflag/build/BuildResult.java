@@ -133,11 +133,13 @@ public final class BuildResult {
 
   /** Returns one line per dependency, the notices and the summary line. */
   public String summary() {
+    int failed = run.openFailures().size();
     return FailureText.ofRun(run)
         + text.dependencies()
         + RaceSummary.wrap(text.notices())
         + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())
         + text.summary(Plural.of(jvms, "JVM"))
+        + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))
         + "\n";
   }
 

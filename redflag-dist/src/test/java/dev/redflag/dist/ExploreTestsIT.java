@@ -49,7 +49,8 @@ class ExploreTestsIT {
     assertThat(log)
         .contains("Tests run: 1, Failures: 1", "calls AtomicInteger.decrementAndGet")
         .containsOnlyOnce("WARNING: FAILED SCHEDULE")
-        .doesNotContain("without a finding");
+        .contains("in 1 JVM, and 1 failed schedule")
+        .doesNotContain("without a finding", "at dev.redflag.");
     assertThat(Maven.run(sample, "verify", "-D" + replayIn(log)).failed())
         .contains("WARNING: FAILED SCHEDULE", "explored 1 schedule ")
         .doesNotContain("differs");

@@ -71,7 +71,7 @@ record FileReplay(Explorer explorer, Subject subject, ScheduleFile file) {
         + describe(expected)
         + ". Now it "
         + (actual == null ? "cannot run there" : describe(actual))
-        + ". If the code has changed, explore it again.";
+        + ". If the code has changed, explore it again without the option replay.";
   }
 
   private static String describe(Step step) {

@@ -16,12 +16,14 @@ import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a test is explored, and turns a failed schedule into the test's failure. */
 public final class TestExplorer {
   static final String ANNOTATION = "dev.redflag.junit.Explore";
 
+  private static final String PACKAGE = TestExplorer.class.getPackageName();
   private static final int SCHEDULES_OF_MARKED_TEST = 1_000;
   private static final int SCHEDULES_IN_SUITE = 100;
   private static final long MILLIS_IN_SUITE = 10_000;
@@ -77,10 +79,20 @@ public final class TestExplorer {
     if (failure != null && options.failsTests()) {
       AssertionError error = new RaceFailure(FailureText.ofTest(failure));
       error.setStackTrace(new StackTraceElement[0]); // The text and the cause say where it failed.
-      throw error.initCause(result.error());
+      throw error.initCause(withoutExplorerFrames(result.error()));
     } else if (subject.skip != null && !inSuite) {
       throw subject.skip;
     }
+  }
+
+  private static @Nullable Throwable withoutExplorerFrames(@Nullable Throwable error) {
+    if (error != null) {
+      error.setStackTrace(
+          Stream.of(error.getStackTrace())
+              .takeWhile(frame -> !frame.getClassName().startsWith(PACKAGE))
+              .toArray(StackTraceElement[]::new));
+    }
+    return error;
   }
 
   private Explorer.Limits limits(@Nullable Annotation mark, TestSubject subject) {

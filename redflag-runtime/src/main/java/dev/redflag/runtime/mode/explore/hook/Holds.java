@@ -19,30 +19,32 @@ public final class Holds {
    */
   public static long await(Object monitor, long millis) {
     ThreadState state = Threads.current();
+    boolean outer = state.inRuntime;
     state.inRuntime = false;
     try {
       long start = ClockHooks.nanoTime(true);
       WaitHooks.waitOn(monitor, millis, 0);
       return Math.max(0, ClockHooks.nanoTime(true) - start);
     } catch (InterruptedException e) {
-      state.inRuntime = true;
+      state.inRuntime = outer;
       ThreadMethods.interrupt(Thread.currentThread());
       return -1;
     } catch (ScheduleAborted e) {
       return -1; // The thread's next scheduling point throws again.
     } finally {
-      state.inRuntime = true;
+      state.inRuntime = outer;
     }
   }
 
   /** Wakes the threads that wait on a monitor. */
   public static void release(Object monitor) {
     ThreadState state = Threads.current();
+    boolean outer = state.inRuntime;
     state.inRuntime = false;
     try {
       WakeHooks.notifyOn(monitor, true);
     } finally {
-      state.inRuntime = true;
+      state.inRuntime = outer;
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.mode.explore.hook;
 
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Exit;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
@@ -137,6 +138,7 @@ public final class ThreadHooks {
     } else if (me.exit == Exit.RETIRE) {
       throw new ScheduleAborted();
     }
+    me.point = Point.NONE; // It does not wait at the last point of its previous task.
     if (queue == null) {
       me.awaitedTask = Task.FORKED;
     } else {
