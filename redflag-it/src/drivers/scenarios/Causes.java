@@ -23,6 +23,12 @@ public class Causes {
     }
   }
 
+  static void awaitDone() {
+    while (!DONE.getOpaque()) {
+      Thread.onSpinWait();
+    }
+  }
+
   static void writeAfterHandOver() throws InterruptedException {
     BlockingQueue<Causes> belt = new LinkedBlockingQueue<>();
     Thread packer =
@@ -31,8 +37,10 @@ public class Causes {
               Causes parcel = new Causes();
               belt.add(parcel);
               parcel.weight = 2;
+              DONE.setOpaque(true);
             });
     packer.start();
+    awaitDone();
     System.out.println(belt.take().weight);
     packer.join();
   }
@@ -50,9 +58,11 @@ public class Causes {
         () -> {
           settings = new ArrayList<>();
           System.out.println(settings != null);
+          DONE.setOpaque(true);
         };
     Thread other = new Thread(test);
     other.start();
+    awaitDone();
     test.run();
     other.join();
   }
@@ -65,9 +75,7 @@ public class Causes {
               DONE.setOpaque(true);
             });
     refresher.start();
-    while (!DONE.getOpaque()) {
-      Thread.onSpinWait();
-    }
+    awaitDone();
     System.out.println(degrees);
     refresher.join();
   }
