@@ -90,12 +90,18 @@
     <profile>
       <!-- The pairs of all programs that race, proved one a run. -->
       <id>pairs</id>
+      <properties>
+        <full.excluded>none</full.excluded>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <includes>
+                <include>**/ChasedCorpusIT.java</include>
+              </includes>
               <systemPropertyVariables>
                 <redflag.chased>1</redflag.chased>
               </systemPropertyVariables>
