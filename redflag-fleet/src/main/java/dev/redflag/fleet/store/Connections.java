@@ -40,6 +40,17 @@ interface Connections extends AutoCloseable {
         : new ServerConnection(address, readOnly);
   }
 
+  /** Closes a connection if there is one. */
+  static void closeQuietly(Connection connection) {
+    try {
+      if (connection != null) {
+        connection.close();
+      }
+    } catch (SQLException e) {
+      // Nothing that was acknowledged depends on it.
+    }
+  }
+
   /** The one connection of a file. */
   final class OfFile implements Connections {
     private static final String BUSY_MILLIS = "20000";
@@ -140,15 +151,8 @@ interface Connections extends AutoCloseable {
 
     @Override
     public synchronized void close() {
-      try {
-        if (connection != null) {
-          connection.close();
-        }
-      } catch (SQLException e) {
-        // nothing that was acknowledged depends on it
-      } finally {
-        connection = null;
-      }
+      Connections.closeQuietly(connection);
+      connection = null;
     }
   }
 }

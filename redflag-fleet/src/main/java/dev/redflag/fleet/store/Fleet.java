@@ -31,7 +31,7 @@ public final class Fleet {
   private String trouble;
   private boolean damaged;
   private boolean lost;
-  private boolean away;
+  private boolean uploadFailed;
   private String remedy = "the run repeated the last task of this machine";
 
   /** What asks the store; null before. */
@@ -161,7 +161,7 @@ public final class Fleet {
       trouble = "cannot clean up the saved reports (" + e + ")";
       remedy = TOLD;
     }
-    away = !told;
+    uploadFailed = !told;
     lost = !told && !kept;
     if (!told) {
       remedy =
@@ -199,7 +199,7 @@ public final class Fleet {
    * may have said so.
    */
   public boolean lacksPairs(Version version) {
-    if (away) {
+    if (uploadFailed) {
       return false;
     }
     try (Store store = Store.open(address)) {

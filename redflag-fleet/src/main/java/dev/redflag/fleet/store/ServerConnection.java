@@ -121,14 +121,7 @@ final class ServerConnection implements Connections {
 
   @Override
   public synchronized void close() {
-    try {
-      if (connection != null) {
-        connection.close();
-      }
-    } catch (SQLException e) {
-      // Nothing that was acknowledged depends on it.
-    } finally {
-      connection = null;
-    }
+    Connections.closeQuietly(connection);
+    connection = null;
   }
 }
