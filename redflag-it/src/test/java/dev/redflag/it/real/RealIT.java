@@ -39,6 +39,12 @@ class RealIT {
   /** The feature version of the one JDK to run on; 0 for all. */
   private static final int FEATURE = Integer.getInteger("redflag.feature", 0);
 
+  /**
+   * In how many consecutive runs a finding without a verdict must appear to fail the test. These
+   * programs have real races that only a rare schedule exposes.
+   */
+  private static final int SIGHTINGS = Integer.getInteger("redflag.sightings", 1);
+
   private final Judgements judgements = Judgements.read(TABLES.resolve("findings.tsv"));
 
   @TestFactory
@@ -91,6 +97,11 @@ class RealIT {
         .doesNotContain("an internal error");
     Set<String> variables = watched.variables();
     variables.removeIf(variable -> judgements.accepts(subject.name(), variable));
+    for (int run = 2; run <= SIGHTINGS && !variables.isEmpty(); run++) {
+      System.out.println(
+          subject.name() + " is repeated, because it has no verdict for " + variables);
+      variables.retainAll(RealRun.watched(subject, jdk, "watched" + run).variables());
+    }
     assertThat(variables).as("not judged in findings.tsv: %s on %s", subject.name(), jdk).isEmpty();
   }
 
