@@ -39,9 +39,11 @@ public final class Bench {
     }
     int status;
     try {
-      if (!words.contains("--windows") && words.stream().anyMatch(w -> w.startsWith("--drawn"))) {
+      if (!words.contains("--windows")
+          && !words.contains("--budget")
+          && words.stream().anyMatch(w -> w.startsWith("--drawn"))) {
         throw new UsageException(
-            UsageException.WRONG_USE, "--drawn is of --windows: give that too");
+            UsageException.WRONG_USE, "--drawn requires --windows or --budget");
       }
       if (words.contains("--hooks")) {
         status = hooks(words, root);
@@ -52,6 +54,9 @@ public final class Bench {
       } else if (words.contains("--prediction")) {
         List<String> millions = words.stream().filter(w -> !w.equals("--prediction")).toList();
         status = PredictionBench.run(millions, root, System.out);
+      } else if (words.contains("--budget")) {
+        status =
+            BudgetBench.run(without("--budget", words, List.of("datacollider")), root, System.out);
       } else if (words.contains("--explore")) {
         status = ExploreBench.run(root, System.out);
       } else if (words.contains("--pauses")) {

@@ -96,6 +96,9 @@ public record BenchOptions(
                            detectors that the FastTrack paper compares
         --profile          shows where the time goes under each detector, from sampled
                            stacks (by default 5 s of warm-up and 5 s of samples)
+        --budget           measures instead what a production detector (default datacollider) costs a
+                           saturated server, beside a JVM without it, in --rounds windows of
+                           --measure ms (default: two minutes); '--detectors none' is the control
         --sampling         measures instead what datacollider costs and finds at several rates, in
                            pairs of JVMs; a slowdown with its 95% interval over --forks pairs
         --windows          measures instead what racechaser (or datacollider) costs in windows of

@@ -1,7 +1,7 @@
 package dev.redflag.benchmarks.real;
 
 import dev.redflag.benchmarks.Crew;
-import dev.redflag.benchmarks.Kernel;
+import dev.redflag.benchmarks.Service;
 import dev.redflag.benchmarks.Size;
 import dev.redflag.benchmarks.WrongResultException;
 import java.sql.Connection;
@@ -13,8 +13,9 @@ import java.sql.Statement;
 import java.util.Random;
 
 /** The H2 database in memory: each thread has a connection and moves money between accounts. */
-public final class H2 implements Kernel {
+public final class H2 implements Service {
   private static final String URL = "jdbc:h2:mem:bench;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000";
+  private static final String ADD = "update account set balance = balance + ? where id = ?";
   private static final int ACCOUNTS = 2_000;
   private static final int START = 1_000;
 
@@ -61,6 +62,22 @@ public final class H2 implements Kernel {
       tellers[id] = new Teller(id, share);
     }
     Crew.run(tellers);
+  }
+
+  @Override
+  public Session connect(int client) throws SQLException {
+    Random random = new Random(client);
+    Connection connection = DriverManager.getConnection(URL);
+    connection.setAutoCommit(false);
+    PreparedStatement add = connection.prepareStatement(ADD);
+    // The journal keeps only the last transfer from each account, so that it does not grow.
+    PreparedStatement note =
+        connection.prepareStatement("merge into journal key (id) values (?1, ?1, ?2, ?3)");
+    return number -> {
+      int source = random.nextInt(ACCOUNTS);
+      Teller.transfer(add, note, source, (source + 1 + number % 100) % ACCOUNTS, 1);
+      connection.commit();
+    };
   }
 
   @Override
@@ -115,8 +132,7 @@ public final class H2 implements Kernel {
     @Override
     public void run() throws SQLException {
       try (Connection connection = DriverManager.getConnection(URL);
-          PreparedStatement add =
-              connection.prepareStatement("update account set balance = balance + ? where id = ?");
+          PreparedStatement add = connection.prepareStatement(ADD);
           PreparedStatement note =
               connection.prepareStatement(
                   "insert into journal (source, target, amount) values (?, ?, ?)");

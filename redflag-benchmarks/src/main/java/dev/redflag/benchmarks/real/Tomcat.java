@@ -1,7 +1,7 @@
 package dev.redflag.benchmarks.real;
 
 import dev.redflag.benchmarks.Crew;
-import dev.redflag.benchmarks.Kernel;
+import dev.redflag.benchmarks.Service;
 import dev.redflag.benchmarks.Size;
 import dev.redflag.benchmarks.WrongResultException;
 import jakarta.servlet.http.HttpServlet;
@@ -26,7 +26,7 @@ import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
 
 /** Embedded Tomcat: each thread is a client that asks a servlet over one kept connection. */
-public final class Tomcat implements Kernel {
+public final class Tomcat implements Service {
   // Kept, or the level would be lost with the logger.
   private static final Logger LOGGER = Logger.getLogger("org.apache");
 
@@ -94,6 +94,15 @@ public final class Tomcat implements Kernel {
   }
 
   @Override
+  public Session connect(int client) throws IOException {
+    Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), server.getConnector().getLocalPort());
+    socket.setTcpNoDelay(true);
+    InputStream in = new BufferedInputStream(socket.getInputStream());
+    return number -> Client.ask(socket, in, number);
+  }
+
+  @Override
   public void validate() {
     for (int i = 0; i < requests; i++) {
       StringBuilder body = new StringBuilder();
@@ -138,14 +147,18 @@ public final class Tomcat implements Kernel {
         socket.setTcpNoDelay(true);
         InputStream in = new BufferedInputStream(socket.getInputStream());
         for (int i = from; i < to; i++) {
-          String request = "GET /squares?from=" + i % 100 + " HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
-          socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-          answers[i] = readBody(in).hashCode();
+          answers[i] = ask(socket, in, i).hashCode();
         }
       }
     }
 
-    private String readBody(InputStream in) throws IOException {
+    static String ask(Socket socket, InputStream in, int number) throws IOException {
+      String request = "GET /squares?from=" + number % 100 + " HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      return readBody(in);
+    }
+
+    private static String readBody(InputStream in) throws IOException {
       int length = -1;
       String status = readLine(in);
       if (!status.startsWith("HTTP/1.1 200")) {
@@ -163,7 +176,7 @@ public final class Tomcat implements Kernel {
       return new String(in.readNBytes(length), StandardCharsets.UTF_8);
     }
 
-    private String readLine(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
       StringBuilder line = new StringBuilder();
       for (int c = in.read(); c != '\n'; c = in.read()) {
         if (c < 0) {

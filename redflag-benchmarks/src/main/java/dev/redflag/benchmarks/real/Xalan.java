@@ -1,7 +1,7 @@
 package dev.redflag.benchmarks.real;
 
 import dev.redflag.benchmarks.Crew;
-import dev.redflag.benchmarks.Kernel;
+import dev.redflag.benchmarks.Service;
 import dev.redflag.benchmarks.Size;
 import dev.redflag.benchmarks.WrongResultException;
 import java.io.StringReader;
@@ -13,7 +13,7 @@ import javax.xml.transform.stream.StreamSource;
 import org.apache.xalan.processor.TransformerFactoryImpl;
 
 /** Xalan: all threads transform documents with one compiled style sheet. */
-public final class Xalan implements Kernel {
+public final class Xalan implements Service {
   private static final int RECORDS = 40;
   private static final int INPUTS = 16;
   private static final String STYLE =
@@ -92,6 +92,18 @@ public final class Xalan implements Kernel {
   }
 
   @Override
+  public Session connect(int client) {
+    return this::transform;
+  }
+
+  private String transform(int document) throws TransformerException {
+    StringWriter output = new StringWriter();
+    StreamSource source = new StreamSource(new StringReader(inputs[document % INPUTS]));
+    templates.newTransformer().transform(source, new StreamResult(output));
+    return output.toString();
+  }
+
+  @Override
   public void validate() {
     String[] expected = new String[INPUTS];
     for (int i = 0; i < INPUTS; i++) {
@@ -140,10 +152,7 @@ public final class Xalan implements Kernel {
     @Override
     public void run() throws TransformerException {
       for (int i = from; i < to; i++) {
-        StringWriter output = new StringWriter();
-        StreamSource source = new StreamSource(new StringReader(inputs[i % INPUTS]));
-        templates.newTransformer().transform(source, new StreamResult(output));
-        outputs[i] = output.toString();
+        outputs[i] = transform(i);
       }
     }
   }
