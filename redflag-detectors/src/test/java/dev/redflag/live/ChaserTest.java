@@ -434,6 +434,26 @@ class ChaserTest {
     assertThat(chaser.isHot(often)).isTrue();
   }
 
+  @Test
+  void hooksShareTheBudgetWithEachOtherAndWithThePauses() {
+    Chaser chaser = begun(new ChaserSettings(0.022, 10 * MILLI, 0, 1), clock::get, null);
+    int first = chaser.arm(site("count", "I", false, true), true, false);
+    int busiest = chaser.arm(site("count", "I", false, false), false, true);
+    int busy = chaser.arm(site("count", "I", false, false), false, true);
+    for (int i = 0; i < PASSES / 2; i++) {
+      chaser.read(target, -1, busiest);
+      chaser.read(target, -1, busiest);
+      chaser.read(target, -1, busy);
+    }
+    clock.addAndGet(1000 * MILLI);
+    assertThat(chaser.findHot()).isTrue();
+    assertThat(chaser.isHot(busiest)).isTrue();
+    assertThat(chaser.isHot(busy)).isFalse();
+    assertThat(chaser.spentShare()).isEqualTo(0.0225);
+    chaser.write(target, -1, 1, first);
+    assertThat(statistic(chaser, "waits that the budget did not allow")).isEqualTo("1");
+  }
+
   /** Seconds that are each on their own within what passes may cost. */
   @Test
   void passesOfOtherSecondsDoNotCount() {

@@ -10,6 +10,7 @@ import dev.redflag.runtime.mode.sampling.ThreadMethods;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.mode.sampling.WaitingAccess;
 import dev.redflag.runtime.race.Faults;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Catches two threads at a pair of sites in the act. A thread waits before its access at the first
@@ -30,6 +31,9 @@ public final class Chaser extends PauseEngine {
 
   /** A site whose passes cost more of the time is unwoven, at any budget. */
   private static final double HOT = 0.01;
+
+  /** The part of the budget that all hooks together may take. Pauses have the rest. */
+  private static final double HOOKS = 0.75;
 
   /** The time of which that is a share, at least. */
   private static final long PERIOD_NANOS = 1_000_000_000;
@@ -70,6 +74,9 @@ public final class Chaser extends PauseEngine {
   private final long[] before = new long[MAX_SITES];
 
   private final long[] seen = new long[MAX_SITES];
+
+  /** The passes that have been charged to the budget. */
+  private final long[] charged = new long[MAX_SITES];
 
   /**
    * Sites with passes that cost too much, whose hooks do what is least as long as they are there.
@@ -148,6 +155,7 @@ public final class Chaser extends PauseEngine {
         wanted[i] = false;
         before[i] = passes[i].passes();
         seen[i] = before[i];
+        charged[i] = before[i];
       }
       hits = 0;
       checks = 0;
@@ -297,6 +305,7 @@ public final class Chaser extends PauseEngine {
   }
 
   /** A site was passed very often: it is looked at before its time. */
+  @DontInline
   private void manyPasses() {
     synchronized (lock) {
       busy = true;
@@ -314,27 +323,51 @@ public final class Chaser extends PauseEngine {
    */
   public boolean findHot() {
     long now = clock.nanos();
-    boolean found = false;
+    boolean found;
     synchronized (lock) {
       busy = false;
       untilOpen();
       long lasted = now - lastLook;
       boolean isLast = lasted >= PERIOD_NANOS;
-      double most = Math.max(HOT, settings.maxShare()) * Math.max(lasted, PERIOD_NANOS);
+      found = chargePasses(Math.max(lasted, PERIOD_NANOS));
       for (int i = 1; i < siteCount; i++) {
-        long count = passes[i].passes();
-        if (!hot[i] && (double) (count - seen[i]) * PASS_NANOS > most) {
-          hot[i] = true;
-          found = true;
-        }
         if (isLast) {
-          seen[i] = count;
+          seen[i] = charged[i];
         }
         wanted[i] = hot[i] && isFirst[i] && (isLast || wanted[i]);
       }
       lastLook = isLast ? now : lastLook;
     }
     return found;
+  }
+
+  /**
+   * Charges the hooks' executions, and marks the busiest sites as hot until the others fit their
+   * part of the budget for a period. Returns true if it has marked a site.
+   */
+  private boolean chargePasses(long period) {
+    long total = 0;
+    for (int i = 1; i < siteCount; i++) {
+      long count = passes[i].passes();
+      budget.charge((count - charged[i]) * PASS_NANOS);
+      charged[i] = count;
+      total += recentCost(i);
+    }
+    double allowed = Math.max(HOT, HOOKS * settings.maxShare()) * period;
+    boolean exceeded = total > allowed;
+    while (total > allowed) {
+      int busiest = 1;
+      for (int i = 2; i < siteCount; i++) {
+        busiest = recentCost(i) > recentCost(busiest) ? i : busiest;
+      }
+      total -= recentCost(busiest);
+      hot[busiest] = true;
+    }
+    return exceeded;
+  }
+
+  private long recentCost(int number) {
+    return hot[number] ? 0 : (charged[number] - seen[number]) * PASS_NANOS;
   }
 
   /** Whether a site was found to be too hot for a hook. */
@@ -389,6 +422,7 @@ public final class Chaser extends PauseEngine {
 
   // ---- at the first site ------------------------------------------------------------------------
 
+  @DontInline
   private void meet(int number, Object base, int index, long bits, Object value) {
     ChaserThread t = thread(firstOf[number]);
     if (!t.busy && t.wantsSample()) {
@@ -446,6 +480,7 @@ public final class Chaser extends PauseEngine {
 
   // ---- at the second site -----------------------------------------------------------------------
 
+  @DontInline
   private void look(ArmedSite site, Object base, int index, long bits, Object value) {
     ChaserThread t = thread(1);
     if (!isActive() || t.busy) {

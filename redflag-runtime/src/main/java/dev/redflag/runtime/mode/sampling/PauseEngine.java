@@ -103,7 +103,7 @@ public abstract class PauseEngine extends SiteProbe {
 
   /** Returns what was charged besides the pauses. */
   protected long instrumentationNanos() {
-    return 0;
+    return budget.charged();
   }
 
   /** Returns false if no thread is paused at a location. It takes no lock. */

@@ -35,6 +35,9 @@ public final class WaitBudget {
 
   private int next;
 
+  /** Costs other than waits. Written under the caller's lock. */
+  private volatile long charged;
+
   /** The second longest of these; guarded as above. */
   private long expected;
 
@@ -82,7 +85,7 @@ public final class WaitBudget {
       return 1;
     }
     double allowed = (total(now) + delayNanos) * maxShare;
-    double planned = waited(now) + delayNanos;
+    double planned = waited(now) + charged + delayNanos;
     return planned >= allowed ? 0 : 1 - planned / allowed;
   }
 
@@ -92,7 +95,7 @@ public final class WaitBudget {
    */
   public boolean affords(long now) {
     double allowed = (total(now) + delayNanos) * maxShare;
-    return maxShare >= 1 || (double) waited(now) + delayNanos + expected < allowed;
+    return maxShare >= 1 || (double) waited(now) + charged + delayNanos + expected < allowed;
   }
 
   /**
@@ -104,7 +107,7 @@ public final class WaitBudget {
     if (affords(now)) {
       return 0;
     }
-    double planned = (double) waited(now) + delayNanos + expected;
+    double planned = (double) waited(now) + charged + delayNanos + expected;
     double left = planned / maxShare - delayNanos - (now - start);
     return (long) Math.max(0, Math.min(left, Long.MAX_VALUE / 2)) + 1;
   }
@@ -138,6 +141,16 @@ public final class WaitBudget {
 
   private double total(long now) {
     return Math.max(leastNanos, now - start);
+  }
+
+  /** Charges a cost other than a wait, which leaves less for waits. The caller holds the lock. */
+  public void charge(long nanos) {
+    charged += nanos;
+  }
+
+  /** Returns the sum of the costs other than waits. */
+  public long charged() {
+    return charged;
   }
 
   /** A thread begins to wait. */
