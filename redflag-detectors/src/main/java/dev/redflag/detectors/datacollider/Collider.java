@@ -12,6 +12,7 @@ import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.mode.sampling.WaitingAccess;
 import dev.redflag.runtime.race.Faults;
 import java.util.Arrays;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Samples accesses: a site that is armed fires once, at the next thread that comes by. That thread
@@ -20,7 +21,8 @@ import java.util.Arrays;
  * but the value has changed, somebody else's write raced (3.2.2).
  *
  * <p><b>Common case.</b> A hook reads the site's state and one counter, which nobody writes as long
- * as no thread waits.
+ * as no thread waits. It is never inlined: hundreds of inlined hooks multiply the time that C2
+ * needs for a method, and the first pause would deoptimize all code that was compiled without one.
  *
  * <p>A site's number is its for good: a call that runs keeps the hooks that it has, for as long as
  * it likes.
@@ -234,6 +236,7 @@ public final class Collider extends PauseEngine {
   // ---- accesses ---------------------------------------------------------------------------------
 
   @Override
+  @DontInline
   public void read(Object base, int index, int number) {
     if (waiting() != 0 || states[number] > 0) {
       passed(base, index, 0, null, number);
@@ -241,6 +244,7 @@ public final class Collider extends PauseEngine {
   }
 
   @Override
+  @DontInline
   public void write(Object base, int index, long bits, int number) {
     if (waiting() != 0 || states[number] > 0) {
       passed(base, index, bits, null, number);
@@ -248,12 +252,14 @@ public final class Collider extends PauseEngine {
   }
 
   @Override
+  @DontInline
   public void write(Object base, int index, Object value, int number) {
     if (waiting() != 0 || states[number] > 0) {
       passed(base, index, 0, value, number);
     }
   }
 
+  @DontInline
   private void passed(Object base, int index, long bits, Object value, int number) {
     boolean watched = mayBeWatched(base, index);
     byte state = states[number];

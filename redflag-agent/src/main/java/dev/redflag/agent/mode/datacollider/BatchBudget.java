@@ -18,34 +18,38 @@ final class BatchBudget {
   /** The part of the budget for instrumentation. Pauses have the rest. */
   static final double INSTRUMENTATION = 0.5;
 
+  /** The largest part of the budget that work on loading classes may take. */
+  private static final double LOADING = 0.25;
+
   /** A batch waits for this many times the cost of preparing it. */
   private static final int WORTHWHILE = 3;
 
-  /** A run that has no sample after this time gets an advance. */
-  private static final long ADVANCE_AFTER = 5_000_000_000L;
+  /** A run that has no batch or no sample after this time gets an advance. */
+  private static final long ADVANCE_AFTER = 3_000_000_000L;
+
+  /** A run without a sample for this time instruments one class, even if it has no credit. */
+  private static final long PATIENCE = 5_000_000_000L;
+
+  private static final long PRICE_LIFETIME = 10_000_000_000L;
 
   private final Collider collider;
   private final Supplier<CodeCache> codeCache;
   private final Account total;
   private final Account instrumentation;
   private final Account random;
-  private final ClassPrices prices = new ClassPrices();
-  private final Recovery recovery = new Recovery();
+  private final Account loading;
+  private final ClassPrices prices;
+  private final CompilerLoad compilers;
   private final HookCost hooks = new HookCost();
   private final JvmTime time = new JvmTime();
-  private final long compilerTimeAtStart = time.compiling();
   private final long start;
 
   private long lastCharge;
   private long paused;
-  private long periodStart;
-  private long compilerTime = compilerTimeAtStart;
-
-  /** The share of the time in which the JVM compiled during a period without a batch. */
-  private double usualCompilerShare = 1;
+  private long pricedAt;
+  private long lastSample;
 
   private boolean hadBatch;
-  private boolean periodHadBatch;
   private long overhead;
 
   /** After a batch that changed nothing, the next one waits for this credit. */
@@ -54,15 +58,23 @@ final class BatchBudget {
   /** The price of the cheapest preferred class that could not be afforded; 0 if there is none. */
   private long savingFor;
 
-  BatchBudget(Collider collider, Supplier<CodeCache> codeCache, double share, long start) {
+  BatchBudget(
+      Collider collider,
+      Supplier<CodeCache> codeCache,
+      ClassPrices prices,
+      double share,
+      long start) {
+    this.prices = prices;
     this.collider = collider;
     this.codeCache = codeCache;
     total = new Account(share, start);
     instrumentation = new Account(share * INSTRUMENTATION, start);
     random = new Account(share * INSTRUMENTATION / 2, start);
+    loading = new Account(share * LOADING, start);
     this.start = start;
     lastCharge = start;
-    periodStart = start;
+    lastSample = start;
+    compilers = new CompilerLoad(start, time.compiling());
   }
 
   /** Returns the processor time of the current thread. */
@@ -74,19 +86,19 @@ final class BatchBudget {
     return prices;
   }
 
-  /** Charges the pauses, hooks and recompilation since the last call. */
+  /** Charges the pauses and hooks since the last call. */
   void chargeElapsed() {
     long now = System.nanoTime();
     long pausedNow = collider.waitedNanos();
     total.charge(now, pausedNow - paused);
+    lastSample = pausedNow == paused ? lastSample : now;
     paused = pausedNow;
     hooks.learn(collider.passes(), pausedNow);
     long inHooks = (long) (hooks.share() * (now - lastCharge));
     lastCharge = now;
-    long lost = recovery.look(now, time.compiling());
+    compilers.update(now, time.compiling());
     collider.costs().addHooks(inHooks);
-    collider.costs().addRecompilation(lost);
-    charge(inHooks + lost);
+    charge(inHooks);
   }
 
   /**
@@ -96,11 +108,12 @@ final class BatchBudget {
   void chargeLoading(long nanos) {
     collider.costs().addInstrumentation(nanos);
     total.charge(System.nanoTime(), nanos);
+    loading.charge(System.nanoTime(), nanos);
   }
 
-  /** Returns true if work on loading classes, which cannot wait, may add to the debt. */
+  /** Returns true if work on loading classes, which cannot wait, is within its part. */
   boolean affordsLoading() {
-    return total.credit(System.nanoTime()) > -total.limit() / 4;
+    return loading.advance(System.nanoTime()) > 0;
   }
 
   /** Charges the agent's work outside a batch. */
@@ -113,22 +126,6 @@ final class BatchBudget {
     long now = System.nanoTime();
     total.charge(now, nanos);
     instrumentation.charge(now, nanos);
-  }
-
-  /** Ends a period, and learns how much the JVM compiles when it is left alone. */
-  void endPeriod() {
-    long now = System.nanoTime();
-    long compiled = time.compiling();
-    if (!periodHadBatch) {
-      // One period can miss a long compilation, which is counted when it ends.
-      usualCompilerShare =
-          Math.max(
-              (compiled - compilerTime) / (double) (now - periodStart),
-              (compiled - compilerTimeAtStart) / (double) (now - start));
-    }
-    periodHadBatch = recovery.isWatching();
-    compilerTime = compiled;
-    periodStart = now;
   }
 
   /** Returns true if pauses and instrumentation together have exceeded the budget. */
@@ -150,13 +147,32 @@ final class BatchBudget {
         : Math.min(total.credit(now), instrumentation.credit(now));
   }
 
-  boolean hasSampled() {
+  /** Returns true if so much credit is unused that cold code need not leave it to running code. */
+  boolean isCreditFull() {
+    return instrumentation.credit(System.nanoTime()) > instrumentation.limit() * 3 / 4;
+  }
+
+  private boolean hasSampled() {
     return collider.fired() > 0;
   }
 
-  /** In a large program, all code that runs may cost more than a short run earns. */
+  /**
+   * The code that runs may cost more than a short run earns. A program that is still starting would
+   * waste the advance on code that never runs again.
+   */
   private boolean needsAdvance() {
-    return !hasSampled() && System.nanoTime() - start >= ADVANCE_AFTER;
+    return !(hadBatch && hasSampled())
+        && !compilers.isSaturated()
+        && System.nanoTime() - start >= ADVANCE_AFTER;
+  }
+
+  /**
+   * Returns what one class may cost if the first minute is overdue for a sample, and otherwise 0.
+   */
+  long lastResortCredit() {
+    long now = System.nanoTime();
+    boolean overdue = now - lastSample >= PATIENCE;
+    return overdue && now - start < Account.MINUTE ? total.leftInMinute(now) : 0;
   }
 
   /** Returns what a batch may spend on other code. */
@@ -167,6 +183,9 @@ final class BatchBudget {
   }
 
   boolean affordsBatch() {
+    if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= ADVANCE_AFTER) {
+      return true;
+    }
     long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), random.limit() / 2);
     return creditForRandomCode() >= least || (savingFor > 0 && credit() >= savingFor + overhead);
   }
@@ -178,15 +197,31 @@ final class BatchBudget {
     }
   }
 
-  /** Returns whether the hooks alone take more than half of the part for instrumentation. */
-  boolean areHooksTooExpensive() {
+  /** Returns true if the hooks alone take more than half of the part for instrumentation. */
+  boolean areHooksExpensive() {
     return hooks.share() * Account.MINUTE > random.limit();
+  }
+
+  /**
+   * Returns true if the hooks should be removed from some classes now. That discards compiled code
+   * again, so it waits for the credit, unless a minute with the hooks would cost even more.
+   */
+  boolean shouldRemoveHooks(Set<String> classes) {
+    long now = System.nanoTime();
+    if (now - pricedAt > PRICE_LIFETIME) {
+      long begun = threadTime();
+      startBatch();
+      chargeWork(threadTime() - begun);
+    }
+    return prices.of(classes)
+        <= Math.max(total.credit(now), (long) (hooks.share() * Account.MINUTE));
   }
 
   /** Updates the prices for a batch. */
   void startBatch() {
     long begun = threadTime();
-    prices.update(codeCache.get(), time.compiling());
+    prices.update(codeCache.get(), time.compiling(), compilers.isSaturated());
+    pricedAt = System.nanoTime();
     savingFor = 0;
     long cost = 2 * (threadTime() - begun); // A second snapshot follows the batch.
     overhead = overhead == 0 ? cost / 2 : cost; // The first snapshot also loads classes.
@@ -216,10 +251,8 @@ final class BatchBudget {
       cost += threadTime() - begun;
       collider.costs().addBatch(changed.size(), cost);
       collider.costs().addRecompilation(lost);
-      recovery.begin(
-          discarded, System.nanoTime(), time.compiling(), flushed ? 1 : usualCompilerShare);
+
       hooks.woven(collider.passes(), collider.waitedNanos());
-      periodHadBatch = true;
     }
     charge(cost + discarded);
     random.charge(System.nanoTime(), preferred ? 0 : cost + discarded);

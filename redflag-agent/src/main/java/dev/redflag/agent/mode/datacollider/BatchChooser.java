@@ -4,21 +4,21 @@ import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
 import dev.redflag.runtime.mode.sampling.Chance;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the accesses that a batch arms, within the credit. Suspects come first, then classes that
- * run in several threads, then classes that run often, then the rest. A class that runs is armed as
- * a whole, so that it is recompiled once and not once per field.
+ * run in several threads, then classes that run often, then the rest. A class is armed as a whole,
+ * so that it is recompiled once and not once per field.
  */
 @NullMarked
 final class BatchChooser {
@@ -33,8 +33,8 @@ final class BatchChooser {
   private final Rotation shared;
   private final Rotation running;
 
-  /** The compiled classes that were examined for fields that can race. */
-  private final Set<String> examined = new HashSet<>();
+  /** By class, whether it accesses a field that can race. */
+  private final Map<String, Boolean> examined = new HashMap<>();
 
   /** The classes of the batch being chosen, and those that must keep their code. */
   private Set<String> changed = Set.of();
@@ -56,11 +56,10 @@ final class BatchChooser {
   void update(Set<String> sharedClasses) {
     code.scan();
     code.count(all, suspected);
-    sharedClasses.forEach(name -> shared.has(name, 1));
+    sharedClasses.forEach(name -> (hasMutableFields(name) ? shared : running).has(name, 1));
     budget.prices().compiled().stream()
         .filter(code::isKnown)
-        .filter(examined::add)
-        .filter(name -> code.groups(name).stream().anyMatch(group -> group.field() != null))
+        .filter(this::hasMutableFields)
         .sorted()
         .forEach(name -> running.has(name, 1));
   }
@@ -78,39 +77,53 @@ final class BatchChooser {
     deadline = System.nanoTime() + CHOOSING_NANOS;
     long credit = budget.credit();
     int before = sampling.size();
-    choose(suspected, block -> groups(block, code::suspected), (before + wanted + 1) / 2, credit);
-    choose(shared, this::wholeClass, Math.max(wanted, sampling.size() + 1), credit);
+    choose(suspected, block -> suspects(block), (before + wanted + 1) / 2, credit);
+    // Classes share their callers, so one large batch discards less than several small ones.
+    int most = before < wanted ? Rate.MOST : before;
+    choose(shared, this::wholeClass, Math.max(most, sampling.size() + 1), credit);
     boolean preferred = sampling.size() > before;
     long rest = budget.creditForRandomCode();
-    choose(running, this::wholeClass, wanted, rest);
-    if (!budget.hasSampled() && !changed.isEmpty()) {
-      rest = 0; // Code that is known to run is the surest way to a first sample.
-    } else if (running.isWaiting()) {
-      rest =
-          Math.min(
-              rest, budget.prices().of(changed) + rest / 4); // The rest is saved for running code.
+    choose(running, this::wholeClass, most, rest);
+    // Most of the other code never runs again, but a class may be inlined without code of its own.
+    if (budget.isCreditFull()
+        || (changed.isEmpty() && !running.isWaiting() && !shared.isWaiting())) {
+      choose(all, this::wholeClass, wanted, rest);
     }
-    choose(
-        all,
-        block -> isCompiled(block) ? wholeClass(block) : groups(block, code::group),
-        wanted,
-        rest);
     code.forget();
     return preferred;
   }
 
-  private boolean isCompiled(Rotation.Block block) {
-    return budget.prices().compiled().contains(block.className());
+  /**
+   * Chooses only the cheapest of the classes that were seen running. A class that is merely
+   * compiled may have run only during the start of the program.
+   *
+   * @return whether the credit covers one
+   */
+  boolean chooseCheapest(Set<String> seen, long credit, Set<String> toChange, Set<String> busy) {
+    changed = toChange;
+    kept = busy;
+    Optional<String> cheapest =
+        seen.stream()
+            .filter(name -> !busy.contains(name) && !sampling.hasGroupsOf(name))
+            .filter(name -> priceWith(name) <= credit && hasMutableFields(name))
+            .min(Comparator.comparingLong(this::priceWith));
+    cheapest.ifPresent(name -> arm(code.groups(name), name, 0));
+    code.forget();
+    return cheapest.isPresent();
+  }
+
+  private boolean hasMutableFields(String className) {
+    return examined.computeIfAbsent(
+        className, name -> code.groups(name).stream().anyMatch(group -> group.field() != null));
   }
 
   private List<Group> wholeClass(Rotation.Block block) {
     return code.groups(block.className());
   }
 
-  private static List<Group> groups(
-      Rotation.Block block, BiFunction<String, Integer, @Nullable Group> lookUp) {
+  private List<Group> suspects(Rotation.Block block) {
     return Arrays.stream(block.numbers())
-        .mapToObj(number -> lookUp.apply(block.className(), number))
+        .mapToObj(number -> code.suspected(block.className(), number))
         .filter(Objects::nonNull)
         .toList();
   }

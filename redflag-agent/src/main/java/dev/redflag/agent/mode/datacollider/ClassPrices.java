@@ -5,43 +5,75 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What it costs to retransform each class, in nanoseconds. The JVM discards the compiled code of
- * the class and of every method that has inlined it, and runs slower code until it has compiled
- * them again. That time is counted as lost, at the speed at which this JVM has compiled so far.
+ * the class and of every method that has inlined it, and runs slower code until it has profiled and
+ * compiled them again. That time is counted as lost, at the speed at which this JVM has compiled so
+ * far.
  */
 @NullMarked
 final class ClassPrices {
   /** The price of a class without compiled code. */
   static final long COLD = 3_000_000;
 
-  /** The assumed share of all optimized code that has inlined a class with optimized code. */
+  /**
+   * The surcharge for a running class while the compilers are saturated. A retransformation then
+   * aborts the compilations in progress, and the code cache does not show yet how hot a class is.
+   */
+  static final long WARM_UP = 250_000_000;
+
+  /** The assumed share of the program's optimized code that has inlined a running class. */
   private static final double INLINED = 0.03;
 
-  /** The assumed share for a class that has only code of the profiling tiers. */
-  private static final double PERHAPS_INLINED = 0.01;
+  /**
+   * The size of one large caller. In a small program, a few callers have inlined everything, so all
+   * classes together cost no more than one.
+   */
+  private static final long CALLER_BYTES = 16_000;
+
+  /** The assumed share for a hot class, whose hooks will probably have to be removed again. */
+  private static final double HOT = 0.25;
+
+  /** Discarded code is slow for its compile time, and about as long again while it is profiled. */
+  private static final int RECOVERY = 2;
 
   private static final double FLUSHED = 0.9;
 
   /** Bounds the rate in a JVM that has discarded most of what it ever compiled. */
   private static final double MAX_NANOS_PER_BYTE = 20_000;
 
+  private static final List<String> JDK = List.of("java.", "jdk.", "sun.", "com.sun.");
+
   /** By class, the bytes that its last retransformation discarded. */
   private final Map<String, Long> measured = new HashMap<>();
 
+  private final Predicate<String> isHot;
+
   private CodeCache cache = CodeCache.EMPTY;
   private long totalBytes;
-  private long distinctBytes;
+  private long programBytes;
   private double nanosPerByte;
+  private boolean warmingUp;
+
+  ClassPrices(Predicate<String> isHot) {
+    this.isHot = isHot;
+  }
 
   /** Takes the state before a batch, with the time that the JVM has spent compiling. */
-  void update(CodeCache now, long compilerNanos) {
+  void update(CodeCache now, long compilerNanos, boolean compilersSaturated) {
     cache = now;
+    warmingUp = compilersSaturated;
     totalBytes = now.bytes();
-    distinctBytes = now.bytesByClass().values().stream().mapToLong(Long::longValue).sum();
-    nanosPerByte = Math.min(MAX_NANOS_PER_BYTE, compilerNanos / (double) Math.max(1, totalBytes));
+    programBytes =
+        now.bytesByClass().entrySet().stream()
+            .filter(entry -> JDK.stream().noneMatch(entry.getKey()::startsWith))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+    nanosPerByte =
+        RECOVERY * Math.min(MAX_NANOS_PER_BYTE, compilerNanos / (double) Math.max(1, now.effort()));
   }
 
   /** Returns the classes that have run often enough to be compiled. */
@@ -55,8 +87,12 @@ final class ClassPrices {
 
   /** Returns the expected cost of retransforming classes in one batch. */
   long of(Collection<String> classes) {
-    long bytes = Math.min(totalBytes, classes.stream().mapToLong(this::bytes).sum());
-    return classes.size() * COLD + (long) (bytes * nanosPerByte);
+    long bytes = Math.min(programBytes, classes.stream().mapToLong(this::bytes).sum());
+    return classes.size() * COLD + (long) (bytes * nanosPerByte) + surcharge(classes);
+  }
+
+  private long surcharge(Collection<String> classes) {
+    return warmingUp ? WARM_UP * classes.stream().filter(compiled()::contains).count() : 0;
   }
 
   private long bytes(String className) {
@@ -64,8 +100,8 @@ final class ClassPrices {
     if (own == null) {
       return measured.getOrDefault(className, 0L);
     }
-    long assumed = (long) (distinctBytes * (own > 0 ? INLINED : PERHAPS_INLINED));
-    return own + measured.getOrDefault(className, assumed);
+    long assumed = (long) (programBytes * (isHot.test(className) ? HOT : INLINED));
+    return Math.max(own + Math.max(assumed, CALLER_BYTES), measured.getOrDefault(className, 0L));
   }
 
   /** Returns true if a batch has discarded nearly all optimized code. */
@@ -80,6 +116,6 @@ final class ClassPrices {
     for (String className : suspects) {
       measured.merge(className, discarded / suspects.size(), Math::max);
     }
-    return (long) (discarded * nanosPerByte);
+    return (long) (discarded * nanosPerByte) + surcharge(changed);
   }
 }

@@ -17,12 +17,17 @@ import org.jspecify.annotations.NullMarked;
  * @param bytesByClass the size of the optimized code of each class that has any compiled method. A
  *     method counts once, however many loaders have its class.
  * @param bytesById the size of each optimized method, by its compilation id
+ * @param effort the size of optimized code that takes as long to compile as all the code in the
+ *     cache
  */
 @NullMarked
-record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById) {
-  static final CodeCache EMPTY = new CodeCache(Map.of(), Map.of());
+record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById, long effort) {
+  static final CodeCache EMPTY = new CodeCache(Map.of(), Map.of(), 0);
 
   private static final int HEX = 16;
+
+  /** The profiling tiers produce a byte of code about this many times faster than the last tier. */
+  private static final int PROFILING_SPEED = 10;
 
   /** Returns a source of snapshots. They are empty if the JVM does not list its code. */
   static Supplier<CodeCache> of(Instrumentation instrumentation) {
@@ -41,8 +46,16 @@ record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById) {
     Map<String, Long> byClass = new HashMap<>();
     Map<Integer, Long> byId = new HashMap<>();
     Set<String> signatures = new HashSet<>();
+    long effort = 0;
     for (int from = 0, end; (end = list.indexOf("]\n", from)) >= 0; from = end + 2) {
       int tier = list.indexOf(' ', from) + 1;
+      int dash = list.lastIndexOf(" - 0x", end);
+      int begin = list.lastIndexOf("0x", dash) + "0x".length();
+      long bytes =
+          Long.parseUnsignedLong(list, dash + " - 0x".length(), end, HEX)
+              - Long.parseUnsignedLong(list, begin, dash, HEX);
+      boolean optimized = list.charAt(tier) == '4' || list.charAt(tier) == '1';
+      effort += optimized ? bytes : bytes / PROFILING_SPEED;
       if (!list.startsWith(" 0 ", tier + 1)) {
         continue; // It is no longer in use.
       }
@@ -51,19 +64,14 @@ record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById) {
       if (OwnPackages.contains(className)) {
         continue;
       }
-      long bytes = 0;
-      if (list.charAt(tier) == '4' || list.charAt(tier) == '1') {
-        int dash = list.lastIndexOf(" - 0x", end);
-        int begin = list.lastIndexOf("0x", dash) + "0x".length();
-        bytes =
-            Long.parseUnsignedLong(list, dash + " - 0x".length(), end, HEX)
-                - Long.parseUnsignedLong(list, begin, dash, HEX);
+      if (optimized) {
         byId.put(Integer.valueOf(list.substring(from, tier - 1)), bytes);
       }
-      String signature = list.substring(tier, list.indexOf(" [0x", method));
-      byClass.merge(className, signatures.add(signature) ? bytes : 0, Long::sum);
+      boolean counts =
+          optimized && signatures.add(list.substring(tier, list.indexOf(" [0x", method)));
+      byClass.merge(className, counts ? bytes : 0, Long::sum);
     }
-    return new CodeCache(byClass, byId);
+    return new CodeCache(byClass, byId, effort);
   }
 
   /** Returns the size of all optimized code. */

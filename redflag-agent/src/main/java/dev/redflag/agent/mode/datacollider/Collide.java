@@ -94,7 +94,12 @@ public final class Collide implements SiteRun {
       Consumer<String> says) {
     this.options = options;
     this.budget =
-        new BatchBudget(collider, CodeCache.of(instrumentation), options.maxShare(), start);
+        new BatchBudget(
+            collider,
+            CodeCache.of(instrumentation),
+            new ClassPrices(shared::isHot),
+            options.maxShare(),
+            start);
     this.named = new NamedSites(options.sites(), collider, says);
     this.says = says;
     this.collider = collider;
@@ -275,8 +280,10 @@ public final class Collide implements SiteRun {
     } else if (options.rate() > 0) {
       measure();
       sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
-      if (budget.areHooksTooExpensive() && !stale.isEmpty()) {
-        unweave(); // These classes were busy at the last attempt.
+      Set<String> hooked = new HashSet<>(sampling.classes());
+      hooked.addAll(stale);
+      if (budget.areHooksExpensive() && !hooked.isEmpty()) {
+        unweave(hooked);
       } else if (budget.affordsBatch()) {
         batch();
       }
@@ -289,7 +296,7 @@ public final class Collide implements SiteRun {
     double seconds = (now - looked) / NANOS_A_SECOND;
     long metNow = collider.met();
     rate.learn(metNow - met, seconds);
-    budget.endPeriod();
+
     looked = now;
     fired = collider.fired();
     met = metNow;
@@ -307,9 +314,7 @@ public final class Collide implements SiteRun {
     sampling.hookEndlessLoops(budget.affordsLoading());
     budget.chargeElapsed();
     long now = System.nanoTime();
-    if (budget.areHooksTooExpensive() && sampling.size() > 0) {
-      unweave();
-    } else if (!budget.isInDebt()) {
+    if (!budget.isInDebt() || budget.lastResortCredit() > 0) {
       if (budget.affordsMorePauses()
           && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
         sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
@@ -343,20 +348,31 @@ public final class Collide implements SiteRun {
     if (sampling.size() >= Rate.MOST) {
       stale.addAll(sampling.removeSome(Rate.MOST / SOME));
     }
-    boolean preferred = chooser.choose(rate.groups(), stale, kept);
+    boolean preferred =
+        chooser.chooseCheapest(shared.takeRecent(), budget.lastResortCredit(), stale, kept);
+    if (!preferred) {
+      preferred = chooser.choose(rate.groups(), stale, kept);
+    }
     sampling.publish();
     Set<String> changed = change(kept, false);
     budget.chargeBatch(changed, workSince(begun), preferred);
     sampling.arm();
   }
 
-  /** Takes out the hooks that cost too much, with all others, until another batch fits in. */
-  private void unweave() {
+  /** Removes all hooks that can be removed, if that is cheaper than keeping them. */
+  private void unweave(Set<String> hooked) {
+    if (!budget.shouldRemoveHooks(hooked)) {
+      return;
+    }
     long begun = budget.threadTime();
+    Set<String> kept = busy.look(code::isKnown);
+    if (kept.containsAll(hooked)) {
+      budget.chargeWork(budget.threadTime() - begun);
+      return;
+    }
     budget.startBatch();
     stale.addAll(sampling.removeSome(sampling.size()));
-    Set<String> changed = change(busy.look(code::isKnown), true);
-    budget.chargeBatch(changed, workSince(begun), true);
+    budget.chargeBatch(change(kept, true), workSince(begun), true);
   }
 
   private long workSince(long threadTime) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.objectweb.asm.Opcodes;
 
 /**
  * What is sampled now: groups of accesses that are armed, and with each all other accesses that may
@@ -107,6 +108,11 @@ final class Sampling implements SiteSelector {
   /** How many groups are armed, or wait to be fired. */
   synchronized int size() {
     return armed.size();
+  }
+
+  /** Returns the classes that have hooks for the published groups. */
+  Set<String> classes() {
+    return wanted.keySet();
   }
 
   synchronized boolean contains(Group group) {
@@ -238,7 +244,7 @@ final class Sampling implements SiteSelector {
     Map<FieldName, Integer> fields = wanted.getOrDefault(className, Map.of());
     List<AccessSite> elements = new ArrayList<>();
     for (AccessSite access : accesses) {
-      if (!isSampled(access)) {
+      if (!isSampled(access) || isInitialization(access)) {
         continue;
       }
       if (endless.getOrDefault(className, Set.of()).contains(EndlessLoops.Position.of(access))
@@ -269,6 +275,14 @@ final class Sampling implements SiteSelector {
         watch(element, elements, hooks);
       }
     }
+  }
+
+  /** A pause while a class or an object is initialized only delays its publication. */
+  private static boolean isInitialization(AccessSite access) {
+    return access.method().equals("<clinit>")
+        || (access.method().equals("<init>")
+            && access.opcode() == Opcodes.PUTFIELD
+            && access.className().equals(access.fieldOwner()));
   }
 
   private boolean isSampled(AccessSite access) {

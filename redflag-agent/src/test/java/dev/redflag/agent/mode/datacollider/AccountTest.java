@@ -33,6 +33,13 @@ class AccountTest {
   }
 
   @Test
+  void aShortRunInDebtMayHaveSomeOfItsMinuteLeft() {
+    account.charge(0, 5 * SECOND);
+    assertThat(account.credit(SECOND)).isNegative();
+    assertThat(account.leftInMinute(SECOND)).isEqualTo(10 * SECOND);
+  }
+
+  @Test
   void aDebtOutlastsItsMinute() {
     account.charge(0, 40 * SECOND);
     assertThat(account.credit(2 * Account.MINUTE)).isEqualTo(-10 * SECOND);

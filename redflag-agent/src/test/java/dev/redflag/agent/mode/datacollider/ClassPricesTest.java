@@ -8,31 +8,60 @@ import org.junit.jupiter.api.Test;
 
 class ClassPricesTest {
   private static final CodeCache BEFORE =
-      new CodeCache(Map.of("a.Hot", 100L, "a.Caller", 900L), Map.of(1, 100L, 2, 900L));
+      new CodeCache(
+          Map.of("a.Warm", 100_000L, "a.Hot", 0L, "a.Caller", 900_000L),
+          Map.of(1, 100_000L, 2, 900_000L),
+          1_000_000);
 
-  private final ClassPrices prices = new ClassPrices();
+  /** One nanosecond per byte, which the prices double. */
+  private static final long COMPILER_TIME = 1_000_000;
+
+  private final ClassPrices prices = new ClassPrices("a.Hot"::equals);
 
   @Test
   void aClassWithoutCompiledCodeIsCheap() {
-    prices.update(BEFORE, 1_000_000);
+    prices.update(BEFORE, COMPILER_TIME, true);
     assertThat(prices.of(List.of("a.Cold"))).isEqualTo(ClassPrices.COLD);
   }
 
   @Test
   void aFlushDiscardsNearlyEverything() {
-    prices.update(BEFORE, 1_000_000);
+    prices.update(BEFORE, COMPILER_TIME, false);
     assertThat(prices.isFlushed(CodeCache.EMPTY)).isTrue();
-    assertThat(prices.isFlushed(new CodeCache(Map.of(), Map.of(2, 900L)))).isFalse();
+    assertThat(prices.isFlushed(new CodeCache(Map.of(), Map.of(2, 900_000L), 0))).isFalse();
   }
 
   @Test
   void aBatchPaysForTheCallersThatItDiscarded() {
-    prices.update(BEFORE, 1_000_000);
-    assertThat(prices.of(List.of("a.Hot"))).isEqualTo(ClassPrices.COLD + 130_000);
+    prices.update(BEFORE, COMPILER_TIME, false);
+    assertThat(prices.of(List.of("a.Warm"))).isEqualTo(ClassPrices.COLD + 260_000);
 
-    assertThat(prices.learn(List.of("a.Hot", "a.Cold"), CodeCache.EMPTY)).isEqualTo(1_000_000);
+    assertThat(prices.learn(List.of("a.Warm", "a.Cold"), CodeCache.EMPTY)).isEqualTo(2_000_000);
 
-    assertThat(prices.of(List.of("a.Hot"))).isEqualTo(ClassPrices.COLD + 1_000_000);
+    assertThat(prices.of(List.of("a.Warm"))).isEqualTo(ClassPrices.COLD + 2_000_000);
     assertThat(prices.of(List.of("a.Cold"))).isEqualTo(ClassPrices.COLD);
+  }
+
+  @Test
+  void aHotClassIsExpensiveWithoutOptimizedCodeOfItsOwn() {
+    prices.update(BEFORE, COMPILER_TIME, false);
+    assertThat(prices.of(List.of("a.Hot"))).isEqualTo(ClassPrices.COLD + 500_000);
+  }
+
+  @Test
+  void aRunningClassCostsMoreDuringTheWarmUp() {
+    prices.update(BEFORE, COMPILER_TIME, true);
+    assertThat(prices.of(List.of("a.Warm"))).isGreaterThan(ClassPrices.WARM_UP);
+    assertThat(prices.learn(List.of("a.Warm"), BEFORE)).isEqualTo(ClassPrices.WARM_UP);
+  }
+
+  @Test
+  void allClassesOfASmallProgramDiscardNoMoreThanOne() {
+    Map<String, Long> classes =
+        Map.of("a.Main", 9_000L, "a.Inlined", 0L, "java.util.HashMap", 91_000L);
+    prices.update(
+        new CodeCache(classes, Map.of(1, 9_000L, 2, 91_000L), 100_000), COMPILER_TIME, false);
+    assertThat(prices.of(List.of("a.Main", "a.Inlined")))
+        .isEqualTo(prices.of(List.of("a.Inlined")) + ClassPrices.COLD);
   }
 }

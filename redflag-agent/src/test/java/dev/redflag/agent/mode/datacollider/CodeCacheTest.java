@@ -23,6 +23,11 @@ class CodeCacheTest {
   }
 
   @Test
+  void theEffortIncludesDiscardedCodeAndATenthOfTheProfilingCode() {
+    assertThat(CodeCache.parse(HOT + OTHERS).effort()).isEqualTo(80 + 64 + 6);
+  }
+
+  @Test
   void copiesOfAClassDoNotRaiseItsPrice() {
     assertThat(CodeCache.parse(HOT + "1" + HOT).bytesByClass()).isEqualTo(Map.of("a.Hot", 64L));
   }

@@ -16,6 +16,15 @@ class SharedCodeTest {
   }
 
   @Test
+  void onlyTheInnermostFramesAreHotButAllAreRecentOnce() {
+    add(new Thread(() -> {}), "java.lang.String", "a.Parser", "a.Parser", "a.Server");
+    assertThat(shared.isHot("a.Parser")).isTrue();
+    assertThat(shared.isHot("a.Server")).isFalse();
+    assertThat(shared.takeRecent()).containsExactly("a.Parser", "a.Server");
+    assertThat(shared.takeRecent()).isEmpty();
+  }
+
+  @Test
   void aCheckedClassIsSharedOnceASecondThreadRunsIt() {
     Thread one = new Thread(() -> {});
     add(one, "a.Cache", "a.Writer", "java.lang.Thread");
