@@ -8,8 +8,11 @@ import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +79,27 @@ class FastModeIT {
     assertThat(outcome.status()).isZero();
     assertThat(Findings.read(json()).findings()).isEmpty();
     assertThat(JsonInput.read(json()).coverage().fast().rearmings()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"library.jar, own, 1", "library.jar, foreign, 0", "target/project.jar, own, 0"})
+  void onlyADependencysThreadLocalSiteRetiresEarly(String name, String data, int retired)
+      throws IOException {
+    Path jar = directory.resolve(name);
+    Files.createDirectories(jar.getParent());
+    String entry = "programs/BrieflyUsedSites.class";
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry(entry));
+      Files.copy(Path.of("target/test-classes", entry), out);
+    }
+    Outcome outcome =
+        ForkedJvm.of(jdk)
+            .agent(ForkedJvm.agentJar(), "mode=fast", "budget=0", "json=" + json())
+            .classPath(jar)
+            .run("programs.BrieflyUsedSites", data);
+
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(JsonInput.read(json()).coverage().fast().retiredSites()).isEqualTo(retired);
   }
 
   @Test

@@ -49,9 +49,12 @@ public final class Gates {
     for (int i = name.lastIndexOf('.'); i >= 0; i--) {
       hash = hash * 37 + name.charAt(i);
     }
+    return ALL[((hash ^ (hash >>> 16)) & (HALF - 1)) + (isDependency(site) ? HALF : 0)];
+  }
+
+  static boolean isDependency(Site site) {
     ClassRecord owner = site.owner();
     boolean[] known = dependencies;
-    boolean dependency = owner != null && owner.number < known.length && known[owner.number];
-    return ALL[((hash ^ (hash >>> 16)) & (HALF - 1)) + (dependency ? HALF : 0)];
+    return owner != null && owner.number < known.length && known[owner.number];
   }
 }

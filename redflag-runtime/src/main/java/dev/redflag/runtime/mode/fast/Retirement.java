@@ -2,6 +2,7 @@ package dev.redflag.runtime.mode.fast;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.Site;
@@ -31,6 +32,12 @@ public final class Retirement {
   private static final int INDEX_MASK = PAGE_SIZE - 1;
   private static final long THREAD_ID = Memory.offset(Thread.class, "tid");
   private static final int CREDIT = RuntimeConfig.get().retireAfter();
+
+  /**
+   * The checks after which a dependency's site retires if it has met no other thread. Most sites
+   * then retire before the JIT compiler includes their checks in optimized code.
+   */
+  private static final int PROBATION = Math.max(50, CREDIT / 20);
 
   /** The credit of a re-armed site among the {@link SharedSites}. */
   private static final int SHARED_CREDIT = (int) Math.min(32L * CREDIT, Character.MAX_VALUE);
@@ -123,7 +130,7 @@ public final class Retirement {
         }
       }
       int lane = lane();
-      if (checks[lane] < (gate != null && SharedSites.contains(site) ? SHARED_CREDIT : CREDIT)) {
+      if (hasCredit(site, checks[lane], gate != null)) {
         if (checks[lane] % CREDIT == 0) {
           lanesUsed |= 1 << lane;
           progress++;
@@ -138,6 +145,26 @@ public final class Retirement {
       Faults.caught("counting of an access", error);
     }
     return 0;
+  }
+
+  private static boolean hasCredit(int site, int checks, boolean hasRetired) {
+    if (hasRetired) {
+      return checks < (SharedSites.contains(site) ? SHARED_CREDIT : CREDIT);
+    }
+    return checks < CREDIT && (checks != PROBATION || !retiresEarly(site));
+  }
+
+  /**
+   * Only FastTrack notes where threads meet, so other detectors spend the whole credit. So does a
+   * program that has only one thread so far.
+   */
+  private static boolean retiresEarly(int number) {
+    Site site = Sites.site(number);
+    return RuntimeConfig.get().layout() == ShadowLayout.WORDS
+        && lanesUsed() > 1
+        && site != null
+        && Gates.isDependency(site)
+        && !SharedSites.hasMetAnotherThread(number);
   }
 
   /** Returns whether a site has ever retired. */

@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
 public final class SharedSites {
   private static final boolean[] SHARED = new boolean[1 << 16];
 
+  /** The sites that have read data of another thread, which may only have initialized it. */
+  private static final boolean[] READS_FOREIGN = new boolean[SHARED.length];
+
   private SharedSites() {}
 
   /** Notes a checked write, given the previous words of its location. */
@@ -26,11 +29,20 @@ public final class SharedSites {
     }
   }
 
-  /** Notes a checked read. Data that was only initialized by another thread does not count. */
+  /**
+   * Notes a checked read. Data that another thread has only initialized does not make it shared.
+   */
   public static void noteRead(ThreadState t, int site, long written) {
-    if (isForeign(t, written) && contains(Epoch.site(written))) {
-      mark(site);
+    if (isForeign(t, written)) {
+      READS_FOREIGN[site & (READS_FOREIGN.length - 1)] = true;
+      if (contains(Epoch.site(written))) {
+        mark(site);
+      }
     }
+  }
+
+  static boolean hasMetAnotherThread(int site) {
+    return contains(site) || READS_FOREIGN[site & (READS_FOREIGN.length - 1)];
   }
 
   static boolean contains(int site) {
