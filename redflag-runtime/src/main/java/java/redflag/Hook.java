@@ -62,9 +62,6 @@ public final class Hook {
    */
   public static Object[] lost;
 
-  /** Turns of a loop after which what was put off is checked; a power of two. */
-  private static final int MANY_TURNS = 1 << 12;
-
   private Hook() {}
 
   // ---- the detector and the current thread ------------------------------------------------------
@@ -441,45 +438,6 @@ public final class Hook {
   @Hidden
   public static void writeRun(Object array, int from, int to, ThreadState thread, int site) {
     RangeHooks.run(array, from, to, thread, site, true);
-  }
-
-  // ---- synchronization-free methods -------------------------------------------------------------
-
-  /**
-   * At the start of a method that cannot synchronize: what it accesses of arrays, element after
-   * element, may be checked when it is left.
-   *
-   * @param used the number of a class that the thread must have used before; 0 for none
-   * @return an array of which 0 in its one element does what {@link #quietEnds} is to do, where
-   *     that call overflows the stack
-   */
-  @Hidden
-  @ForceInline
-  public static int[] quietBegins(ThreadState thread, int used) {
-    return RangeHooks.quietBegins(thread, used);
-  }
-
-  /** Where such a method is left, by an exception too. */
-  @Hidden
-  @ForceInline
-  public static void quietEnds(ThreadState thread) {
-    RangeHooks.quietEnds(thread);
-  }
-
-  /**
-   * Before a jump back in such a method, which counts the turns of its loops: after many, what was
-   * put off is checked, should they never end.
-   *
-   * @param turns of those that came before
-   * @return with this one
-   */
-  @Hidden
-  @ForceInline
-  public static int quietTurn(int turns, ThreadState thread) {
-    if ((turns + 1 & MANY_TURNS - 1) == 0) {
-      RangeHooks.quietGoesOn(thread);
-    }
-    return turns + 1;
   }
 
   // ---- arrays that are passed to JDK methods ----------------------------------------------------

@@ -31,7 +31,7 @@ class PruningIT {
       List.of(
           "no-counted-loops:no-covered-accesses:no-local-objects",
           "no-counted-loops:no-array-fields:no-put-off-releases",
-          "no-footprints:no-covered-accesses:no-first-writes:no-calls-in-place");
+          "no-covered-accesses:no-first-writes:no-calls-in-place");
 
   @TempDir Path directory;
 

@@ -387,7 +387,7 @@ public final class Instrumenter {
   private String settings(ClassContext context, boolean checks, boolean members, boolean atomics) {
     StringBuilder text = new StringBuilder();
     text.append(checks ? 'c' : '-').append(members ? 'm' : '-').append(atomics ? 'a' : '-');
-    text.append(context.isLoadedByJdk() ? 'j' : '-').append(fast ? 'f' : '-');
+    text.append(fast ? 'f' : '-');
     for (Optimization optimization : Optimization.values()) {
       text.append(pruning.has(optimization) ? 'o' : '-');
     }

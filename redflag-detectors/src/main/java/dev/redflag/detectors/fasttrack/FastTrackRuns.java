@@ -6,7 +6,6 @@ import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.ReadSets;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SitePatterns;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
@@ -116,20 +115,11 @@ final class FastTrackRuns {
     long read = readers == null ? runs.read(run) : Epoch.SHARED;
     for (int i = runs.from(run); i < runs.to(run); i++) {
       if (readers != null) {
-        shadow.makeReadPlanes().putFirst(i, ofElement(readers, i));
+        shadow.makeReadPlanes().putFirst(i, readers);
       }
       putBack(i, written, read);
     }
     runs.remove(run);
-  }
-
-  /** The words of an element's reads, by those of its run. */
-  private static long[] ofElement(long[] readers, int element) {
-    long[] words = new long[readers.length];
-    for (int i = 0; i < words.length; i++) {
-      words[i] = SitePatterns.word(readers[i], element);
-    }
-    return words;
   }
 
   /** Where there is no room for the element's words, its history is lost. */
@@ -139,8 +129,8 @@ final class FastTrackRuns {
     }
     long slot = TableShadow.slot(element);
     Object base = shadow.base(element);
-    put(base, Slot.writeOffset(slot), SitePatterns.word(written, element));
-    put(base, Slot.readOffset(slot), SitePatterns.word(read, element));
+    put(base, Slot.writeOffset(slot), written);
+    put(base, Slot.readOffset(slot), read);
   }
 
   /** By compare-and-set: another thread may be at the words, which will then ask for runs. */
@@ -250,8 +240,7 @@ final class FastTrackRuns {
       }
     }
     for (int i = from; i < end && shadow.hasRoom(i); i++) {
-      int of = SitePatterns.at(site, i);
-      if (!LockFreeRules.tryReadExclusive(t, shadow.base(i), TableShadow.slot(i), of, w, r)) {
+      if (!LockFreeRules.tryReadExclusive(t, shadow.base(i), TableShadow.slot(i), site, w, r)) {
         return i; // the element after the last that was read: the caller asks again
       }
     }

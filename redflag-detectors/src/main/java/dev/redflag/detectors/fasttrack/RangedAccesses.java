@@ -5,7 +5,6 @@ import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SitePatterns;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -151,7 +150,7 @@ final class RangedAccesses {
         ranges.unlock();
       }
       if (range.entered) {
-        rememberStacks(t, site);
+        Stacks.remember(t, site);
       }
       if (done < end) {
         return done;
@@ -164,20 +163,5 @@ final class RangedAccesses {
   private static boolean isReadShared(TableShadow shadow, int element) {
     long[] words = shadow.words(element);
     return words != null && Epoch.isShared(words[TableShadow.wordIndex(element) + 1]);
-  }
-
-  /** Offers each site of a range's pattern to the thread's stack trace history. */
-  private static void rememberStacks(ThreadState t, int pattern) {
-    int previous = 0;
-    for (int i = 0; i < SitePatterns.PERIOD; i++) {
-      int site = SitePatterns.at(pattern, i);
-      if (site != previous) {
-        Stacks.remember(t, site);
-      }
-      if (site == pattern) {
-        return;
-      }
-      previous = site;
-    }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
-import dev.redflag.runtime.site.SitePatterns;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.testkit.dsl.Script;
@@ -94,25 +93,9 @@ class FastTrackRunsTest {
   }
 
   @Test
-  void elementsNameTheirOwnSites() {
-    int number = SitePatterns.number(new int[] {11, 12, 11, 12, 11, 12, 11, 13});
-    TableShadow shadow = TableShadow.detached(2000, Holds.ELEMENTS);
-    ScriptThread writer = script.thread();
-    ScriptThread other = script.thread();
-    BitSet racing = new BitSet();
-    range(writer.state, shadow, 3, 1500, number, true, racing);
-    assertThat(racing.isEmpty()).isTrue();
-    for (int i : new int[] {3, 4, 7, 1030, 1031, 1032}) {
-      assertThat(one(other.state, shadow, i, 5, false)).as("element " + i).isTrue();
-      assertThat(Epoch.site(other.state.prior.word)).isEqualTo(SitePatterns.at(number, i));
-    }
-    assertThat(SitePatterns.at(number, 1031)).isEqualTo(13);
-  }
-
-  @Test
   void elementsNameTheSitesOfTheirReads() {
-    int number = SitePatterns.number(new int[] {21, 22, 21, 22, 21, 22, 21, 22});
-    int more = SitePatterns.number(new int[] {31, 31, 31, 31, 32, 32, 32, 32});
+    int number = 21;
+    int more = 31;
     TableShadow shadow = TableShadow.detached(100, Holds.ELEMENTS);
     ScriptThread one = script.thread();
     ScriptThread two = script.thread();
@@ -125,7 +108,7 @@ class FastTrackRunsTest {
     writer.receive(lock);
     for (int i : new int[] {0, 1, 4, 5, 99}) {
       assertThat(one(writer.state, shadow, i, 5, true)).as("element " + i).isTrue();
-      assertThat(Epoch.site(writer.state.prior.word)).isEqualTo(SitePatterns.at(more, i));
+      assertThat(Epoch.site(writer.state.prior.word)).isEqualTo(more);
     }
   }
 

@@ -80,11 +80,6 @@ public final class ClassContext {
     return owner.equals(shape.superName);
   }
 
-  /** Whether the class's loader belongs to the JDK, and so runs no application code. */
-  public boolean isLoadedByJdk() {
-    return loader == null || loader.getClass().getName().startsWith("jdk.internal.loader.");
-  }
-
   /** Whether a class is known to have no JDK superclass other than {@code Object}. */
   public boolean extendsObject(String owner) {
     ClassRecord known = recordOf(owner);

@@ -14,7 +14,7 @@ public enum Optimization {
   COVERED_ACCESSES,
   /** The accesses of a loop are checked as a range: counted-loops.md. */
   COUNTED_LOOPS,
-  /** So are those of the methods that it calls: counted-loops.md. */
+  /** Has no effect. Its switch is accepted for compatibility. */
   FOOTPRINTS,
   /** The shadow of an array lies beside the field that has the array: calls-in-place.md. */
   ARRAY_FIELDS,

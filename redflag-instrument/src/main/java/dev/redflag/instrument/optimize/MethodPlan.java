@@ -22,8 +22,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * @param loops the loops whose array accesses are checked as ranges
  * @param fieldArrays the array accesses that take their shadow from an injected field
  * @param cached the values that the method keeps in extra locals for its hooks
- * @param synchronizationFree whether the array accesses of the methods that this one calls are
- *     deferred until it exits
  * @param needsExpandedFrames whether a better plan is possible if the class is read again with
  *     expanded frames
  */
@@ -39,7 +37,6 @@ public record MethodPlan(
     LoopPlan loops,
     FieldArrayPlan fieldArrays,
     CachedValues cached,
-    boolean synchronizationFree,
     boolean needsExpandedFrames) {
 
   /** The plan that requires no analysis and is valid for every method. */
@@ -58,7 +55,6 @@ public record MethodPlan(
         LoopPlan.NONE,
         FieldArrayPlan.NONE,
         CachedValues.NONE,
-        false,
         false);
   }
 

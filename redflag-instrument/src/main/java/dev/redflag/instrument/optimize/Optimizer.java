@@ -26,9 +26,6 @@ public final class Optimizer implements MethodPlanner {
   private final boolean selective;
   private final QuietCode synchronizationFree;
 
-  /** The stricter test for code whose checks stay deferred for a whole method. */
-  private final QuietCode deferrable;
-
   /**
    * Creates the planner for a class.
    *
@@ -40,7 +37,6 @@ public final class Optimizer implements MethodPlanner {
     this.pruning = pruning;
     this.selective = selective;
     this.synchronizationFree = new QuietCode(context, classFile);
-    this.deferrable = synchronizationFree.brief();
   }
 
   @Override
@@ -72,16 +68,11 @@ public final class Optimizer implements MethodPlanner {
             ? FieldArrays.of(context, facts, handled)
             : FieldArrayPlan.NONE;
 
-    boolean defersCallees =
-        pruning.has(Optimization.FOOTPRINTS)
-            && !selective
-            && !compact
-            && QuietMethods.isOne(facts, deferrable);
     CachedValues cached = CachedValues.NONE;
     if (!compact && !facts.isInitializer()) {
       Set<AbstractInsnNode> withoutHook =
           union(union(facts.barred, nonEscaping), union(redundant, loops.deferredAccesses()));
-      boolean required = defersCallees || !loops.all().isEmpty();
+      boolean required = !loops.all().isEmpty();
       cached = CachedValues.choose(context, facts, pruning, withoutHook, fieldArrays, required);
     }
 
@@ -90,7 +81,6 @@ public final class Optimizer implements MethodPlanner {
     if (needsExpandedFrames) {
       cached = CachedValues.NONE;
       loops = LoopPlan.NONE;
-      defersCallees = false;
     }
     return new MethodPlan(
         AccessShapes.of(facts.method),
@@ -105,7 +95,6 @@ public final class Optimizer implements MethodPlanner {
         loops,
         fieldArrays,
         cached,
-        defersCallees,
         needsExpandedFrames);
   }
 

@@ -3,8 +3,6 @@ package dev.redflag.instrument.optimize;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.FieldKind;
-import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.flow.Instructions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +15,6 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
@@ -43,16 +40,6 @@ final class QuietCode {
   private final ClassContext context;
   private final byte[] bytes;
 
-  /**
-   * Whether what was accessed may wait for long until it is checked: then no class is asked of a
-   * loader of the program, which may synchronize, and no method is called that has a loop. The
-   * thread is known to have used the class before, by which it synchronizes.
-   */
-  private final boolean brief;
-
-  /** The same code, of which the methods are read; null where they are read here. */
-  private final QuietCode read;
-
   /** The methods that nothing can override, by name and descriptor; null until one is called. */
   private Map<String, MethodNode> methods;
 
@@ -63,23 +50,6 @@ final class QuietCode {
   QuietCode(ClassContext context, byte[] bytes) {
     this.context = context;
     this.bytes = bytes;
-    this.brief = false;
-    this.read = null;
-  }
-
-  private QuietCode(QuietCode read) {
-    this.context = read.context;
-    this.bytes = read.bytes;
-    this.brief = true;
-    this.read = read;
-  }
-
-  /**
-   * What of the same code cannot synchronize in a thread that has used the class before, nor call a
-   * loader of the program, nor a method that might go on for ever.
-   */
-  QuietCode brief() {
-    return new QuietCode(this);
   }
 
   /** Whether an instruction of a method is quiet. */
@@ -98,9 +68,7 @@ final class QuietCode {
       }
       case Opcodes.CHECKCAST, Opcodes.INSTANCEOF -> {
         String type = ((TypeInsnNode) insn).desc;
-        return type.startsWith("java/lang/") && isAtHand()
-            || context.isOwn(type)
-            || isOfNumbers(type);
+        return type.startsWith("java/lang/") || context.isOwn(type) || isOfNumbers(type);
       }
       case Opcodes.LDC -> {
         Object constant = ((LdcInsnNode) insn).cst;
@@ -129,49 +97,15 @@ final class QuietCode {
   private boolean isArithmetic(MethodInsnNode call) {
     return ClassShape.isJdk(call.owner)
         && ARITHMETIC.contains(call.owner)
-        && isAtHand()
         && call.desc.indexOf('L') < 0
         && call.desc.indexOf('[') < 0;
   }
 
   /** Whether the class is initialized, or is being so by this thread, where a method of it runs. */
   private boolean isInitialized(MethodNode method) {
-    return brief
-        || !context.record().needsInitialization()
+    return !context.record().needsInitialization()
         || (method.access & Opcodes.ACC_STATIC) != 0
         || method.name.equals("<init>");
-  }
-
-  /** Whether a class of the JDK is found by no code of the program. */
-  private boolean isAtHand() {
-    return !brief || context.isLoadedByJdk();
-  }
-
-  /**
-   * Whether each handler of a method stands behind what it guards, so that it makes no loop, and
-   * what it catches needs no loader of the program.
-   */
-  boolean hasPlainHandlers(MethodNode method) {
-    for (TryCatchBlockNode block : method.tryCatchBlocks) {
-      boolean known =
-          block.type == null
-              || context.isOwn(block.type)
-              || block.type.startsWith("java/lang/") && isAtHand();
-      int end = method.instructions.indexOf(block.end);
-      if (!known || method.instructions.indexOf(block.handler) < end) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static boolean hasLoop(MethodNode method) {
-    for (boolean inLoop : Instructions.inLoops(method.instructions)) {
-      if (inLoop) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** An array of numbers needs no class to be loaded. */
@@ -203,8 +137,7 @@ final class QuietCode {
   /** Whether a method is quiet, and writes nothing from which a loop may load its arrays. */
   private boolean isQuiet(MethodNode method) {
     if ((method.access & (Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_NATIVE)) != 0
-        || method.instructions.size() > MAX_CALLED
-        || brief && (hasLoop(method) || !hasPlainHandlers(method))) {
+        || method.instructions.size() > MAX_CALLED) {
       return false;
     }
     for (AbstractInsnNode insn : method.instructions) {
@@ -220,23 +153,7 @@ final class QuietCode {
     return true;
   }
 
-  /** Whether a call is of a quiet method of the class, which accesses elements of arrays. */
-  boolean accessesElements(MethodInsnNode call) {
-    if (!isOfQuiet(call)) {
-      return false;
-    }
-    for (AbstractInsnNode insn : methods().get(call.name + call.desc).instructions) {
-      if (Elements.isAccess(insn.getOpcode())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private Map<String, MethodNode> methods() {
-    if (read != null) {
-      return read.methods();
-    }
     if (methods != null) {
       return methods;
     }

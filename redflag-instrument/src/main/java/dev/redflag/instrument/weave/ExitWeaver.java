@@ -3,8 +3,6 @@ package dev.redflag.instrument.weave;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ATHROW;
-import static org.objectweb.asm.Opcodes.IASTORE;
-import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.RETURN;
 
@@ -22,8 +20,7 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
  * Weaves what stands around a whole body: the monitor of a synchronized method, the end of a class
- * initializer, start and end of {@linkplain MethodPlan#synchronizationFree quiet methods}, and the
- * use of a class at the start of its static methods and constructors.
+ * initializer, and the use of a class at the start of its static methods and constructors.
  *
  * <p>The way out by an exception is a handler behind the method's last instruction, the last in its
  * table. Its frame has the exception on the stack, and among the locals at most {@code this}, as an
@@ -72,11 +69,6 @@ final class ExitWeaver {
       entry.push(body.site(null, null, null)); // monitor site
       entry.call(body, Hooks.MONITOR_ENTERED); //
     }
-    if (body.plan.synchronizationFree()) {
-      int used = record.needsInitialization() ? body.classPlan.placeholders().ofClass(record) : 0;
-      entry.pushThread(body).push(used);
-      entry.call(Hooks.QUIET_BEGINS).local(ASTORE, body.locals.region());
-    }
     if (handles()) {
       ends(start, original, initializes);
     }
@@ -92,7 +84,7 @@ final class ExitWeaver {
 
   /** Whether the body gets a handler of ours around all of it. */
   boolean handles() {
-    return locks() || initializes() || body.plan.synchronizationFree();
+    return locks() || initializes();
   }
 
   private boolean uses(ClassRecord record) {
@@ -129,7 +121,6 @@ final class ExitWeaver {
   private void ends(AbstractInsnNode start, AbstractInsnNode[] original, boolean initializes) {
     LabelNode handler = new LabelNode();
     LabelNode from = new LabelNode();
-    LabelNode lost = new LabelNode();
     body.code.insertBefore(start, from);
     for (AbstractInsnNode insn : original) {
       if (insn.getOpcode() >= IRETURN && insn.getOpcode() <= RETURN) {
@@ -138,11 +129,6 @@ final class ExitWeaver {
         Emitter before = Emitter.before(body.code, insn);
         if (initializes) {
           emitInitialized(before);
-        } else if (body.plan.synchronizationFree()) {
-          before.pushThread(body).call(Hooks.QUIET_ENDS);
-          LabelNode ended = new LabelNode();
-          before.add(ended);
-          body.method.tryCatchBlocks.add(new TryCatchBlockNode(to, ended, lost, null));
         } else {
           pushMonitor(before); //                monitor
           before.call(body, Hooks.MONITOR_EXITING); //
@@ -154,10 +140,7 @@ final class ExitWeaver {
     LabelNode to = new LabelNode();
     body.code.add(to);
     guard(from, to, handler);
-    List<Object> locals =
-        body.plan.synchronizationFree()
-            ? body.locals.extend(List.of())
-            : self >= 0 ? FrameLocals.withObject(List.of(), self) : List.of();
+    List<Object> locals = self >= 0 ? FrameLocals.withObject(List.of(), self) : List.of();
     Emitter end = body.handler(handler, locals); //  throwable
     body.guarded.notifyThrown(end);
     LabelNode exits = new LabelNode();
@@ -165,26 +148,11 @@ final class ExitWeaver {
     if (initializes) {
       emitInitialized(end); //                  throwable
       end.op(ATHROW);
-    } else if (body.plan.synchronizationFree()) {
-      end.pushThread(body).call(Hooks.QUIET_ENDS); //  throwable
-      LabelNode ended = new LabelNode();
-      end.add(ended).op(ATHROW);
-      body.method.tryCatchBlocks.add(new TryCatchBlockNode(exits, ended, lost, null));
-      end(body.handler(lost, locals));
     } else {
       pushMonitor(end); //                      throwable monitor
       end.call(Hooks.MONITOR_EXITING); //       throwable
       guardEnd(end, exits, locals);
     }
-  }
-
-  /** Ends a quiet method where the stack has overflowed in its hook, by no call. */
-  private void end(Emitter lost) { //          throwable
-    lost.local(ALOAD, body.locals.region()) //         throwable stretch
-        .op(ICONST_0)
-        .op(ICONST_0) //                       throwable stretch 0 0
-        .op(IASTORE) //                        throwable
-        .op(ATHROW);
   }
 
   /** Should the stack overflow in the call of the last hook, its release is noted as lost. */

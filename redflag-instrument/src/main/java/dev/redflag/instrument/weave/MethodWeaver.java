@@ -60,7 +60,6 @@ final class MethodWeaver {
       }
     }
     LoopWeaver.weave(body);
-    IterationCounter.weave(body);
     body.guarded.weaveHandlers(exits.handles());
     exits.weave(original);
     if (isFinalizer()) {

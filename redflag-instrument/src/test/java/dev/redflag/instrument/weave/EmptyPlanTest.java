@@ -50,8 +50,7 @@ class EmptyPlanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"CountedLoops", "CoveredAccesses", "FieldArrays", "LocalArrays", "QuietMethods"})
+  @ValueSource(strings = {"CountedLoops", "CoveredAccesses", "FieldArrays", "LocalArrays"})
   void everyArrayAccessIsCheckedWhereItOccurs(String subject) {
     String name = "subject." + subject;
     Loader loader = new Loader();

@@ -4,7 +4,6 @@ import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Stacks;
-import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncTable;
@@ -62,8 +61,6 @@ public final class RuntimeStatistics {
       Integer.toString(Sites.dropped()),
       "site numbers given again",
       Integer.toString(Sites.recycled()),
-      "accesses put off and lost",
-      Long.toString(Footprints.dropped()),
       "short locks taken from the dead",
       Integer.toString(Memory.stolen()),
       "faults of Redflag itself",

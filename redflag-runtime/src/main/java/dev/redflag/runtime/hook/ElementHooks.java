@@ -87,9 +87,7 @@ public final class ElementHooks {
   private static void checkFound(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
-      if (!t.needsNoRecord(array)
-          && !FAST_PATH.ignores(site, moment.writes())
-          && !RangeHooks.isPutOff(array, index, t, site, moment)) {
+      if (!t.needsNoRecord(array) && !FAST_PATH.ignores(site, moment.writes())) {
         TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
         checkNow(array, shadow, index, t, site, moment);
       }
@@ -254,10 +252,7 @@ public final class ElementHooks {
       int site,
       Moment moment) {
     try {
-      if (array == null
-          || t.needsNoRecord(array)
-          || FAST_PATH.ignores(site, moment.writes())
-          || RangeHooks.isPutOff(array, index, t, site, moment)) {
+      if (array == null || t.needsNoRecord(array) || FAST_PATH.ignores(site, moment.writes())) {
         return;
       }
       TableShadow shadow = kept;
@@ -290,9 +285,7 @@ public final class ElementHooks {
   private static void checkElement(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
-      if (!RangeHooks.isPutOff(array, index, t, site, moment)) {
-        checkNow(array, found, index, t, site, moment);
-      }
+      checkNow(array, found, index, t, site, moment);
     } catch (Throwable error) {
       Faults.caught("access to an array element", error);
     }

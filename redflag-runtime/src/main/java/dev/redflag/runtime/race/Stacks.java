@@ -115,12 +115,6 @@ public final class Stacks {
     return left > 0 || left == 0 && aims != null && isAimed(site);
   }
 
-  /** Whether the next access at the site is to be remembered as it is made. */
-  public static boolean isWanted(int site) {
-    byte[] w = watched;
-    return watching && (site < w.length && w[site] > 0 || aims != null && isAimed(site));
-  }
-
   /** Whether there are places that are aimed at. */
   public static boolean isAiming() {
     return aims != null;

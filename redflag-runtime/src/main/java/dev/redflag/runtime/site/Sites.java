@@ -71,9 +71,9 @@ public final class Sites {
 
   private static int add(Site site) {
     int number;
-    if (freeCount > QUARANTINE || (freeCount > 0 && siteCount >= SitePatterns.FIRST)) {
+    if (freeCount > QUARANTINE || (freeCount > 0 && siteCount > Epoch.MAX_SITE)) {
       number = recycle();
-    } else if (siteCount < SitePatterns.FIRST) {
+    } else if (siteCount <= Epoch.MAX_SITE) {
       if (index(siteCount) == 0) {
         SITES[page(siteCount)] = new Site[PAGE];
         REUSES[page(siteCount)] = new int[PAGE];

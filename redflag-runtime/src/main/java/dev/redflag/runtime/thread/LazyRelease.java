@@ -110,10 +110,6 @@ final class LazyRelease {
     resumable = false;
   }
 
-  boolean isPublishedEarly(long epoch) {
-    return publishedEarly == epoch;
-  }
-
   /** Returns true if a normal release must first update the thread's own entry in its clock. */
   boolean isClockBehind() {
     return clockBehind;

@@ -5,7 +5,6 @@ import dev.redflag.runtime.clock.ReaderMark;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ArrayCache;
-import dev.redflag.runtime.shadow.Footprints;
 import dev.redflag.runtime.shadow.RangeCache;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.CellCache;
@@ -141,9 +140,6 @@ public final class ThreadState {
 
   /** Ranges of arrays accessed last. */
   public final RangeCache ranges = new RangeCache();
-
-  /** Ranges that are not entered yet, in code that cannot synchronize; null until there is some. */
-  public Footprints footprints;
 
   /** Sync objects of the monitors taken last. */
   public final SyncCache monitors = new SyncCache(SyncTable.MONITORS);
@@ -455,11 +451,6 @@ public final class ThreadState {
     lazyRelease.publishEarly(epoch);
     epochUsed = true;
     return presentClock();
-  }
-
-  /** Whether the present epoch was told of already, by {@link #tellAhead}. */
-  public boolean hasToldPresent() {
-    return lazyRelease.isPublishedEarly(epoch);
   }
 
   /** Whether a clock is this thread's own, as it was once: it knows all that the clock says. */

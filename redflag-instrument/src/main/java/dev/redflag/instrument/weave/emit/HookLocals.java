@@ -44,7 +44,6 @@ public final class HookLocals {
   private int firstLongLived;
   private int firstFree;
   private int thread = -1;
-  private int region = -1;
   private @Nullable AbstractInsnNode initializationEnd;
 
   HookLocals(int maxLocals) {
@@ -65,10 +64,6 @@ public final class HookLocals {
     thread = reserve();
     longLivedTypes.add(THREAD);
     entry.call(Hooks.THREAD).local(Opcodes.ASTORE, thread);
-    if (plan.synchronizationFree()) {
-      region = addReference(entry, "[I");
-      addInt(entry);
-    }
     for (AbstractInsnNode access : plan.cached().arrayShadows()) {
       arrayShadows.put(access, addReference(entry, SHADOW));
     }
@@ -137,16 +132,6 @@ public final class HookLocals {
   /** Returns the local that holds the thread state, or -1 if there is none. */
   int thread() {
     return thread;
-  }
-
-  /** Returns the local that holds the {@code int[]} of a synchronization-free method's region. */
-  public int region() {
-    return region;
-  }
-
-  /** Returns the local that counts the loop iterations of a synchronization-free method. */
-  public int regionIterations() {
-    return region + 1;
   }
 
   /** Returns the local that holds the object from whose field an array was loaded. */

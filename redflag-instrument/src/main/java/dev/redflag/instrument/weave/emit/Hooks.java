@@ -57,9 +57,6 @@ public enum Hooks {
       "followWrites",
       "(Ljava/lang/Object;Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)"
           + "Ljava/lang/Object;"),
-  QUIET_BEGINS("quietBegins", "(Ldev/redflag/runtime/thread/ThreadState;I)[I"),
-  QUIET_TURN("quietTurn", "(ILdev/redflag/runtime/thread/ThreadState;)I"),
-  QUIET_ENDS("quietEnds", "(Ldev/redflag/runtime/thread/ThreadState;)V"),
   READ_RUN("readRun", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)V"),
   WRITE_RUN("writeRun", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)V"),
   AFTER_READ_FIELD("afterReadField", "(Ljava/lang/Object;I)V"),
