@@ -51,6 +51,9 @@ public final class Bench {
         BenchOptions options =
             WholeBench.options(without("--whole", words, List.of("fasttrack")), root);
         status = new Bench(options).report(WholeBench.run(options));
+      } else if (words.contains("--compare")) {
+        status =
+            CompareBench.run(without("--compare", words, List.of("fasttrack")), root, System.out);
       } else if (words.contains("--prediction")) {
         List<String> millions = words.stream().filter(w -> !w.equals("--prediction")).toList();
         status = PredictionBench.run(millions, root, System.out);

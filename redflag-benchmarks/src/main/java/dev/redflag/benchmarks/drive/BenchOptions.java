@@ -84,6 +84,9 @@ public record BenchOptions(
                            that fasttrack reports
         --whole            times whole processes instead, from start to exit, on as many rounds as
                            take --measure ms without the agent (default: real and suites, 3 forks)
+        --compare          times whole processes under each detector instead, relative to the first;
+                           the JVMs take turns, so that changes in the machine's speed cancel out
+        --against JAR      with --compare, adds another build of the agent, with the first detector
         --recall           counts instead how many racy variables of five whole precise runs five
                            runs in fast mode find, and five other precise runs
         --prediction [N...] times instead 'redflag replay --predict --deadlocks' in a 4 GB heap, on

@@ -31,7 +31,7 @@ record Fork(
     List<String> pairs,
     Map<String, Long> statistics) {
   private static final String WAITED = "the same in thousandths of the run";
-  private static final String ROUNDS_FLAG = "-D" + Main.ROUNDS + "=";
+  static final String ROUNDS_FLAG = "-D" + Main.ROUNDS + "=";
 
   private static final int LINES_OF_OUTPUT = 12;
 
@@ -137,7 +137,7 @@ record Fork(
     return lines;
   }
 
-  private static List<String> command(
+  static List<String> command(
       BenchOptions options,
       String kernel,
       Size size,

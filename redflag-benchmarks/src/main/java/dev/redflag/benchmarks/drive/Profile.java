@@ -78,8 +78,8 @@ final class Profile {
 
   private static final Pattern OF_ELEMENTS =
       Pattern.compile(
-          "((read|write)(Array|Run|WholeArray)|follow(Reads|Writes)|done|since|elements|shown|lent"
-              + "|shadowBeside|quiet[A-Z].*"
+          "((read|write)(Array(Inline)?|Run|WholeArray)|follow(Reads|Writes)|done|since|elements|shown|lent"
+              + "|quiet[A-Z].*"
               + "|compared|searched|chang(ing|ed)|cloned(ByCall)?|locked(Read|Begun|Ended|Shown))");
 
   private static final Pattern OF_OBJECTS =
