@@ -29,7 +29,7 @@ public final class Chaser extends PauseEngine {
   /** What one pass costs, about; with it the cost of passes is reckoned. */
   private static final long PASS_NANOS = 5;
 
-  /** A site whose passes cost more of the time is unwoven, at any budget. */
+  /** The share of the time that hooks may take if there is no budget, so that they only count. */
   private static final double HOT = 0.01;
 
   /** The part of the budget that all hooks together may take. Pauses have the rest. */
@@ -353,7 +353,7 @@ public final class Chaser extends PauseEngine {
       charged[i] = count;
       total += recentCost(i);
     }
-    double allowed = Math.max(HOT, HOOKS * settings.maxShare()) * period;
+    double allowed = (settings.maxShare() > 0 ? HOOKS * settings.maxShare() : HOT) * period;
     boolean exceeded = total > allowed;
     while (total > allowed) {
       int busiest = 1;

@@ -35,6 +35,11 @@ final class Account {
     }
   }
 
+  /** Gives up the credit that a period has earned. */
+  void forfeit(long now, long period) {
+    charge(now, (long) (share * period));
+  }
+
   /** Returns what may be spent now. A debt is negative. */
   long credit(long now) {
     expire(now);

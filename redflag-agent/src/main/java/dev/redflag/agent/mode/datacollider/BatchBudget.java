@@ -21,6 +21,21 @@ final class BatchBudget {
   /** The largest part of the budget that work on loading classes may take. */
   private static final double LOADING = 0.25;
 
+  /**
+   * Once sampling has begun, instrumentation counts this many times against its part. The JVM does
+   * not show all of its cost, such as the profiles and the inlining that the program loses.
+   */
+  private static final int SAFETY_FACTOR = 2;
+
+  /**
+   * The part of its income that the budget loses while the compilers are saturated. Time taken from
+   * them prolongs the warm-up, so it costs requests at the program's later, higher rate.
+   */
+  private static final double WARM_UP_LOSS = 0.75;
+
+  /** The time between two attempts to find a class for an overdue sample. */
+  private static final long RETRY = 3_000_000_000L;
+
   /** A batch waits for this many times the cost of preparing it. */
   private static final int WORTHWHILE = 3;
 
@@ -95,8 +110,11 @@ final class BatchBudget {
     paused = pausedNow;
     hooks.learn(collider.passes(), pausedNow);
     long inHooks = (long) (hooks.share() * (now - lastCharge));
-    lastCharge = now;
     compilers.update(now, time.compiling());
+    if (compilers.isSaturated()) {
+      total.forfeit(now, (long) (WARM_UP_LOSS * (now - lastCharge)));
+    }
+    lastCharge = now;
     collider.costs().addHooks(inHooks);
     charge(inHooks);
   }
@@ -125,7 +143,7 @@ final class BatchBudget {
   private void charge(long nanos) {
     long now = System.nanoTime();
     total.charge(now, nanos);
-    instrumentation.charge(now, nanos);
+    instrumentation.charge(now, hasSampled() ? SAFETY_FACTOR * nanos : nanos);
   }
 
   /** Returns true if pauses and instrumentation together have exceeded the budget. */
@@ -183,7 +201,7 @@ final class BatchBudget {
   }
 
   boolean affordsBatch() {
-    if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= ADVANCE_AFTER) {
+    if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= RETRY) {
       return true;
     }
     long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), random.limit() / 2);

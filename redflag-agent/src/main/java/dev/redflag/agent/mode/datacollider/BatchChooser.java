@@ -77,7 +77,7 @@ final class BatchChooser {
     deadline = System.nanoTime() + CHOOSING_NANOS;
     long credit = budget.credit();
     int before = sampling.size();
-    choose(suspected, block -> suspects(block), (before + wanted + 1) / 2, credit);
+    choose(suspected, this::suspects, (before + wanted + 1) / 2, credit);
     // Classes share their callers, so one large batch discards less than several small ones.
     int most = before < wanted ? Rate.MOST : before;
     choose(shared, this::wholeClass, Math.max(most, sampling.size() + 1), credit);

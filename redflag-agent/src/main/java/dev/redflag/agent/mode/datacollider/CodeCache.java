@@ -64,11 +64,11 @@ record CodeCache(Map<String, Long> bytesByClass, Map<Integer, Long> bytesById, l
       if (OwnPackages.contains(className)) {
         continue;
       }
+      boolean counts = false;
       if (optimized) {
         byId.put(Integer.valueOf(list.substring(from, tier - 1)), bytes);
+        counts = signatures.add(list.substring(tier, list.indexOf(" [0x", method)));
       }
-      boolean counts =
-          optimized && signatures.add(list.substring(tier, list.indexOf(" [0x", method)));
       byClass.merge(className, counts ? bytes : 0, Long::sum);
     }
     return new CodeCache(byClass, byId, effort);

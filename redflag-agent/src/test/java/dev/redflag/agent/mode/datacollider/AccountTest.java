@@ -26,6 +26,13 @@ class AccountTest {
   }
 
   @Test
+  void aForfeitedPeriodEarnsNothing() {
+    account.forfeit(8 * SECOND, 4 * SECOND);
+    assertThat(account.credit(8 * SECOND)).isEqualTo(SECOND);
+    assertThat(account.leftInMinute(8 * SECOND)).isEqualTo(14 * SECOND);
+  }
+
+  @Test
   void anAdvanceIsGrantedOnce() {
     assertThat(account.advance(SECOND)).isEqualTo(15 * SECOND / 2);
     account.charge(SECOND, 15 * SECOND / 2);
