@@ -7,7 +7,6 @@ import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.EndlessLoops;
-import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -322,9 +321,7 @@ final class Sampling implements SiteSelector {
   /** Puts a hook at an access; returns its number, 0 where there are too many. */
   private int hook(AccessSite access, Map<AccessSite, Integer> hooks) {
     int number =
-        numbers.computeIfAbsent(
-            access,
-            a -> collider.add(new ArmedSite(a.site(), Sites.register(a.site()), a.isWrite())));
+        numbers.computeIfAbsent(access, a -> collider.add(a.armed(Sites.register(a.site()))));
     if (number != 0) {
       hooks.put(access, number);
     }

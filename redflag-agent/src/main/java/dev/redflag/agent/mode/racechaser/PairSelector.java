@@ -107,7 +107,7 @@ final class PairSelector implements SiteSelector {
           register(access);
         }
       }
-      ArmedSite made = new ArmedSite(site.site(), register(site), site.isWrite());
+      ArmedSite made = site.armed(register(site));
       number = chaser.arm(made, named.first().contains(site), named.second().contains(site), index);
       numbers.put(site, number);
       sites.put(site, made);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sampling detectors on JDK collections, on several pairs, and in loops that never return. */
@@ -55,6 +56,28 @@ class SampledObjectsIT {
         run("detector=datacollider,delay=1000,sites=" + GET, "programs.ChasedObjects", "growing");
     assertThat(outcome.stderr())
         .contains("Variable: java.util.HashMap", "Both threads were caught");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ordered, once, 2, true",
+    "unordered, once, 2, false",
+    "locked, once, 2, false",
+    "locked, fromOutside, 5, false"
+  })
+  void readsOfASubclassRaceOnlyIfTheyReorderItWithoutALock(
+      String kind, String method, int index, boolean races) {
+    String site = "programs.SampledCache." + method + "(SampledCache.java)@" + index;
+    Outcome outcome =
+        run(
+            "detector=datacollider,delay=" + (races ? 1000 : 50) + ",sites=" + site,
+            "programs.SampledCache",
+            kind);
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.stderr()).doesNotContain("internal error");
+    assertThat(outcome.stderr().contains("Variable: java.util.LinkedHashMap"))
+        .as(outcome.stderr())
+        .isEqualTo(races);
   }
 
   @Tag("full")

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.mode.sampling;
 
+import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteName;
 import org.objectweb.asm.Opcodes;
@@ -81,6 +82,11 @@ public record AccessSite(
         isStatic(),
         true,
         shape);
+  }
+
+  /** Returns the runtime's form of this access, given the number of its site. */
+  public ArmedSite armed(int number) {
+    return new ArmedSite(site(), number, isWrite(), opcode == Opcodes.INVOKESPECIAL);
   }
 
   /** For an element a number that tells the types of array apart that instructions know. */

@@ -38,10 +38,9 @@ public final class ObjectCalls {
    * state.
    */
   public static boolean isWatchable(MethodInsnNode call) {
-    boolean virtual =
-        call.getOpcode() == Opcodes.INVOKEVIRTUAL || call.getOpcode() == Opcodes.INVOKEINTERFACE;
+    boolean onObject = call.getOpcode() != Opcodes.INVOKESTATIC && !call.name.equals("<init>");
     String owner = call.owner;
-    return virtual
+    return onObject
         && (owner.startsWith("java/util/") || owner.startsWith("java/text/"))
         && owner.lastIndexOf('/') == "java/util".length()
         && STATELESS.stream().noneMatch(owner::startsWith);

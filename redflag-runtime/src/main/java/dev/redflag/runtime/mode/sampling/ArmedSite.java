@@ -1,6 +1,9 @@
 package dev.redflag.runtime.mode.sampling;
 
 import dev.redflag.runtime.jdk.objects.StateTable;
+import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
+import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
+import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Site;
@@ -19,6 +22,7 @@ public final class ArmedSite {
   public final boolean write;
 
   private final boolean element;
+  private final boolean superCall;
 
   /** For a call, its number in the table of JDK states. */
   private final int method;
@@ -59,6 +63,12 @@ public final class ArmedSite {
    * @param write whether it writes
    */
   public ArmedSite(Site site, int number, boolean write) {
+    this(site, number, write, false);
+  }
+
+  /** Creates a site that may be a {@code super} call, which bypasses the receiver's overrides. */
+  public ArmedSite(Site site, int number, boolean write, boolean superCall) {
+    this.superCall = superCall;
     this.site = site;
     this.number = number;
     this.write = write;
@@ -79,7 +89,11 @@ public final class ArmedSite {
       return null;
     }
     if (index == CallPlaces.INDEX && site.operation() != null) {
-      return CallPlaces.of(base, method);
+      StateEffect effect =
+          superCall
+              ? SiteEffects.effect(base, method | StateTable.EXACT, number)
+              : ClassEffects.effectOn(base, method);
+      return CallPlaces.of(base, method, effect);
     }
     if (element) {
       return index < 0 || index >= java.lang.reflect.Array.getLength(base)

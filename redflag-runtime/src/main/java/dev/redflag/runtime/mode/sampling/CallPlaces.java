@@ -39,11 +39,7 @@ public final class CallPlaces {
    * Returns the place that a call accesses, or null if the receiver is thread-safe or may run the
    * program's code first.
    */
-  static @Nullable Place of(Object receiver, int method) {
-    if (receiver.getClass().getClassLoader() != null) {
-      return null;
-    }
-    StateEffect effect = ClassEffects.effectOn(receiver, method);
+  static @Nullable Place of(Object receiver, int method, StateEffect effect) {
     StateAccess access = effect.access();
     if (effect.kind() == StateKind.ITERATOR && method == StateTable.NEXT) {
       return traversed(effect.field() < 0 ? null : effect.target(receiver));
@@ -61,7 +57,10 @@ public final class CallPlaces {
     if (!access.write() && access.flag() != null && access.part() != StatePart.VALUE) {
       return null; // whether it reads depends on the object's state
     }
-    Effect does = !access.write() ? Effect.READS : always ? Effect.WRITES : Effect.MAY_WRITE;
+    // In a map that is ordered by access, reading a value moves its entry.
+    boolean reorders = effect.flag() >= 0 && Memory.U.getBoolean(receiver, effect.flag());
+    Effect does =
+        !(access.write() || reorders) ? Effect.READS : always ? Effect.WRITES : Effect.MAY_WRITE;
     return new Place(StateOwners.of(receiver), effect.reported(), does);
   }
 
@@ -82,6 +81,9 @@ public final class CallPlaces {
   static Long fingerprint(Object collection) {
     long sum = 0;
     for (Class<?> c = collection.getClass(); c != null; c = c.getSuperclass()) {
+      if (c.getClassLoader() != null) {
+        continue; // A subclass may protect counters of its own.
+      }
       for (Field field : c.getDeclaredFields()) {
         if (field.getType() == int.class
             && !Modifier.isStatic(field.getModifiers())
