@@ -37,7 +37,6 @@ import dev.redflag.runtime.jdk.objects.calls.SynchronizedCalls;
 import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
-import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
@@ -288,98 +287,33 @@ public final class Hook {
     ElementHooks.writeArray(array, index, site, thread);
   }
 
-  /**
-   * Before an array load in a loop.
-   *
-   * @param lastShadow what this hook returned at the last access at this place, or null
-   * @return the array's shadow, to be given back at the next access at this place
-   */
+  /** Runs before an array load. Its fast path is compiled into the caller. */
   @Hidden
   @ForceInline
-  public static TableShadow readArray(
-      Object array, int index, TableShadow lastShadow, ThreadState thread, int site) {
+  public static void readArrayInline(Object array, int index, int site, ThreadState thread) {
+    ElementHooks.readArrayInline(array, index, site, thread);
+  }
 
-    return ElementHooks.readArray(array, index, lastShadow, thread, site);
+  /** Runs before an array store. Its fast path is compiled into the caller. */
+  @Hidden
+  @ForceInline
+  public static void writeArrayInline(Object array, int index, int site, ThreadState thread) {
+    ElementHooks.writeArrayInline(array, index, site, thread);
   }
 
   /**
-   * Before an array load that each turn of a loop makes, of the same element and with no
-   * synchronization in between: only the first turn has to be checked, and those in which what is
-   * kept of the last access is of another array.
+   * Runs before a load of the same element in every iteration of a synchronization-free loop. Only
+   * the first iteration is checked.
    *
-   * @param counter what the loop counts
-   * @param start what the counter was in the first turn
-   */
-  @Hidden
-  @ForceInline
-  public static TableShadow readArray(
-      Object array,
-      int index,
-      TableShadow lastShadow,
-      ThreadState thread,
-      int counter,
-      int start,
-      int site) {
-    return ElementHooks.readArray(array, index, lastShadow, thread, counter == start, site);
-  }
-
-  /** Before an array store in a loop; see the hook for loads. */
-  @Hidden
-  @ForceInline
-  public static TableShadow writeArray(
-      Object array, int index, TableShadow lastShadow, ThreadState thread, int site) {
-
-    return ElementHooks.writeArray(array, index, lastShadow, thread, site);
-  }
-
-  /**
-   * Before an array load whose array a field holds.
-   *
-   * @param holder the object that has the field; not null
-   * @param kept what the field's member for its array's shadow holds
-   * @param field the number of the class that declares the field, shifted by 32 bits, and the
-   *     field's number among its fields
+   * @param start the counter's value in the first iteration
    */
   @Hidden
   @ForceInline
   public static void readArray(
-      Object array,
-      int index,
-      Object holder,
-      Object kept,
-      ThreadState thread,
-      long field,
-      int site) {
-    ElementHooks.readArray(array, index, holder, kept, thread, field, site);
-  }
-
-  /**
-   * Behind the load of an array from a field, ahead of a loop that accesses its elements.
-   *
-   * @param holder the object that has the field; not null
-   * @param kept what the field's member for its array's shadow holds
-   * @param field as for {@link #readArray(Object, int, Object, Object, ThreadState, long, int)}
-   * @return the array's shadow, for the hook of the loop's first access; null where it is not at
-   *     hand
-   */
-  @Hidden
-  @ForceInline
-  public static TableShadow shadowBeside(Object array, Object holder, Object kept, long field) {
-    return ElementHooks.shadowBeside(array, holder, kept, field);
-  }
-
-  /** Before an array store whose array a field holds; see the hook for loads. */
-  @Hidden
-  @ForceInline
-  public static void writeArray(
-      Object array,
-      int index,
-      Object holder,
-      Object kept,
-      ThreadState thread,
-      long field,
-      int site) {
-    ElementHooks.writeArray(array, index, holder, kept, thread, field, site);
+      Object array, int index, ThreadState thread, int counter, int start, int site) {
+    if (counter == start) {
+      ElementHooks.readArray(array, index, site, thread);
+    }
   }
 
   // ---- array ranges of counted loops ------------------------------------------------------------

@@ -119,10 +119,13 @@ class BytecodeTest {
   @Test
   void whatAHookPutsIntoTheProgramIsSmall() {
     ClassNode hook = named("java/redflag/Hook");
-    List<String> accesses = List.of("readField", "writeField", "readArray", "writeArray");
+    List<String> accesses =
+        List.of("readField", "writeField", "readArrayInline", "writeArrayInline");
     for (MethodNode m : hook.methods) {
       if (accesses.contains(m.name)) {
         assertThat(inlined(hook, m)).as(m.name + m.desc).isBetween(20, 480);
+      } else if (m.name.equals("readArray") || m.name.equals("writeArray")) {
+        assertThat(inlined(hook, m)).as(m.name + m.desc).isLessThan(120);
       } else if (m.name.startsWith("monitor")) {
         assertThat(inlined(hook, m)).as(m.name + m.desc).isLessThan(64);
       } else if (m.name.equals("stateCall")) {

@@ -74,22 +74,6 @@ class MembersTest {
   }
 
   @Test
-  void arraysHaveTheirShadowsBesideThem() {
-    assertThat(names("FieldArrays", ShadowLayout.WORDS))
-        .containsExactly(
-            "$redflag$a7:Ljava/lang/Object;",
-            "$redflag$w9:J",
-            "$redflag$r9:J",
-            "$redflag$a9:Ljava/lang/Object;",
-            "$redflag$w10:J",
-            "$redflag$r10:J",
-            "$redflag$a10:Ljava/lang/Object;",
-            "$redflag$side:Ljava/lang/Object;");
-    assertThat(names("FieldArrays", ShadowLayout.REFERENCE))
-        .containsExactly("$redflag$s9:Ljava/lang/Object;", "$redflag$s10:Ljava/lang/Object;");
-  }
-
-  @Test
   void referenceLayout() {
     assertThat(names("Golden", ShadowLayout.REFERENCE))
         .containsExactly(
@@ -108,8 +92,6 @@ class MembersTest {
             "$redflag$v4:Ljava/lang/Object;",
             "$redflag$side:Ljava/lang/Object;",
             "$redflag$entry:Ljava/lang/Object;");
-    assertThat(names("FieldArrays", ShadowLayout.OBJECT))
-        .contains("$redflag$a7:Ljava/lang/Object;");
   }
 
   /** Code that may access any of the fields loads the words that they share. */

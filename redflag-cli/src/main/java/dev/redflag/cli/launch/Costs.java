@@ -29,6 +29,7 @@ final class Costs {
   private static final List<String> ACCESS_CHECKS =
       List.of(
           ".AccessChecks",
+          ".CheckedRanges",
           ".ElementHooks",
           ".RangeHooks",
           ".fasttrack.",

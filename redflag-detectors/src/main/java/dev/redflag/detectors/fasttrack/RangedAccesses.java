@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class RangedAccesses {
   /** The fewest elements for which a chunk starts to keep ranges. */
-  private static final int MIN_RANGE = 8;
+  private static final int MIN_RANGE = 128;
 
   private RangedAccesses() {}
 

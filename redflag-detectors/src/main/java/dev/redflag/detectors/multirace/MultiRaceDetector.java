@@ -4,6 +4,7 @@ import dev.redflag.detectors.multirace.MultiRaceVarState.State;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.AllocationListener;
+import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
@@ -27,7 +28,7 @@ import java.util.List;
  * <p>Misses what races while a location is thought to be initialized, or thought to be cleaned by a
  * barrier, unless the setting {@code all} is given.
  */
-public final class MultiRaceDetector extends HappensBeforeDetector {
+public final class MultiRaceDetector extends HappensBeforeDetector implements FastPath {
   /** The level of a violation between whose accesses no time frame lies. */
   private static final int ORDERED = 1;
 
@@ -51,15 +52,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   /** How accesses are checked where neither thread nor object say otherwise. */
   private volatile Mode mode = Mode.ON;
 
-  private final Counters counters = new Counters();
-
-  /** What {@code --stats} prints. Counted without synchronization: a few may be lost. */
-  private static final class Counters {
-    long checked;
-    long refined;
-    long cleaned;
-    long historyChecked;
-  }
+  private final MultiRaceCounts counters = new MultiRaceCounts();
 
   public MultiRaceDetector() {
     this(Granularity.FINEST);
@@ -209,6 +202,23 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   // ---- accesses --------------------------------------------------------------------------------
 
   @Override
+  public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
+    MultiRaceVarState v = recorded(shadow, location);
+    return v != null && (v.reads.has(t) || v.writes.has(t));
+  }
+
+  @Override
+  public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
+    MultiRaceVarState v = recorded(shadow, location);
+    return v != null && v.writes.has(t);
+  }
+
+  /** Returns a location's own state, or null if it has none or a mode may apply to it. */
+  private MultiRaceVarState recorded(TableShadow shadow, int location) {
+    return finest && !hasModes ? (MultiRaceVarState) shadow.state(location) : null;
+  }
+
+  @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
     MultiRaceThread me = MultiRaceThread.of(t);
     MultiRaceVarState v = location(base, slot, side, site);
@@ -255,16 +265,16 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   /** The first read or first write of a location in a time frame, or any while suspended. */
   private boolean access(
       ThreadState t, MultiRaceThread me, MultiRaceVarState v, int site, boolean write, Mode how) {
-    counters.checked++;
+    counters.increment(t, MultiRaceCounts.CHECKED);
     boolean race = false;
     v.lock();
     try {
       if (me.cleans(v.touches)) {
-        clean(v);
+        clean(t, v);
       }
       boolean violation = step(t, me, v, write);
       if (v.isEmpty() || settings.reportsAll()) {
-        counters.historyChecked++;
+        counters.increment(t, MultiRaceCounts.HISTORY_CHECKED);
         race = djit(t, v, write) || violation && suspect(t, v, write);
       }
       (write ? v.writes : v.reads).set(t, site);
@@ -283,13 +293,13 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
     return race;
   }
 
-  private void clean(MultiRaceVarState v) {
+  private void clean(ThreadState t, MultiRaceVarState v) {
     v.touches.clear();
     if (v.state != State.VIRGIN) {
       v.state = State.CLEAN;
       v.owner = null;
       v.resetCandidates();
-      counters.cleaned++;
+      counters.increment(t, MultiRaceCounts.CLEANED);
     }
   }
 
@@ -332,7 +342,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   }
 
   private void refine(ThreadState t, MultiRaceVarState v, boolean write) {
-    counters.refined++;
+    counters.increment(t, MultiRaceCounts.REFINED);
     v.refine(t, write);
   }
 
@@ -383,10 +393,10 @@ public final class MultiRaceDetector extends HappensBeforeDetector {
   @Override
   public String[] statistics() {
     return new String[] {
-      "first accesses in a time frame", Long.toString(counters.checked),
-      "candidate sets refined", Long.toString(counters.refined),
-      "locations cleaned by barriers", Long.toString(counters.cleaned),
-      "histories checked", Long.toString(counters.historyChecked),
+      "first accesses in a time frame", Long.toString(counters.sum(MultiRaceCounts.CHECKED)),
+      "candidate sets refined", Long.toString(counters.sum(MultiRaceCounts.REFINED)),
+      "locations cleaned by barriers", Long.toString(counters.sum(MultiRaceCounts.CLEANED)),
+      "histories checked", Long.toString(counters.sum(MultiRaceCounts.HISTORY_CHECKED)),
     };
   }
 }

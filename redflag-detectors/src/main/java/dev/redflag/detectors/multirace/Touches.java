@@ -5,32 +5,29 @@ package dev.redflag.detectors.multirace;
  * arrived at a barrier by its last touch. Guarded by the location's lock.
  */
 final class Touches {
-  private MultiRaceThread[] threads = new MultiRaceThread[1];
-  private int[] arrivals = new int[1];
-  private int size;
+  private MultiRaceThread thread;
+  private int arrivals;
 
-  void add(MultiRaceThread thread) {
-    for (int i = 0; i < size; i++) {
-      if (threads[i] == thread) {
-        arrivals[i] = thread.arrivals;
-        return;
+  /** The entries of further threads. Most locations have only one. */
+  private Touches next;
+
+  void add(MultiRaceThread toucher) {
+    Touches entry = this;
+    while (entry.thread != toucher) {
+      if (entry.thread == null) {
+        entry.thread = toucher;
+      } else if (entry.next == null) {
+        entry.next = new Touches();
+      } else {
+        entry = entry.next;
       }
     }
-    if (size == threads.length) {
-      MultiRaceThread[] t = new MultiRaceThread[size << 1];
-      int[] a = new int[size << 1];
-      System.arraycopy(threads, 0, t, 0, size);
-      System.arraycopy(arrivals, 0, a, 0, size);
-      threads = t;
-      arrivals = a;
-    }
-    threads[size] = thread;
-    arrivals[size++] = thread.arrivals;
+    entry.arrivals = toucher.arrivals;
   }
 
   boolean allBefore(BarrierMeeting meeting) {
-    for (int i = 0; i < size; i++) {
-      if (!meeting.isAfter(threads[i], arrivals[i])) {
+    for (Touches entry = this; entry != null && entry.thread != null; entry = entry.next) {
+      if (!meeting.isAfter(entry.thread, entry.arrivals)) {
         return false;
       }
     }
@@ -38,9 +35,7 @@ final class Touches {
   }
 
   void clear() {
-    for (int i = 0; i < size; i++) {
-      threads[i] = null;
-    }
-    size = 0;
+    thread = null;
+    next = null;
   }
 }

@@ -4,6 +4,7 @@ import dev.redflag.detectors.racetrack.StateMachine.Outcome;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
@@ -11,6 +12,7 @@ import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import dev.redflag.runtime.site.SideAccess;
+import dev.redflag.runtime.thread.LateTracking;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -360,6 +362,9 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     boolean single = isSingle(side);
     int raced = single ? RaceTrackEncoding.RACE_DETECTED : RaceTrackEncoding.REFINED;
     Outcome outcome = machine.step(t, me, base, offset, side, site, WHOLE, raced, write);
+    if (outcome == Outcome.FIRST && side instanceof TableShadow shadow && tracksLate()) {
+      LateTracking.charge(t, shadow);
+    }
     if (single) { // There is nothing to refine, so a warning has the accuracy of a field's.
       return warn(t, outcome, enterAtObject(t, base, slot, side, site), 0);
     }
@@ -376,6 +381,13 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
       atLocation(t, me, base, slot, side, site, write);
     }
     return warn(t, outcome, other, 2);
+  }
+
+  /** A recorded trace, the counters and the paper's other settings need every access. */
+  private boolean tracksLate() {
+    return ablation == Ablation.GRANULARITY
+        && getClass() == RaceTrackDetector.class
+        && Detectors.installed() == this;
   }
 
   /** Enters an access to a whole object; returns the last one of another thread. */

@@ -42,6 +42,9 @@ final class RaceTrackThread {
   /** Whether {@link #clock} was published: it is copied before it changes. */
   private boolean published;
 
+  /** The last published clock of another thread that {@link #clock} was found to cover. */
+  private ClockMap lastCovered;
+
   /** Indexes of the locksets held, by all and by write mode alone; -1 where to be found anew. */
   private int held = -1;
 
@@ -150,8 +153,14 @@ final class RaceTrackThread {
 
   /** Takes in what another thread published. */
   void merge(ClockMap other) {
-    if (other != null && !clock.covers(other)) {
+    if (other == null || other == lastCovered) {
+      return;
+    }
+    if (clock.covers(other)) {
+      lastCovered = other;
+    } else {
       own().merge(other, id);
+      lastCovered = null; // A full map may have dropped entries.
     }
   }
 

@@ -48,7 +48,7 @@ final class Dependencies {
     hash = mix(hash, (record.hasDefaultMethods ? 1 : 0) | (record.extendsObject ? 2 : 0));
     for (FieldRecord field : record.fields) {
       hash = mix(mix(mix(hash, field.name()), field.descriptor()), field.access());
-      hash = mix(mix(mix(hash, field.writeMember()), field.readMember()), field.shadowMember());
+      hash = mix(mix(hash, field.writeMember()), field.readMember());
     }
     return hash | 1;
   }

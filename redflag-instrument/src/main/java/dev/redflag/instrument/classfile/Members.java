@@ -41,8 +41,7 @@ public final class Members {
   /**
    * Plans the members of a class.
    *
-   * @param lazy whether the words of single fields are allocated at the first check of an object,
-   *     and array shadows are not cached
+   * @param lazy whether the words of single fields are allocated at the first check of an object
    * @param checked which of the class's plain fields have theirs, by name and descriptor
    * @param wanted whether the class may have members at all
    */
@@ -74,7 +73,6 @@ public final class Members {
     for (ClassShape.Field f : shape.fields) {
       String write = null;
       String read = null;
-      String shadow = null;
       if ((f.access() & (Opcodes.ACC_STATIC | Opcodes.ACC_FINAL)) == 0) {
         if ((f.access() & Opcodes.ACC_VOLATILE) != 0) {
           write = volatiles ? ClassShape.MEMBER_PREFIX + "v" + ordinal : null;
@@ -95,15 +93,7 @@ public final class Members {
           }
         }
       }
-      if (!lazy
-          && (layout == ShadowLayout.WORDS || layout == ShadowLayout.OBJECT)
-          && (f.access() & (Opcodes.ACC_STATIC | Opcodes.ACC_VOLATILE)) == 0
-          && f.descriptor().startsWith("[")
-          && plain.test(f.name(), f.descriptor())) {
-        shadow = ClassShape.MEMBER_PREFIX + "a" + ordinal;
-      }
-      fields[ordinal] =
-          new FieldRecord(f.name(), f.descriptor(), f.access(), ordinal, write, read, shadow);
+      fields[ordinal] = new FieldRecord(f.name(), f.descriptor(), f.access(), ordinal, write, read);
       ordinal++;
     }
     return new Planned(
@@ -120,9 +110,6 @@ public final class Members {
       }
       if (f.readMember() != null) {
         names.add(f.readMember());
-      }
-      if (f.shadowMember() != null) {
-        names.add(f.shadowMember());
       }
     }
     if (planned.sideMember() != null) {
@@ -150,9 +137,6 @@ public final class Members {
       if (f.readMember() != null) {
         visibility.merge(f.writeMember(), f.access() & VISIBILITY, Members::wider);
         visibility.merge(f.readMember(), f.access() & VISIBILITY, Members::wider);
-      }
-      if (f.shadowMember() != null) {
-        visibility.put(f.shadowMember(), f.access() & VISIBILITY);
       }
     }
     for (String name : names(record)) {

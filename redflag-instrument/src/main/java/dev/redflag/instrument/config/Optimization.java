@@ -16,7 +16,7 @@ public enum Optimization {
   COUNTED_LOOPS,
   /** Has no effect. Its switch is accepted for compatibility. */
   FOOTPRINTS,
-  /** The shadow of an array lies beside the field that has the array: calls-in-place.md. */
+  /** Has no effect. Its switch is accepted for compatibility. */
   ARRAY_FIELDS,
   /** Constructors enter their writes without a check: pruning.md. */
   FIRST_WRITES,

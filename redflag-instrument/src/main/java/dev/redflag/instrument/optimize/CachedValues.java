@@ -7,8 +7,6 @@ import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.MethodFacts;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
@@ -21,19 +19,17 @@ import org.objectweb.asm.tree.MethodInsnNode;
  *
  * @param thread whether the method keeps the thread state. That pays off if it has a loop, a
  *     monitor or several accesses.
- * @param arrayShadows the array accesses in loops that each keep the shadow of the array that they
- *     accessed last. A shadow does not keep its array alive.
+ * @param inlinesElements whether the fast path of element checks is compiled into the method
  */
 @NullMarked
-public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) {
-  static final CachedValues NONE = new CachedValues(false, List.of());
+public record CachedValues(boolean thread, boolean inlinesElements) {
+  static final CachedValues NONE = new CachedValues(false, false);
 
   /** The number of accesses outside loops at which the thread state is worth a local. */
   private static final int MIN_ACCESSES = 2;
 
-  public CachedValues {
-    arrayShadows = List.copyOf(arrayShadows);
-  }
+  /** With more element accesses, as in a round of a cipher, inlining overloads the JIT compiler. */
+  private static final int MAX_INLINED_ELEMENTS = 24;
 
   /**
    * Chooses the values for a method.
@@ -46,13 +42,12 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
       MethodFacts facts,
       Pruning pruning,
       Set<AbstractInsnNode> withoutHook,
-      FieldArrayPlan fieldArrays,
       boolean required) {
     AbstractInsnNode[] code = facts.original;
     boolean[] inLoop = facts.inLoops();
     boolean callsInPlace = pruning.has(Optimization.CALLS_IN_PLACE);
     boolean worthwhile = required || (callsInPlace && facts.isSynchronized());
-    List<Integer> elementsInLoops = new ArrayList<>();
+    int elements = 0;
     int accesses = 0;
     for (int i = 0; i < code.length; i++) {
       AbstractInsnNode insn = code[i];
@@ -70,9 +65,7 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
                 && call.getOpcode() != Opcodes.INVOKESTATIC;
       } else if (Elements.isAccess(insn.getOpcode())) {
         usesThread = true;
-        if (inLoop[i] && fieldArrays.loadFor(insn) == null) {
-          elementsInLoops.add(i);
-        }
+        elements++;
       } else if (insn.getOpcode() == Opcodes.MONITORENTER) {
         worthwhile |= callsInPlace;
       }
@@ -81,9 +74,8 @@ public record CachedValues(boolean thread, List<AbstractInsnNode> arrayShadows) 
         worthwhile |= inLoop[i];
       }
     }
-    return worthwhile || accesses >= MIN_ACCESSES
-        ? new CachedValues(true, ArrayShadows.choose(code, elementsInLoops))
-        : NONE;
+    return new CachedValues(
+        worthwhile || accesses >= MIN_ACCESSES, elements <= MAX_INLINED_ELEMENTS);
   }
 
   private static boolean mayHaveHook(int opcode) {

@@ -53,8 +53,4 @@ public final class LoopPlan {
   Set<AbstractInsnNode> deferredAccesses() {
     return Collections.unmodifiableSet(deferred);
   }
-
-  Set<AbstractInsnNode> invariantReads() {
-    return Collections.unmodifiableSet(invariantReads.keySet());
-  }
 }

@@ -20,7 +20,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * @param earliestWrite the first of {@code firstWrites} in code order
  * @param allocations instructions that leave a new array or JDK object on the stack
  * @param loops the loops whose array accesses are checked as ranges
- * @param fieldArrays the array accesses that take their shadow from an injected field
  * @param cached the values that the method keeps in extra locals for its hooks
  * @param needsExpandedFrames whether a better plan is possible if the class is read again with
  *     expanded frames
@@ -35,7 +34,6 @@ public record MethodPlan(
     @Nullable AbstractInsnNode earliestWrite,
     Set<AbstractInsnNode> allocations,
     LoopPlan loops,
-    FieldArrayPlan fieldArrays,
     CachedValues cached,
     boolean needsExpandedFrames) {
 
@@ -53,7 +51,6 @@ public record MethodPlan(
         null,
         Set.of(),
         LoopPlan.NONE,
-        FieldArrayPlan.NONE,
         CachedValues.NONE,
         false);
   }

@@ -62,18 +62,12 @@ public final class Optimizer implements MethodPlanner {
             ? CoveredAccesses.of(context, facts, synchronizationFree, handled)
             : Set.of();
 
-    handled = union(handled, union(redundant, loops.invariantReads()));
-    FieldArrayPlan fieldArrays =
-        pruning.has(Optimization.ARRAY_FIELDS) && !compact
-            ? FieldArrays.of(context, facts, handled)
-            : FieldArrayPlan.NONE;
-
     CachedValues cached = CachedValues.NONE;
     if (!compact && !facts.isInitializer()) {
       Set<AbstractInsnNode> withoutHook =
           union(union(facts.barred, nonEscaping), union(redundant, loops.deferredAccesses()));
       boolean required = !loops.all().isEmpty();
-      cached = CachedValues.choose(context, facts, pruning, withoutHook, fieldArrays, required);
+      cached = CachedValues.choose(context, facts, pruning, withoutHook, required);
     }
 
     // Long-lived locals must be added to every frame, which is possible only in expanded frames.
@@ -93,7 +87,6 @@ public final class Optimizer implements MethodPlanner {
             ? Allocations.of(facts, local.allocations)
             : Set.of(),
         loops,
-        fieldArrays,
         cached,
         needsExpandedFrames);
   }

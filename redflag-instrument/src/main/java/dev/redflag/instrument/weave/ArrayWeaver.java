@@ -3,15 +3,13 @@ package dev.redflag.instrument.weave;
 import static org.objectweb.asm.Opcodes.AASTORE;
 import static org.objectweb.asm.Opcodes.DUP2;
 import static org.objectweb.asm.Opcodes.DUP2_X1;
-import static org.objectweb.asm.Opcodes.DUP2_X2;
 import static org.objectweb.asm.Opcodes.DUP_X2;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
 import dev.redflag.instrument.optimize.CountedLoop;
-import dev.redflag.instrument.optimize.FieldArrayPlan;
 import dev.redflag.instrument.weave.emit.Body;
-import dev.redflag.instrument.weave.emit.ElementStores;
+import dev.redflag.instrument.weave.emit.ElementChecks;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
 import org.objectweb.asm.Opcodes;
@@ -26,22 +24,18 @@ final class ArrayWeaver {
     if (site == 0) {
       return;
     }
-    if (body.locals.hasArrayShadow(insn)) {
-      Emitter before = Emitter.before(body.code, insn); // array index
-      bound(body, before, insn, site, Hooks.READ_ARRAY_BOUND); // array index
+    Emitter before = Emitter.before(body.code, insn).op(DUP2); // array index array index
+    CountedLoop loop = body.plan.loops().loopOfInvariantRead(insn);
+    if (loop == null) {
+      ElementChecks.check(body, before, site, false); // array index
       return;
     }
-    FieldArrayPlan.Load load = body.plan.fieldArrays().loadFor(insn);
-    if (load != null) {
-      Emitter before = Emitter.before(body.code, insn).op(DUP2); // array index array index
-      FieldArrayWeaver.checkAccess(
-          before, body, load, site, Hooks.READ_ARRAY_OF_FIELD); // array index
-      return;
-    }
-    Emitter.before(body.code, insn) //  array index
-        .op(DUP2) //                    array index array index
+    before
+        .pushThread(body)
+        .local(Opcodes.ILOAD, loop.counter())
+        .local(Opcodes.ILOAD, body.locals.loopStart(loop))
         .push(site)
-        .call(body, Hooks.READ_ARRAY); //     array index
+        .call(Hooks.READ_ARRAY_FIRST); // array index
   }
 
   static void store(Body body, AbstractInsnNode insn) {
@@ -54,28 +48,8 @@ final class ArrayWeaver {
       return;
     }
     Emitter before = Emitter.before(body.code, insn);
-    FieldArrayPlan.Load load = body.plan.fieldArrays().loadFor(insn);
     boolean wide = insn.getOpcode() == Opcodes.LASTORE || insn.getOpcode() == Opcodes.DASTORE;
-    if (load != null || body.locals.hasArrayShadow(insn)) {
-      if (wide) { //                                         array index value
-        before.op(DUP2_X2).op(POP2); //                      value array index
-      } else {
-        before.op(DUP_X2).op(POP); //                        value array index
-      }
-      if (load == null) {
-        bound(body, before, insn, site, Hooks.WRITE_ARRAY_BOUND); // value array index
-      } else {
-        before.op(DUP2); //                                  value array index array index
-        FieldArrayWeaver.checkAccess(before, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
-      } //                                                   value array index
-      if (wide) {
-        before.op(DUP2_X2).op(POP2); //                      array index value
-      } else {
-        before.op(DUP2_X1).op(POP2); //                      array index value
-      }
-      return;
-    }
-    ElementStores.check(body, before, wide, site);
+    ElementChecks.checkStore(body, before, wide, site);
   }
 
   /** A store that may fail by the element's type: checked when it has not. */
@@ -85,15 +59,7 @@ final class ArrayWeaver {
     before.op(DUP2_X1); //                               array index value array index
     before.op(DUP2_X1).op(POP2); //                      array index array index value
     Emitter after = Emitter.after(body.code, insn); //   array index
-    FieldArrayPlan.Load load = body.plan.fieldArrays().loadFor(insn);
-    if (load != null) {
-      FieldArrayWeaver.checkAccess(after, body, load, site, Hooks.WRITE_ARRAY_OF_FIELD);
-    } else if (body.locals.hasArrayShadow(insn)) {
-      bound(body, after, insn, site, Hooks.WRITE_ARRAY_BOUND); // array index
-      after.op(POP2);
-    } else {
-      after.push(site).call(body, Hooks.WRITE_ARRAY);
-    }
+    ElementChecks.check(body, after, site, true);
   }
 
   /** The site of an access that is checked on the spot; 0 for all others. */
@@ -110,26 +76,6 @@ final class ArrayWeaver {
     }
     body.deferCheck(insn, site);
     return 0;
-  }
-
-  /** The hook of an access whose last array's shadow is kept in a variable. */
-  private static void bound(
-      Body body, Emitter before, AbstractInsnNode insn, int site, Hooks hook) {
-    int shadow = body.locals.arrayShadow(insn);
-    before
-        .op(DUP2) //                                           array index array index
-        .local(Opcodes.ALOAD, shadow)
-        .pushThread(body);
-    CountedLoop loop = body.plan.loops().loopOfInvariantRead(insn);
-    Hooks called = hook;
-    if (loop != null) {
-      before.local(Opcodes.ILOAD, loop.counter()).local(Opcodes.ILOAD, body.locals.loopStart(loop));
-      called = Hooks.READ_ARRAY_FIRST;
-    }
-    before
-        .push(site) //                     array index array index shadow thread [turn] site
-        .call(called) //                                       array index shadow
-        .local(Opcodes.ASTORE, shadow); //                      array index
   }
 
   /** The array's type as far as the instruction tells it. */

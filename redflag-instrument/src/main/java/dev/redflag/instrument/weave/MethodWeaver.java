@@ -96,11 +96,7 @@ final class MethodWeaver {
       ArrayWeaver.store(body, insn);
     }
     switch (opcode) {
-      case Opcodes.GETFIELD -> {
-        FieldArrayWeaver.weaveLoad(body, (FieldInsnNode) insn);
-        FieldWeaver.weave(body, (FieldInsnNode) insn);
-      }
-      case Opcodes.PUTFIELD -> FieldWeaver.weave(body, (FieldInsnNode) insn);
+      case Opcodes.GETFIELD, Opcodes.PUTFIELD -> FieldWeaver.weave(body, (FieldInsnNode) insn);
       case Opcodes.GETSTATIC, Opcodes.PUTSTATIC -> StaticWeaver.weave(body, (FieldInsnNode) insn);
       case Opcodes.RETURN -> weaveConstructorEnd(insn);
       case Opcodes.MONITORENTER -> MonitorWeaver.enter(body, (InsnNode) insn);

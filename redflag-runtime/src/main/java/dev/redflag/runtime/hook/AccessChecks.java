@@ -9,6 +9,7 @@ import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.FieldSide;
 import dev.redflag.runtime.site.SideAccess;
+import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.ForceInline;
@@ -66,10 +67,22 @@ public final class AccessChecks {
     return EPOCHS;
   }
 
+  /** Returns whether the detector ignores an element access that repeats one of the same epoch. */
+  @ForceInline
+  static boolean skipsRepetitions() {
+    return EPOCHS || (ON && DETECTOR.ignoresRepeatedRanges());
+  }
+
   /** Checks an access to a location of a table shadow. Returns whether it races. */
   static boolean check(ThreadState t, TableShadow shadow, int location, int site, boolean write) {
-    return shadow.findsRoom(location)
-        && check(t, shadow.base(location), TableShadow.slot(location), shadow, site, write);
+    if (!shadow.findsRoom(location)) {
+      return false;
+    }
+    boolean race = check(t, shadow.base(location), TableShadow.slot(location), shadow, site, write);
+    if (race && !shadow.hasRaced) {
+      CheckedRanges.noteRace(shadow);
+    }
+    return race;
   }
 
   /** Checks an access to a location. Returns whether it races. */

@@ -11,6 +11,7 @@ import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
@@ -52,6 +53,10 @@ public final class RangeHooks {
   private static void checkRange(
       Object array, int from, int to, ThreadState t, int site, boolean write) {
     try {
+      boolean cached = AccessChecks.skipsRepetitions();
+      if (cached && CheckedRanges.contains(t, array, from, to, write)) {
+        return;
+      }
       if (t.inRuntime || t.needsNoRecord(array)) {
         return;
       }
@@ -63,13 +68,10 @@ public final class RangeHooks {
       }
       int end = Math.min(to, shadow.length());
       int begin = Math.max(from, 0);
-      if (EPOCHS
-          && end - begin < TableShadow.SHORT_RANGE
-          && afterRedundant(t, shadow, begin, end, write) == end) {
-        return;
-      }
-      boolean cached = EPOCHS || DETECTOR.ignoresRepeatedRanges();
-      if (cached && t.ranges.has(shadow, begin, end, t.epoch, write)) {
+      if (EPOCHS && afterRedundant(t, shadow, begin, end, write) == end) {
+        if (begin < end) {
+          CheckedRanges.noteRepetition(t, FAST_PATH, shadow, begin, write);
+        }
         return;
       }
       for (int i = begin; i < end; i++) {
@@ -85,7 +87,7 @@ public final class RangeHooks {
         }
       }
       if (cached && t.heldReads == null) {
-        t.ranges.keep(shadow, begin, end, t.epoch, write);
+        CheckedRanges.add(t, shadow, begin, end, write);
       }
     } catch (Throwable error) {
       Faults.caught("access to a range of an array", error);

@@ -48,6 +48,9 @@ public final class Memory {
   /** The position of the identity hash in the mark word, which differs between JDK versions. */
   private static final int HASH_SHIFT = findHashShift();
 
+  /** Whether {@link #peekHash} distinguishes objects. Experimental JVM flags can prevent that. */
+  public static final boolean HAS_RANDOM_HASHES = probeHashes();
+
   private static volatile int stolen;
 
   private Memory() {}
@@ -167,12 +170,27 @@ public final class Memory {
   }
 
   /**
-   * Returns the low bits of an object's identity hash from its mark word, without giving it a hash.
-   * They are arbitrary if it has none or is locked, so they can only select the slot of a cache.
+   * Returns an object's identity hash from its mark word, without giving it a hash. The sign bit is
+   * arbitrary, and so are the others if the object has no hash or is locked.
    */
   @ForceInline
   public static int peekHash(Object object) {
-    return U.getInt(object, 0L) >>> HASH_SHIFT;
+    return (int) (U.getLong(object, 0L) >>> HASH_SHIFT);
+  }
+
+  private static boolean probeHashes() {
+    int ones = 0;
+    int zeros = 0;
+    for (int i = 0; i < Long.SIZE; i++) {
+      Object probe = new Object();
+      int hash = System.identityHashCode(probe);
+      if ((peekHash(probe) & Integer.MAX_VALUE) != hash) {
+        return false;
+      }
+      ones |= hash;
+      zeros |= ~hash;
+    }
+    return (ones & zeros) == Integer.MAX_VALUE;
   }
 
   private static int findHashShift() {

@@ -45,11 +45,6 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
 
   private static final ShadowTable[] SOFT = {DIRECT, PAGES, ARRAYS, STATES};
 
-  /**
-   * The part of the heap that shadows of arrays may take and be held where they cannot be taken.
-   */
-  private static final long HELD = Runtime.getRuntime().maxMemory() >> 3;
-
   private static final long RENEWING = Memory.offset(Renewal.class, "lock");
   private static final Renewal RENEWAL = new Renewal();
 
@@ -143,11 +138,6 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
   /** The same for a table: never stale where it is not soft. */
   int ageOfNew() {
     return isSoft() ? age : TableShadow.AGELESS;
-  }
-
-  /** Whether the shadows of arrays take so little that they may be held beside their arrays. */
-  public static boolean mayHold() {
-    return ARRAYS.roughWeight() < HELD;
   }
 
   /** Drops the entries of collected objects in all tables; the weight of what is left. */

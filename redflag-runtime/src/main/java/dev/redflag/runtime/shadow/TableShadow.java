@@ -105,6 +105,12 @@ public final class TableShadow extends IdentityEntry {
   /** Where this is the state of a map: the shadow of its values; null until one is accessed. */
   private volatile ValueShadow values;
 
+  /** Whether a thread may have cached a range of these elements as checked. Accessed racily. */
+  public boolean hasCheckedRanges;
+
+  /** Whether a race was found on one of these locations. Accessed racily. */
+  public boolean hasRaced;
+
   TableShadow(Object referent, int hash, int length, ShadowTable table, Holds holds) {
     super(referent, hash);
     this.length = length;
@@ -132,6 +138,11 @@ public final class TableShadow extends IdentityEntry {
   /** A shadow of {@code length} locations that belongs to no object, for replays and tests. */
   public static TableShadow detached(int length, Holds holds) {
     return new TableShadow(null, 0, length, null, holds);
+  }
+
+  /** Returns the identity hash of the object. */
+  public int hash() {
+    return hash;
   }
 
   /** The number of locations. */
@@ -237,6 +248,17 @@ public final class TableShadow extends IdentityEntry {
     }
     int chunk = location >>> CHUNK_BITS;
     return chunk < c.length ? (long[]) c[chunk] : null;
+  }
+
+  /** Returns the state of a location in the reference layout, or null if it has none. */
+  public Object state(int location) {
+    if (location < 0 || location >= length) {
+      return null;
+    }
+    Object chunk = chunks == null ? first : chunks[location >>> CHUNK_BITS];
+    return chunk == null
+        ? null
+        : Memory.U.getReferenceAcquire(chunk, Slot.writeOffset(slot(location)));
   }
 
   /**

@@ -11,8 +11,6 @@ package dev.redflag.runtime.site;
  * @param writeMember name of the woven member that holds the write word (words layout) or the state
  *     (reference layout) or the sync object (volatile field); null where none was woven
  * @param readMember name of the woven member that holds the read word; null where none was woven
- * @param shadowMember name of the woven member that holds the shadow of the array that the field
- *     refers to, as far as it was looked for; null where none was woven
  */
 public record FieldRecord(
     String name,
@@ -20,22 +18,10 @@ public record FieldRecord(
     int access,
     int ordinal,
     String writeMember,
-    String readMember,
-    String shadowMember) {
+    String readMember) {
   private static final int STATIC = 0x8;
   private static final int FINAL = 0x10;
   private static final int VOLATILE = 0x40;
-
-  /** A field that is not given the shadow of an array. */
-  public FieldRecord(
-      String name,
-      String descriptor,
-      int access,
-      int ordinal,
-      String writeMember,
-      String readMember) {
-    this(name, descriptor, access, ordinal, writeMember, readMember, null);
-  }
 
   @Override
   public boolean equals(Object other) {

@@ -5,7 +5,6 @@ import dev.redflag.runtime.clock.ReaderMark;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ArrayCache;
-import dev.redflag.runtime.shadow.RangeCache;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.CellCache;
 import dev.redflag.runtime.sync.SyncCache;
@@ -129,6 +128,9 @@ public final class ThreadState {
   /** The objects that the thread allocated last; null until it allocates one. */
   YoungObjects young;
 
+  /** The credit of {@link LateTracking}. Only RaceTrack spends it. */
+  int trackingCredit = LateTracking.ALLOWANCE;
+
   /** True during the {@link SingleThread} phase. Another thread may reset it. */
   private boolean alone;
 
@@ -138,8 +140,11 @@ public final class ThreadState {
   /** The last clock of another thread that {@link #clock} is known to cover. */
   private VectorClock lastAcquired;
 
-  /** Ranges of arrays accessed last. */
-  public final RangeCache ranges = new RangeCache();
+  /** The table of {@link CheckedRanges}. Other threads may clear its entries. */
+  long[] checkedRanges = CheckedRanges.NONE;
+
+  /** The repeated element accesses that pass before the next search for a checked range. */
+  int repetitionsUntilSearch = CheckedRanges.FIRST_DELAY;
 
   /** Sync objects of the monitors taken last. */
   public final SyncCache monitors = new SyncCache(SyncTable.MONITORS);
@@ -295,10 +300,13 @@ public final class ThreadState {
     return alone;
   }
 
-  /** Returns true if no other thread can race with an access to an array or JDK object now. */
+  /** Returns true if an access to an array or JDK object is skipped, and counts it. */
   @ForceInline
   public boolean needsNoRecord(Object object) {
-    return alone || (young != null && young.covers(this, object));
+    if (alone) {
+      return true;
+    }
+    return young != null ? young.covers(this, object) : LateTracking.trySkip(this, object);
   }
 
   /**
@@ -313,7 +321,7 @@ public final class ThreadState {
       unrecordedState = TableShadow.detached(1, TableShadow.Holds.STATICS);
     }
     if (unrecordedState.base(0) instanceof long[] words) { // prediction keeps references instead
-      words[0] = epoch;
+      words[0] = creatorState == -1 ? epoch : creatorState;
     }
     return unrecordedState;
   }
@@ -350,6 +358,7 @@ public final class ThreadState {
   }
 
   /** The first of the epochs that count as the present one. */
+  @ForceInline
   public long since() {
     return since;
   }

@@ -11,7 +11,7 @@ import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.weave.emit.Body;
-import dev.redflag.instrument.weave.emit.ElementStores;
+import dev.redflag.instrument.weave.emit.ElementChecks;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
 import org.objectweb.asm.Type;
@@ -101,7 +101,7 @@ final class CallWeaver {
       before.push(site).call(body, Hooks.READ_ARRAY); // array index
     } else {
       boolean wide = Type.getArgumentTypes(insn.desc)[2].getSize() == 2;
-      ElementStores.check(body, before, wide, site);
+      ElementChecks.checkStore(body, before, wide, site);
     }
   }
 

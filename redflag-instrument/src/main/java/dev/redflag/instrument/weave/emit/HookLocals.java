@@ -3,7 +3,6 @@ package dev.redflag.instrument.weave.emit;
 import dev.redflag.instrument.classfile.FrameLocals;
 import dev.redflag.instrument.flow.MethodFacts;
 import dev.redflag.instrument.optimize.CountedLoop;
-import dev.redflag.instrument.optimize.FieldArrayPlan;
 import dev.redflag.instrument.optimize.MethodPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,12 +16,9 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 
 /**
- * Allocates the locals that hooks use, after the method's own. There are three kinds, in this
- * order:
+ * Allocates the locals that hooks use, after the method's own. There are two kinds, in this order:
  *
  * <ol>
- *   <li>Two locals per array that is loaded from a field. They live only in straight-line code, so
- *       no frame names them.
  *   <li>Long-lived locals, which are initialized at the method entry and added to every frame.
  *       Those of counted loops keep an array alive, but only until the method exits.
  *   <li>Temporaries, from {@link #firstFree()} on, which live only around one instruction.
@@ -31,13 +27,10 @@ import org.objectweb.asm.tree.FrameNode;
 @NullMarked
 public final class HookLocals {
   private static final String THREAD = "dev/redflag/runtime/thread/ThreadState";
-  private static final String SHADOW = "dev/redflag/runtime/shadow/TableShadow";
 
   /** The first of the consecutive locals that belong to each instruction, by purpose. */
-  private final Map<AbstractInsnNode, Integer> fieldArrays = new HashMap<>();
-
-  private final Map<AbstractInsnNode, Integer> arrayShadows = new HashMap<>();
   private final Map<AbstractInsnNode, Integer> loops = new HashMap<>();
+
   private final Map<AbstractInsnNode, Integer> ranges = new HashMap<>();
 
   private final List<Object> longLivedTypes = new ArrayList<>();
@@ -52,10 +45,6 @@ public final class HookLocals {
 
   /** Allocates and initializes the locals that a plan needs. Call this before inserting hooks. */
   public void allocate(MethodFacts facts, MethodPlan plan) {
-    for (FieldArrayPlan.Load load : plan.fieldArrays().all()) {
-      fieldArrays.put(load.insn(), firstFree);
-      firstFree += 2;
-    }
     if (!plan.cached().thread()) {
       return;
     }
@@ -64,9 +53,6 @@ public final class HookLocals {
     thread = reserve();
     longLivedTypes.add(THREAD);
     entry.call(Hooks.THREAD).local(Opcodes.ASTORE, thread);
-    for (AbstractInsnNode access : plan.cached().arrayShadows()) {
-      arrayShadows.put(access, addReference(entry, SHADOW));
-    }
     for (CountedLoop loop : plan.loops().all()) {
       allocateLoop(entry, loop);
     }
@@ -132,26 +118,6 @@ public final class HookLocals {
   /** Returns the local that holds the thread state, or -1 if there is none. */
   int thread() {
     return thread;
-  }
-
-  /** Returns the local that holds the object from whose field an array was loaded. */
-  public int holder(FieldArrayPlan.Load load) {
-    return find(fieldArrays, load.insn());
-  }
-
-  /** Returns the local that holds the value of the injected field next to an array's field. */
-  public int holderShadow(FieldArrayPlan.Load load) {
-    return holder(load) + 1;
-  }
-
-  /** Whether an array access keeps the shadow of its last array in a local. */
-  public boolean hasArrayShadow(AbstractInsnNode access) {
-    return arrayShadows.containsKey(access);
-  }
-
-  /** Returns the local that holds the shadow of the last array of an access. */
-  public int arrayShadow(AbstractInsnNode access) {
-    return find(arrayShadows, access);
   }
 
   /** Returns the local that holds the counter's value at the entry of a loop. */

@@ -23,30 +23,12 @@ public enum Hooks {
   WRITE_STATIC("writeStatic", "(I)V"),
   READ_ARRAY("readArray", "(Ljava/lang/Object;II)V"),
   WRITE_ARRAY("writeArray", "(Ljava/lang/Object;II)V"),
-  READ_ARRAY_BOUND(
-      "readArray",
-      "(Ljava/lang/Object;ILdev/redflag/runtime/shadow/TableShadow;"
-          + "Ldev/redflag/runtime/thread/ThreadState;I)Ldev/redflag/runtime/shadow/TableShadow;"),
+  READ_ARRAY_INLINE(
+      "readArrayInline", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
+  WRITE_ARRAY_INLINE(
+      "writeArrayInline", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
   READ_ARRAY_FIRST(
-      "readArray",
-      "(Ljava/lang/Object;ILdev/redflag/runtime/shadow/TableShadow;"
-          + "Ldev/redflag/runtime/thread/ThreadState;III)Ldev/redflag/runtime/shadow/TableShadow;"),
-  WRITE_ARRAY_BOUND(
-      "writeArray",
-      "(Ljava/lang/Object;ILdev/redflag/runtime/shadow/TableShadow;"
-          + "Ldev/redflag/runtime/thread/ThreadState;I)Ldev/redflag/runtime/shadow/TableShadow;"),
-  READ_ARRAY_OF_FIELD(
-      "readArray",
-      "(Ljava/lang/Object;ILjava/lang/Object;Ljava/lang/Object;"
-          + "Ldev/redflag/runtime/thread/ThreadState;JI)V"),
-  WRITE_ARRAY_OF_FIELD(
-      "writeArray",
-      "(Ljava/lang/Object;ILjava/lang/Object;Ljava/lang/Object;"
-          + "Ldev/redflag/runtime/thread/ThreadState;JI)V"),
-  SHADOW_BESIDE(
-      "shadowBeside",
-      "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;J)"
-          + "Ldev/redflag/runtime/shadow/TableShadow;"),
+      "readArray", "(Ljava/lang/Object;ILdev/redflag/runtime/thread/ThreadState;III)V"),
   DONE("done", "(II)I"),
   SINCE("since", "(Ljava/lang/Object;Ljava/lang/Object;II)I"),
   FOLLOW_READS(

@@ -1,0 +1,199 @@
+package dev.redflag.runtime.thread;
+
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.detector.FastPath;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.shadow.TableShadow;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * For each array that a thread uses often, one range of elements that it has read in its current
+ * epoch, and one that it has written. Another access in such a range needs no check and no shadow.
+ *
+ * <p>The ranges are a cache of the same-epoch rules. They contain only elements whose access is
+ * recorded in the shadow, so a conflicting access by another thread finds the race.
+ */
+@NullMarked
+public final class CheckedRanges {
+  /*
+   * The table is direct-mapped by the array's identity hash, which is read from the mark word. It
+   * holds no reference, so it keeps nothing alive and needs no barrier of the garbage collector. Two
+   * arrays with the same 31-bit hash share their ranges. Each entry has two words:
+   *
+   *   key:    | rest of the hash (22) | first current epoch (42) |
+   *   range:  | length (32)           | first element (32)       |
+   *
+   * A release changes the epoch, which invalidates all entries at once.
+   */
+  private static final int SLOT_BITS = 9;
+  private static final int EPOCH_BITS = Epoch.SITE_SHIFT;
+  private static final int ENTRY_BYTES = 2 * Long.BYTES;
+
+  /** The table of all threads that have no range yet. It stays empty. */
+  static final long[] NONE = new long[4 << SLOT_BITS];
+
+  /** The repeated accesses before a thread gets a table. Short-lived threads never do. */
+  static final int FIRST_DELAY = 2_048;
+
+  private static final int MIN_DELAY = 32;
+
+  /** Multiplies the delay after a search that found no longer range, as with scattered accesses. */
+  private static final int FRUITLESS = 16;
+
+  private CheckedRanges() {}
+
+  /** Returns whether an access to an element repeats one of the thread's current epoch. */
+  @ForceInline
+  public static boolean contains(ThreadState t, Object array, int index, boolean write) {
+    int hash = Memory.peekHash(array);
+    long[] table = t.checkedRanges;
+    long entry = entry(hash, write);
+    if (table == null || Memory.U.getLong(table, entry) != key(t, hash)) {
+      return false;
+    }
+    long range = Memory.U.getLong(table, entry + Long.BYTES);
+    return ((index - (int) range) & 0xFFFF_FFFFL) < (range >>> Integer.SIZE);
+  }
+
+  /** Returns whether accesses from {@code from} to before {@code to} are all repetitions. */
+  public static boolean contains(ThreadState t, Object array, int from, int to, boolean write) {
+    long range = range(t, Memory.peekHash(array), write);
+    return from >= start(range) && to <= end(range);
+  }
+
+  /**
+   * Notes a repeated access outside the array's range. Now and then, it searches the shadow for the
+   * range around the element. The delay until the next search pays for this one.
+   */
+  @ForceInline
+  public static void noteRepetition(
+      ThreadState t, FastPath rules, TableShadow shadow, int index, boolean write) {
+    if (--t.repetitionsUntilSearch < 0) {
+      search(t, rules, shadow, index, write);
+    }
+  }
+
+  @DontInline
+  private static void search(
+      ThreadState t, FastPath rules, TableShadow shadow, int index, boolean write) {
+    t.repetitionsUntilSearch = MIN_DELAY + (index & 7); // A fixed period could miss an array.
+    if (index < 0 || index >= shadow.length() || shadow.hasRaced) {
+      return;
+    }
+    long known = range(t, shadow.hash(), write);
+    int from = index;
+    int to = index + 1;
+    int steps = 0;
+    for (; from > 0; steps++) {
+      if (from == end(known)) {
+        from = start(known);
+      } else if (isRedundant(t, rules, shadow, from - 1, write)) {
+        from--;
+      } else {
+        break;
+      }
+    }
+    for (; to < shadow.length(); steps++) {
+      if (to == start(known)) {
+        to = end(known);
+      } else if (isRedundant(t, rules, shadow, to, write)) {
+        to++;
+      } else {
+        break;
+      }
+    }
+    long penalty = to - from > end(known) - start(known) ? 1 : FRUITLESS;
+    long delay = penalty * (t.repetitionsUntilSearch + (long) steps);
+    t.repetitionsUntilSearch = (int) Math.min(delay, Integer.MAX_VALUE);
+    store(t, shadow, from, to, write);
+  }
+
+  private static boolean isRedundant(
+      ThreadState t, FastPath rules, TableShadow shadow, int index, boolean write) {
+    return write
+        ? rules.isRedundantWrite(t, shadow, index)
+        : rules.isRedundantRead(t, shadow, index);
+  }
+
+  /** Adds a range of elements whose accesses the thread has just recorded. */
+  public static void add(ThreadState t, TableShadow shadow, int from, int to, boolean write) {
+    if (t.checkedRanges == NONE && t.repetitionsUntilSearch > 0) {
+      t.repetitionsUntilSearch--;
+    } else if (from < to && !shadow.hasRaced) {
+      store(t, shadow, from, to, write);
+    }
+  }
+
+  private static void store(ThreadState t, TableShadow shadow, int from, int to, boolean write) {
+    if (t.isAlone() || !t.epochUsed || !Memory.HAS_RANDOM_HASHES) {
+      return; // In the first two cases, the next release may not change the key.
+    }
+    if (t.checkedRanges == NONE) {
+      t.checkedRanges = new long[NONE.length];
+    }
+    if (!shadow.hasCheckedRanges) {
+      shadow.hasCheckedRanges = true;
+    }
+    merge(t, shadow.hash(), from, to, write);
+    if (write) {
+      merge(t, shadow.hash(), from, to, false); // A write covers later reads.
+    }
+  }
+
+  /** Joins a range with the known one if they touch, and otherwise keeps the longer one. */
+  private static void merge(ThreadState t, int hash, int from, int to, boolean write) {
+    long known = range(t, hash, write);
+    boolean touches = from <= end(known) && start(known) <= to;
+    int start = touches ? Math.min(from, start(known)) : from;
+    long length = (touches ? Math.max(to, end(known)) : to) - (long) start;
+    if (length >= (known >>> Integer.SIZE)) {
+      long entry = entry(hash, write);
+      Memory.U.putLong(t.checkedRanges, entry + Long.BYTES, (length << Integer.SIZE) | start);
+      Memory.U.putLong(t.checkedRanges, entry, key(t, hash));
+    }
+  }
+
+  /**
+   * Drops the ranges of an array that has raced, in all threads. Further accesses then report their
+   * own sites and stack traces. A thread that stores a range at this moment may keep it.
+   */
+  @DontInline
+  public static void noteRace(TableShadow shadow) {
+    shadow.hasRaced = true;
+    if (shadow.hasCheckedRanges) {
+      shadow.hasCheckedRanges = false;
+      for (ThreadState thread : Threads.all()) {
+        Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), false), 0);
+        Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), true), 0);
+      }
+    }
+  }
+
+  private static long range(ThreadState t, int hash, boolean write) {
+    long entry = entry(hash, write);
+    return Memory.U.getLong(t.checkedRanges, entry) == key(t, hash)
+        ? Memory.U.getLong(t.checkedRanges, entry + Long.BYTES)
+        : 0;
+  }
+
+  @ForceInline
+  private static long entry(int hash, boolean write) {
+    long slot = hash & ((1 << SLOT_BITS) - 1);
+    return Memory.LONGS + slot * (2 * ENTRY_BYTES) + (write ? ENTRY_BYTES : 0);
+  }
+
+  @ForceInline
+  private static long key(ThreadState t, int hash) {
+    return ((long) (hash >>> SLOT_BITS) << EPOCH_BITS) | t.since();
+  }
+
+  private static int start(long range) {
+    return (int) range;
+  }
+
+  private static int end(long range) {
+    return (int) range + (int) (range >>> Integer.SIZE);
+  }
+}
