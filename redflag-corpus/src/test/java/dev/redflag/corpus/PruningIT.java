@@ -30,7 +30,7 @@ class PruningIT {
   private static final List<String> SOME_OFF =
       List.of(
           "no-counted-loops:no-covered-accesses:no-local-objects",
-          "no-counted-loops:no-array-fields:no-put-off-releases",
+          "young-objects:settled-classes:no-counted-loops:no-array-fields:no-put-off-releases",
           "no-covered-accesses:no-first-writes:no-calls-in-place");
 
   @TempDir Path directory;

@@ -301,13 +301,16 @@ public record Options(
 
   private static Pruning pruning(String text) throws OptionException {
     if (text.equals("on") || text.equals("off")) {
-      return text.equals("on") ? Pruning.ON : Pruning.OFF;
+      return text.equals("on") ? Pruning.DEFAULT : Pruning.OFF;
     }
     Map<String, Optimization> words = new TreeMap<>();
     for (Optimization optimization : Optimization.values()) {
       words.put(optimization.offWord(), optimization);
+      if (!Pruning.DEFAULT.has(optimization)) {
+        words.put(optimization.word(), optimization);
+      }
     }
-    Pruning pruning = Pruning.ON;
+    Pruning pruning = Pruning.DEFAULT;
     for (String word : text.split(":", -1)) {
       if (!words.containsKey(word)) {
         throw new OptionException(
@@ -317,7 +320,8 @@ public record Options(
                 + String.join(", ", words.keySet())
                 + Spelling.hint(word, words.keySet()));
       }
-      pruning = pruning.without(words.get(word));
+      Optimization named = words.get(word);
+      pruning = word.equals(named.word()) ? pruning.with(named) : pruning.without(named);
     }
     return pruning;
   }

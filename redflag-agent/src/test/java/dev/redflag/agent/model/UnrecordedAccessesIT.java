@@ -40,11 +40,11 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "Plain, before, prune=on, Plain.value",
-    "Plain, before, prune=no-young-objects, Plain.value Object[] int[] ArrayList",
-    "Plain, before, excludes=*$Plain, Object[] int[] ArrayList",
-    "Opaque, before, prune=on, Object[] int[] ArrayList",
-    "Volatile, after, prune=on, int[] ArrayList",
+    "Plain, before, prune=young-objects, Plain.value",
+    "Plain, before, prune=on, Plain.value Object[] int[] ArrayList",
+    "Plain, before, 'prune=young-objects,excludes=*$Plain', Object[] int[] ArrayList",
+    "Opaque, before, prune=young-objects, Object[] int[] ArrayList",
+    "Volatile, after, prune=young-objects, int[] ArrayList",
   })
   void aRaceIsNeverTheOnlyOneThatIsLost(
       String channel, String filled, String options, String expected) {
@@ -58,11 +58,11 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "thread, ignores, prune=on, 1",
-    "thread, uses, prune=on, 0",
-    "finalizer, uses, prune=on, 0",
-    "finalizer, ignores, prune=on, 0",
-    "finalizer, ignores, prune=no-settled-classes, 1",
+    "thread, ignores, prune=settled-classes, 1",
+    "thread, uses, prune=settled-classes, 0",
+    "finalizer, uses, prune=settled-classes, 0",
+    "finalizer, ignores, prune=settled-classes, 0",
+    "finalizer, ignores, prune=on, 1",
   })
   @Tag("full")
   void aHotClassIsSettledOnlyIfEveryStartedThreadKnowsIt(
@@ -75,7 +75,7 @@ class UnrecordedAccessesIT {
   @ParameterizedTest
   @CsvSource({
     "alone, prune=no-young-objects, false",
-    "threads, prune=on, false",
+    "threads, prune=young-objects, false",
     "threads, prune=no-young-objects, true",
     "alone, prune=no-young-objects:no-single-thread, true",
   })

@@ -35,6 +35,11 @@ public enum Optimization {
 
   /** The word of the option {@code prune} that turns it off, as {@code no-counted-loops}. */
   public String offWord() {
-    return "no-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return "no-" + word();
+  }
+
+  /** Returns the word of the option {@code prune} that turns it on. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -13,6 +13,10 @@ public record Pruning(Set<Optimization> optimizations) {
   /** All such work is left out. */
   public static final Pruning ON = new Pruning(Set.of(Optimization.values()));
 
+  /** The optimizations that lose no race. */
+  public static final Pruning DEFAULT =
+      ON.without(Optimization.YOUNG_OBJECTS).without(Optimization.SETTLED_CLASSES);
+
   /** All accesses are checked, for comparison. */
   public static final Pruning OFF = new Pruning(Set.of());
 
@@ -25,6 +29,13 @@ public record Pruning(Set<Optimization> optimizations) {
   /** Whether an optimization is on. */
   public boolean has(Optimization optimization) {
     return optimizations.contains(optimization);
+  }
+
+  /** Returns a copy in which one more optimization is on. */
+  public Pruning with(Optimization optimization) {
+    Set<Optimization> more = EnumSet.of(optimization);
+    more.addAll(optimizations);
+    return new Pruning(more);
   }
 
   /** The same with one more turned off. */
