@@ -48,9 +48,13 @@ class OptionReaderTest {
 
   @Test
   void optimizationsAreTurnedOffOneByOne() throws OptionException {
-    assertThat(read("prune=no-counted-loops:no-footprints").pruning().optimizations())
+    assertThat(read("prune=no-counted-loops:no-footprints:young-objects").pruning().optimizations())
         .isEqualTo(
-            EnumSet.complementOf(EnumSet.of(Optimization.COUNTED_LOOPS, Optimization.FOOTPRINTS)));
+            EnumSet.complementOf(
+                EnumSet.of(
+                    Optimization.COUNTED_LOOPS,
+                    Optimization.FOOTPRINTS,
+                    Optimization.SETTLED_CLASSES)));
     assertThat(read("prune=off").pruning().optimizations()).isEmpty();
     assertThatThrownBy(() -> read("prune=no-loops"))
         .isInstanceOf(OptionException.class)

@@ -96,14 +96,14 @@ class FastTrackRunsTest {
   void elementsNameTheSitesOfTheirReads() {
     int number = 21;
     int more = 31;
-    TableShadow shadow = TableShadow.detached(100, Holds.ELEMENTS);
+    TableShadow shadow = TableShadow.detached(200, Holds.ELEMENTS);
     ScriptThread one = script.thread();
     ScriptThread two = script.thread();
     ScriptThread writer = script.thread();
     SyncObject lock = script.sync("m");
     BitSet racing = new BitSet();
-    range(one.state, shadow, 0, 100, number, false, racing);
-    range(two.state, shadow, 0, 100, more, false, racing);
+    range(one.state, shadow, 0, 200, number, false, racing);
+    range(two.state, shadow, 0, 200, more, false, racing);
     one.send(lock);
     writer.receive(lock);
     for (int i : new int[] {0, 1, 4, 5, 99}) {
@@ -115,7 +115,7 @@ class FastTrackRunsTest {
   @Test
   void rangesOfThreadsThatMeetAreFound() throws Exception {
     int rounds = 3_000;
-    int length = 128;
+    int length = 640;
     ScriptThread[] threads = {script.thread(), script.thread()};
     TableShadow[] shadows = new TableShadow[rounds];
     for (int i = 0; i < rounds; i++) {
@@ -148,9 +148,9 @@ class FastTrackRunsTest {
       BitSet found = (BitSet) racing[0][i].clone();
       found.or(racing[1][i]);
       assertThat(found.get(20)).as("written by both, round " + i).isTrue();
-      assertThat(found.get(50)).as("read by one, round " + i).isTrue();
+      assertThat(found.get(350)).as("read by one, round " + i).isTrue();
       found.clear(20);
-      found.clear(50);
+      found.clear(350);
       assertThat(found.cardinality()).as("elements of one thread, round " + i).isZero();
     }
   }
@@ -158,20 +158,20 @@ class FastTrackRunsTest {
   /** One thread accesses ranges, the other two of their elements. */
   private void meet(ThreadState t, TableShadow shadow, int index, BitSet racing) {
     if (index == 0) {
-      range(t, shadow, 8, 32, 1, true, racing);
-      range(t, shadow, 40, 60, 2, false, racing);
+      range(t, shadow, 8, 160, 1, true, racing);
+      range(t, shadow, 300, 450, 2, false, racing);
       return;
     }
-    range(t, shadow, 100, 128, 5, false, racing);
-    for (int i = 100; i < 128; i++) { // of which the runs of all go at last
+    range(t, shadow, 500, 640, 5, false, racing);
+    for (int i = 500; i < 528; i++) { // of which the runs of all go at last
       if (one(t, shadow, i, 6, true)) {
         racing.set(i);
       }
-      int met = i == 110 ? 20 : i == 124 ? 50 : i;
+      int met = i == 510 ? 20 : i == 524 ? 350 : i;
       if (met != i && one(t, shadow, met, 3, true)) {
         racing.set(met);
       }
     }
-    range(t, shadow, 32, 40, 4, true, racing);
+    range(t, shadow, 160, 300, 4, true, racing);
   }
 }

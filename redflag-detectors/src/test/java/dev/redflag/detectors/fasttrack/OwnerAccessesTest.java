@@ -15,7 +15,7 @@ class OwnerAccessesTest {
   private static final int INDEX = 3;
 
   private final FastTrackDetector detector = new FastTrackDetector();
-  private final TableShadow shadow = TableShadow.detached(32, TableShadow.Holds.ELEMENTS);
+  private final TableShadow shadow = TableShadow.detached(128, TableShadow.Holds.ELEMENTS);
   private final ThreadState owner = thread(1);
   private final ThreadState other = thread(2);
 
@@ -85,7 +85,7 @@ class OwnerAccessesTest {
   void anElementInARangeNeedsTheGeneralPath() {
     races(owner, false);
     other.acquireClock(owner.releaseClock());
-    assertThat(detector.run(other, shadow, 0, 32, SITE, true)).isEqualTo(32);
+    assertThat(detector.run(other, shadow, 0, 128, SITE, true)).isEqualTo(128);
 
     assertThat(takesShortPath(INDEX, true)).isFalse();
   }
@@ -105,7 +105,7 @@ class OwnerAccessesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {-1, 32, 1024 + INDEX})
+  @ValueSource(ints = {-1, 128, 1024 + INDEX})
   void anIndexOutOfBoundsIsNotRecorded(int index) {
     races(owner, true);
 

@@ -2,6 +2,7 @@ package dev.redflag.runtime.detector;
 
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * further work. By default it recognizes none.
  */
 @NullMarked
-public interface FastPath {
+public interface FastPath extends CheckedRanges.Rules {
   /** The fast path of a detector that must see every access. */
   FastPath NONE = new FastPath() {};
 
@@ -34,6 +35,7 @@ public interface FastPath {
    * Returns whether a read of a location of a table shadow is redundant. The answer does not matter
    * if the location is out of bounds, because the access then fails.
    */
+  @Override
   @ForceInline
   default boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
     long[] words = shadow.words(location);
@@ -58,6 +60,7 @@ public interface FastPath {
   }
 
   /** Returns whether a write to a location of a table shadow is redundant. */
+  @Override
   @ForceInline
   default boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
     long[] words = shadow.words(location);

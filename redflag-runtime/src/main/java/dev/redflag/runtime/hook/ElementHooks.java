@@ -51,7 +51,7 @@ public final class ElementHooks {
     if (shadow == null || !FAST_PATH.isRedundantRead(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.READ);
     } else if (AccessChecks.skipsRepetitions()) {
-      CheckedRanges.noteRepetition(t, FAST_PATH, shadow, index, false);
+      noteRepetition(t, shadow, index, false);
     }
   }
 
@@ -83,7 +83,16 @@ public final class ElementHooks {
     if (shadow == null || !FAST_PATH.isRedundantWrite(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
     } else if (AccessChecks.skipsRepetitions()) {
-      CheckedRanges.noteRepetition(t, FAST_PATH, shadow, index, true);
+      noteRepetition(t, shadow, index, true);
+    }
+  }
+
+  @ForceInline
+  private static void noteRepetition(ThreadState t, TableShadow shadow, int index, boolean write) {
+    try {
+      CheckedRanges.noteRepetition(t, FAST_PATH, shadow, index, write);
+    } catch (Throwable error) {
+      Faults.caught("access to an array element", error);
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -42,6 +42,15 @@ public final class CheckedRanges {
   /** Multiplies the delay after a search that found no longer range, as with scattered accesses. */
   private static final int FRUITLESS = 16;
 
+  /** A detector's same-epoch rules. */
+  public interface Rules {
+    /** Returns whether a read of an element changes nothing and finds no race. */
+    boolean isRedundantRead(ThreadState t, TableShadow shadow, int location);
+
+    /** Returns whether a write of an element changes nothing and finds no race. */
+    boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location);
+  }
+
   private CheckedRanges() {}
 
   /** Returns whether an access to an element repeats one of the thread's current epoch. */
@@ -69,7 +78,7 @@ public final class CheckedRanges {
    */
   @ForceInline
   public static void noteRepetition(
-      ThreadState t, FastPath rules, TableShadow shadow, int index, boolean write) {
+      ThreadState t, Rules rules, TableShadow shadow, int index, boolean write) {
     if (--t.repetitionsUntilSearch < 0) {
       search(t, rules, shadow, index, write);
     }
@@ -77,7 +86,7 @@ public final class CheckedRanges {
 
   @DontInline
   private static void search(
-      ThreadState t, FastPath rules, TableShadow shadow, int index, boolean write) {
+      ThreadState t, Rules rules, TableShadow shadow, int index, boolean write) {
     t.repetitionsUntilSearch = MIN_DELAY + (index & 7); // A fixed period could miss an array.
     if (index < 0 || index >= shadow.length() || shadow.hasRaced) {
       return;
@@ -111,7 +120,7 @@ public final class CheckedRanges {
   }
 
   private static boolean isRedundant(
-      ThreadState t, FastPath rules, TableShadow shadow, int index, boolean write) {
+      ThreadState t, Rules rules, TableShadow shadow, int index, boolean write) {
     return write
         ? rules.isRedundantWrite(t, shadow, index)
         : rules.isRedundantRead(t, shadow, index);
@@ -131,6 +140,9 @@ public final class CheckedRanges {
       return; // In the first two cases, the next release may not change the key.
     }
     if (t.checkedRanges == NONE) {
+      if (ShadowRoom.isShort()) {
+        return;
+      }
       t.checkedRanges = new long[NONE.length];
     }
     if (!shadow.hasCheckedRanges) {
@@ -150,8 +162,9 @@ public final class CheckedRanges {
     long length = (touches ? Math.max(to, end(known)) : to) - (long) start;
     if (length >= (known >>> Integer.SIZE)) {
       long entry = entry(hash, write);
+      long key = key(t, hash); // A stack overflow must not separate the two stores.
       Memory.U.putLong(t.checkedRanges, entry + Long.BYTES, (length << Integer.SIZE) | start);
-      Memory.U.putLong(t.checkedRanges, entry, key(t, hash));
+      Memory.U.putLong(t.checkedRanges, entry, key);
     }
   }
 

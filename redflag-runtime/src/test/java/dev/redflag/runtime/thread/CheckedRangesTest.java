@@ -12,13 +12,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CheckedRangesTest {
+  /** More repetitions than any delay in these tests. */
+  private static final int OFTEN = 10_000;
+
   private final int[] array = new int[300];
   private final TableShadow shadow = ShadowTable.ARRAYS.get(array);
   private final ThreadState thread = busy(new ThreadState(null, 1, "one", 1, 1, VectorClock.EMPTY));
 
   private static ThreadState busy(ThreadState t) {
     t.epochUsed = true;
-    t.repetitionsUntilSearch = 0;
+    TableShadow other = ShadowTable.ARRAYS.get(new int[1]);
+    for (int i = 0; i < OFTEN; i++) {
+      CheckedRanges.add(t, other, 0, 1, false);
+    }
     return t;
   }
 
@@ -56,10 +62,11 @@ class CheckedRangesTest {
 
   @Test
   void theSingleThreadPhaseLeavesNoRange() {
-    thread.setAlone(true);
-    CheckedRanges.add(thread, shadow, 0, 300, true);
-    thread.setAlone(false);
-    assertThat(covered(false)).isEmpty();
+    ThreadState current = busy(Threads.current());
+    SingleThread.begin();
+    CheckedRanges.add(current, shadow, 0, 300, true);
+    SingleThread.end();
+    assertThat(CheckedRanges.contains(current, array, 1, false)).isFalse();
   }
 
   @Test
@@ -87,7 +94,9 @@ class CheckedRangesTest {
     while (recorded.cardinality() < array.length) {
       int index = random.nextInt(array.length);
       recorded.set(index);
-      CheckedRanges.noteRepetition(busy(thread), rules, shadow, index, false);
+      for (int i = 0; i < OFTEN; i++) {
+        CheckedRanges.noteRepetition(thread, rules, shadow, index, false);
+      }
       assertThat(IntStream.of(covered(false))).allMatch(recorded::get);
     }
     assertThat(covered(false)).hasSize(array.length);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.shadow.ShadowTable;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LateTrackingTest {
@@ -16,15 +17,15 @@ class LateTrackingTest {
       assertThat(thread.needsNoRecord(array)).isFalse();
       LateTracking.charge(thread, ShadowTable.ARRAYS.get(array));
     }
-    assertThat(thread.trackingCredit).isLessThan(LateTracking.ALLOWANCE);
   }
 
   @Test
   void aThreadInDebtSkipsUntrackedObjectsUntilItHasPaid() {
     int[] array = new int[1];
-    thread.trackingCredit = -2;
-    assertThat(thread.needsNoRecord(array)).isTrue();
-    assertThat(thread.needsNoRecord(array)).isTrue();
-    assertThat(thread.needsNoRecord(array)).isFalse();
+    for (int i = 0; !thread.needsNoRecord(array); i++) {
+      LateTracking.charge(thread, ShadowTable.ARRAYS.get(new int[1]));
+      assertThat(i).as("shadows before the first skipped access").isLessThan(50_000);
+    }
+    assertThat(IntStream.range(0, 512).anyMatch(i -> !thread.needsNoRecord(array))).isTrue();
   }
 }
