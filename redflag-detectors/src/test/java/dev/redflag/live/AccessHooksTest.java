@@ -8,6 +8,8 @@ import dev.redflag.runtime.jdk.arrays.RangeForm;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.shadow.ShadowTable;
+import dev.redflag.runtime.thread.CheckedRanges;
 import java.redflag.Hook;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -205,6 +207,28 @@ class AccessHooksTest {
                   });
             });
     assertThat(races).containsExactly("int[][2999]");
+  }
+
+  @Test
+  void aLargeArrayGetsACheckedRangeAndStillRaces() {
+    byte[] array = new byte[(int) (Runtime.getRuntime().maxMemory() >> 10)];
+    assertThat(ShadowTable.ARRAYS.get(array).isLarge()).isTrue();
+    int site = Live.site();
+    boolean[] covered = {false};
+    List<String> races =
+        Live.racesOf(
+            () -> {
+              Live.elsewhere(
+                  () -> {
+                    for (int i = 0; i < 10_000; i++) {
+                      Hook.writeArray(array, i % 10, site);
+                    }
+                    covered[0] = CheckedRanges.contains(Hook.thread(), array, 0, 10, true);
+                  });
+              Hook.readArray(array, 9, Live.site());
+            });
+    assertThat(covered[0]).isTrue();
+    assertThat(races).containsExactly("byte[][9]");
   }
 
   @Test

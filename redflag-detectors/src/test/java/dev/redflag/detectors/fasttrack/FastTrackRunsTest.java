@@ -41,7 +41,7 @@ class FastTrackRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {24, 200, 1100})
+  @ValueSource(ints = {24, 200, 400, 1100})
   void raceWhereTheElementsDo(int length) {
     for (int seed = 0; seed < 400; seed++) {
       compare(length, new Random(seed * 31L + length), "seed " + seed);

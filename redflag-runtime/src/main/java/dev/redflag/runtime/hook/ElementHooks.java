@@ -119,7 +119,14 @@ public final class ElementHooks {
     try {
       if (!t.needsNoRecord(array) && !FAST_PATH.ignores(site, moment.writes())) {
         TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
-        checkNow(array, shadow, index, t, site, moment);
+        // The callers do not find a large shadow, because the thread holds it only softly.
+        if (found == null
+            && AccessChecks.skipsRepetitions()
+            && FAST_PATH.isRedundantAccess(t, shadow, index, moment.writes())) {
+          noteRepetition(t, shadow, index, moment.writes());
+        } else {
+          checkNow(array, shadow, index, t, site, moment);
+        }
       }
     } catch (Throwable error) {
       Faults.caught("access to an array element", error);

@@ -49,6 +49,13 @@ public final class CheckedRanges {
 
     /** Returns whether a write of an element changes nothing and finds no race. */
     boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location);
+
+    /** Returns whether an access to an element changes nothing and finds no race. */
+    @ForceInline
+    default boolean isRedundantAccess(
+        ThreadState t, TableShadow shadow, int location, boolean write) {
+      return write ? isRedundantWrite(t, shadow, location) : isRedundantRead(t, shadow, location);
+    }
   }
 
   private CheckedRanges() {}
@@ -59,6 +66,7 @@ public final class CheckedRanges {
     int hash = Memory.peekHash(array);
     long[] table = t.checkedRanges;
     long entry = entry(hash, write);
+    // The table is never null, but the test shows the JIT compiler that the loads are in the heap.
     if (table == null || Memory.U.getLong(table, entry) != key(t, hash)) {
       return false;
     }
@@ -98,7 +106,7 @@ public final class CheckedRanges {
     for (; from > 0; steps++) {
       if (from == end(known)) {
         from = start(known);
-      } else if (isRedundant(t, rules, shadow, from - 1, write)) {
+      } else if (rules.isRedundantAccess(t, shadow, from - 1, write)) {
         from--;
       } else {
         break;
@@ -107,7 +115,7 @@ public final class CheckedRanges {
     for (; to < shadow.length(); steps++) {
       if (to == start(known)) {
         to = end(known);
-      } else if (isRedundant(t, rules, shadow, to, write)) {
+      } else if (rules.isRedundantAccess(t, shadow, to, write)) {
         to++;
       } else {
         break;
@@ -117,13 +125,6 @@ public final class CheckedRanges {
     long delay = penalty * (t.repetitionsUntilSearch + (long) steps);
     t.repetitionsUntilSearch = (int) Math.min(delay, Integer.MAX_VALUE);
     store(t, shadow, from, to, write);
-  }
-
-  private static boolean isRedundant(
-      ThreadState t, Rules rules, TableShadow shadow, int index, boolean write) {
-    return write
-        ? rules.isRedundantWrite(t, shadow, index)
-        : rules.isRedundantRead(t, shadow, index);
   }
 
   /** Adds a range of elements whose accesses the thread has just recorded. */

@@ -162,10 +162,7 @@ public final class StateChecks {
   /** Returns true if the access would change nothing in the shadow. */
   public static boolean isRedundant(
       ThreadState t, TableShadow shadow, int location, boolean write) {
-    return WORDS
-        && (write
-            ? FAST_PATH.isRedundantWrite(t, shadow, location)
-            : FAST_PATH.isRedundantRead(t, shadow, location));
+    return WORDS && FAST_PATH.isRedundantAccess(t, shadow, location, write);
   }
 
   @DontInline
