@@ -43,10 +43,15 @@ final class BudgetBench {
   private static final int FIRST_RUN_MILLIS = 8_000;
 
   private final BenchOptions options;
+
+  /** The options of the short runs that find candidate pairs. */
+  private final BenchOptions search;
+
   private final Path root;
 
-  private BudgetBench(BenchOptions options, Path root) {
+  private BudgetBench(BenchOptions options, BenchOptions search, Path root) {
     this.options = options;
+    this.search = search;
     this.root = root;
   }
 
@@ -63,7 +68,9 @@ final class BudgetBench {
       throw new UsageException(
           UsageException.WRONG_USE, "--budget measures only " + String.join(", ", services));
     }
-    BudgetBench bench = new BudgetBench(options, root);
+    all.addAll(List.of("--measure", "300"));
+    BudgetBench bench =
+        new BudgetBench(options, BenchOptions.parse(all.toArray(new String[0]), root), root);
     BudgetTable table = new BudgetTable(out);
     try {
       for (DetectorSpec spec :
@@ -140,8 +147,8 @@ final class BudgetBench {
     List<String> pairs =
         new ArrayList<>(
             options.drawn() > 0
-                ? DrawnPairs.of(options, root, program, options.drawn())
-                : Pairs.lasting(options, program));
+                ? DrawnPairs.of(search, root, program, options.drawn())
+                : Pairs.lasting(search, program));
     pairs.removeIf(pair -> pair.contains(Kernel.class.getPackageName()));
     if (pairs.isEmpty()) {
       throw new IOException(program + " has no candidate pair");
