@@ -1,5 +1,6 @@
 package dev.redflag.agent.lifecycle;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -33,6 +34,18 @@ public final class JvmTime {
   /** Spent on compiling since the JVM's start. */
   public long compiling() {
     return known ? Beans.COMPILER.getTotalCompilationTime() * NANOS_A_MILLI : 0;
+  }
+
+  /** Returns the processor time of all threads. */
+  public long ofProcess() {
+    try {
+      return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+          ? Math.max(0, system.getProcessCpuTime())
+          : 0;
+    } catch (LinkageError | RuntimeException | InternalError unavailable) {
+      return 0; // The module jdk.management is missing, or the JDK cannot read its container's
+      // limits.
+    }
   }
 
   /** Spent by this thread on a processor. */

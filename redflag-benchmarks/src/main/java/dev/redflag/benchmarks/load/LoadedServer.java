@@ -10,7 +10,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Saturates a {@link Service} and prints each {@link Window}: {@code LoadedServer NAME CLIENTS
  * WINDOWS WINDOW_MS}. The first window begins when standard input is closed, and includes the start
- * of the service and its warm-up.
+ * of the service and its warm-up. With the property {@code redflag.idle}, the service instead
+ * starts before that window, answers one request, and is idle for so many milliseconds.
  */
 @NullMarked
 public final class LoadedServer {
@@ -27,12 +28,20 @@ public final class LoadedServer {
     Service service = (Service) Kernels.named(args[0]);
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     Latencies latencies = new Latencies();
+    long idleMillis = Long.getLong("redflag.idle", 0);
+    if (idleMillis > 0) {
+      service.setUp(Size.QUICK);
+      service.connect(0).request(0);
+      Thread.sleep(idleMillis);
+    }
     System.out.println(READY);
     System.in.readAllBytes();
 
     long start = System.nanoTime();
     long cpu = system.getProcessCpuTime();
-    service.setUp(Size.QUICK);
+    if (idleMillis <= 0) {
+      service.setUp(Size.QUICK);
+    }
     Thread[] clients = new Thread[Integer.parseInt(args[1])];
     for (int i = 0; i < clients.length; i++) {
       Service.Session session = service.connect(i);

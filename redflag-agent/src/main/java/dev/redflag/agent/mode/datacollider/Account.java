@@ -16,8 +16,9 @@ final class Account {
   private record Charge(long time, long nanos) {}
 
   private final double share;
-  private final long start;
+
   private final Deque<Charge> recent = new ArrayDeque<>();
+  private long start;
   private long spentRecently;
   private long spent;
 
@@ -38,6 +39,12 @@ final class Account {
   /** Gives up the credit that a period has earned. */
   void forfeit(long now, long period) {
     charge(now, (long) (share * period));
+  }
+
+  /** Drops the unused credit. A debt and the charges of the last minute remain. */
+  void restart(long now) {
+    spent = Math.max(0, spent - (long) (share * (now - start)));
+    start = now;
   }
 
   /** Returns what may be spent now. A debt is negative. */

@@ -45,6 +45,9 @@ final class BatchBudget {
   /** A run without a sample for this time instruments one class, even if it has no credit. */
   private static final long PATIENCE = 5_000_000_000L;
 
+  /** The time after an idle phase in which the compilers show whether a warm-up has begun. */
+  private static final long WAKING = 750_000_000;
+
   private static final long PRICE_LIFETIME = 10_000_000_000L;
 
   private final Collider collider;
@@ -54,10 +57,11 @@ final class BatchBudget {
   private final Account random;
   private final Account loading;
   private final ClassPrices prices;
-  private final CompilerLoad compilers;
+  private final IdlePhases idlePhases;
   private final HookCost hooks = new HookCost();
   private final JvmTime time = new JvmTime();
-  private final long start;
+  private CompilerLoad compilers;
+  private long start;
 
   private long lastCharge;
   private long paused;
@@ -65,6 +69,7 @@ final class BatchBudget {
   private long lastSample;
 
   private boolean hadBatch;
+  private boolean restarted;
   private long overhead;
 
   /** After a batch that changed nothing, the next one waits for this credit. */
@@ -90,6 +95,7 @@ final class BatchBudget {
     lastCharge = start;
     lastSample = start;
     compilers = new CompilerLoad(start, time.compiling());
+    idlePhases = new IdlePhases(start, time.ofProcess());
   }
 
   /** Returns the processor time of the current thread. */
@@ -104,6 +110,9 @@ final class BatchBudget {
   /** Charges the pauses and hooks since the last call. */
   void chargeElapsed() {
     long now = System.nanoTime();
+    if (idlePhases.update(now, time.ofProcess() - threadTime())) {
+      restart(now);
+    }
     long pausedNow = collider.waitedNanos();
     total.charge(now, pausedNow - paused);
     lastSample = pausedNow == paused ? lastSample : now;
@@ -117,6 +126,33 @@ final class BatchBudget {
     lastCharge = now;
     collider.costs().addHooks(inHooks);
     charge(inHooks);
+  }
+
+  /**
+   * Treats the end of an idle phase like the start of the program. Code that is about to become hot
+   * still looks cheap, and the savings of that phase would instrument all of it.
+   */
+  private void restart(long now) {
+    total.restart(now);
+    instrumentation.restart(now);
+    random.restart(now);
+    compilers = new CompilerLoad(now, time.compiling());
+    hooks.woven(collider.passes(), collider.waitedNanos());
+    start = now;
+    lastSample = now;
+    restarted = true;
+  }
+
+  /**
+   * Returns true, once, if a warm-up has followed an idle phase. The existing hooks were then
+   * chosen without knowing the hot code, and are cheapest to remove before that code is compiled.
+   */
+  boolean takeWarmUp() {
+    if (!restarted || System.nanoTime() - start < WAKING) {
+      return false;
+    }
+    restarted = false;
+    return compilers.isSaturated();
   }
 
   /**
@@ -201,6 +237,9 @@ final class BatchBudget {
   }
 
   boolean affordsBatch() {
+    if (idlePhases.isDormant()) {
+      return false; // All recompilations of a night would fall on the first requests after it.
+    }
     if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= RETRY) {
       return true;
     }
@@ -237,8 +276,13 @@ final class BatchBudget {
 
   /** Updates the prices for a batch. */
   void startBatch() {
+    startBatch(compilers.isSaturated());
+  }
+
+  /** Updates the prices for a batch, with or without the surcharge of a warm-up. */
+  void startBatch(boolean surcharge) {
     long begun = threadTime();
-    prices.update(codeCache.get(), time.compiling(), compilers.isSaturated());
+    prices.update(codeCache.get(), time.compiling(), surcharge);
     pricedAt = System.nanoTime();
     savingFor = 0;
     long cost = 2 * (threadTime() - begun); // A second snapshot follows the batch.

@@ -282,8 +282,9 @@ public final class Collide implements SiteRun {
       sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
       Set<String> hooked = new HashSet<>(sampling.classes());
       hooked.addAll(stale);
-      if (budget.areHooksExpensive() && !hooked.isEmpty()) {
-        unweave(hooked);
+      boolean warmsUp = budget.takeWarmUp();
+      if (!hooked.isEmpty() && (warmsUp || budget.areHooksExpensive())) {
+        unweave(hooked, warmsUp);
       } else if (budget.affordsBatch()) {
         batch();
       }
@@ -360,8 +361,8 @@ public final class Collide implements SiteRun {
   }
 
   /** Removes all hooks that can be removed, if that is cheaper than keeping them. */
-  private void unweave(Set<String> hooked) {
-    if (!budget.shouldRemoveHooks(hooked)) {
+  private void unweave(Set<String> hooked, boolean beforeWarmUp) {
+    if (!beforeWarmUp && !budget.shouldRemoveHooks(hooked)) {
       return;
     }
     long begun = budget.threadTime();
@@ -370,7 +371,11 @@ public final class Collide implements SiteRun {
       budget.chargeWork(budget.threadTime() - begun);
       return;
     }
-    budget.startBatch();
+    if (beforeWarmUp) {
+      budget.startBatch(false);
+    } else {
+      budget.startBatch();
+    }
     stale.addAll(sampling.removeSome(sampling.size()));
     budget.chargeBatch(change(kept, true), workSince(begun), true);
   }

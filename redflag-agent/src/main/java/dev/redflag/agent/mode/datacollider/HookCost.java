@@ -11,9 +11,15 @@ final class HookCost {
   /** What one pass costs, about, with what the compiler cannot do around it. */
   private static final long PASS_NANOS = 5;
 
+  /**
+   * The time of waits after which a count has lost most of its weight, because the load changes.
+   */
+  private static final double MEMORY_NANOS = 5e8;
+
   private long passes;
   private long waited;
-  private double share;
+  private double recentPasses;
+  private double recentWaits;
 
   /**
    * There are other hooks from now on, of which nothing is known yet.
@@ -24,18 +30,23 @@ final class HookCost {
   void woven(long passesNow, long waitedNow) {
     passes = passesNow;
     waited = waitedNow;
-    share = 0;
+    recentPasses = 0;
+    recentWaits = 0;
   }
 
   /** Learns what was counted, as of {@link #woven}. */
   void learn(long passesNow, long waitedNow) {
     if (waitedNow > waited) {
-      share = (double) (passesNow - passes) * PASS_NANOS / (waitedNow - waited);
+      double kept = Math.exp((waited - waitedNow) / MEMORY_NANOS);
+      recentPasses = recentPasses * kept + (passesNow - passes);
+      recentWaits = recentWaits * kept + (waitedNow - waited);
+      passes = passesNow;
+      waited = waitedNow;
     }
   }
 
   /** The part of a thread's time that hooks take, from 0 on; more than 1 where several pass. */
   double share() {
-    return share;
+    return recentWaits == 0 ? 0 : recentPasses * PASS_NANOS / recentWaits;
   }
 }

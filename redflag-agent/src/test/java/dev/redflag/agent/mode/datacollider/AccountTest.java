@@ -33,6 +33,19 @@ class AccountTest {
   }
 
   @Test
+  void aRestartDropsTheSavings() {
+    account.restart(40 * SECOND);
+    assertThat(account.credit(44 * SECOND)).isEqualTo(SECOND);
+  }
+
+  @Test
+  void aRestartKeepsADebt() {
+    account.charge(4 * SECOND, 5 * SECOND);
+    account.restart(8 * SECOND);
+    assertThat(account.credit(12 * SECOND)).isEqualTo(-2 * SECOND);
+  }
+
+  @Test
   void anAdvanceIsGrantedOnce() {
     assertThat(account.advance(SECOND)).isEqualTo(15 * SECOND / 2);
     account.charge(SECOND, 15 * SECOND / 2);
