@@ -945,13 +945,6 @@ public final class Hook {
     SyncHooks.monitorEntering(monitor, lost);
   }
 
-  /** The same, with the thread's state at hand. */
-  @Hidden
-  @ForceInline
-  public static void monitorEntering(Object monitor, ThreadState thread) {
-    SyncHooks.monitorEntering(monitor, lost, thread);
-  }
-
   /** After a {@code monitorenter}, or at the start of a synchronized method. */
   @Hidden
   public static void monitorEntered(Object monitor, int site) {
@@ -963,18 +956,6 @@ public final class Hook {
     }
   }
 
-  /** The same, with the thread's state at hand. */
-  @Hidden
-  public static void monitorEntered(Object monitor, int site, ThreadState thread) {
-    try {
-      SyncHooks.monitorEntered(monitor, site, lost, thread);
-      return;
-    } catch (StackOverflowError e) {
-      lost = new Object[] {monitor, lost}; // as above
-      throw e;
-    }
-  }
-
   /** Before a {@code monitorexit}, or at the end of a synchronized method. */
   @Hidden
   public static void monitorExiting(Object monitor) {
@@ -982,16 +963,6 @@ public final class Hook {
       SyncHooks.monitorExiting(monitor);
     } catch (StackOverflowError e) {
       lost = new Object[] {monitor, lost}; // by no call
-    }
-  }
-
-  /** The same, with the thread's state at hand. */
-  @Hidden
-  public static void monitorExiting(Object monitor, ThreadState thread) {
-    try {
-      SyncHooks.monitorExiting(monitor, thread);
-    } catch (StackOverflowError e) {
-      lost = new Object[] {monitor, lost}; // as above
     }
   }
 

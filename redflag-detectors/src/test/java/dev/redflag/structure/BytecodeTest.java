@@ -173,8 +173,6 @@ class BytecodeTest {
         .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
     assertThat(sizes("dev/redflag/runtime/thread/ThreadState"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
-    assertThat(sizes("dev/redflag/runtime/thread/LazyRelease"))
-        .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
     assertThat(sizes("dev/redflag/runtime/clock/VectorClock"))
         .allSatisfy((m, size) -> assertThat(size).isLessThan(FREQUENT_INLINE_SIZE));
   }

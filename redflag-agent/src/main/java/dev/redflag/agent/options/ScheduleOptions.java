@@ -24,7 +24,6 @@ public record ScheduleOptions(boolean predict, boolean deadlocks, boolean atomic
           Optimization.LOCAL_OBJECTS,
           Optimization.LOCAL_ITERATORS,
           Optimization.SINGLE_THREAD,
-          Optimization.CALLS_IN_PLACE,
           Optimization.COMPILER_DIRECTIVES);
 
   static ScheduleOptions of(Map<Option, String> texts) throws OptionException {

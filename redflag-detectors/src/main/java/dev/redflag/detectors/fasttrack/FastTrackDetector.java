@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The same-epoch rules, inlined into the program. They load the words plainly, because a word
- *       of the thread's own epoch was written by the thread itself. Epochs that were published to
- *       no other thread count as the current one.
+ *       of the thread's own epoch was written by the thread itself.
  *   <li>The exclusive rules of {@link LockFreeRules}, for the first access of an epoch.
  *   <li>The slow path: {@link RangedAccesses} detaches an array element from its range, and {@link
  *       SingleAccesses} applies the rules. Its parts are compiled separately, because HotSpot would
@@ -44,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 public class FastTrackDetector extends HappensBeforeDetector implements FastPath {
   /** A separate class, because the detector is created before the settings are installed. */
   private static final class Settings {
-    static final boolean LAZY_RELEASES = RuntimeConfig.get().lazyReleases();
     static final boolean FAST_MODE = RuntimeConfig.get().retireAfter() > 0;
   }
 
@@ -235,13 +233,5 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     }
     Stacks.remember(t, site);
     return RangedAccesses.check(t, base, slot, side, site, write);
-  }
-
-  @Override
-  public void releaseHeld(ThreadState t, SyncObject lock) {
-    boolean deferred = Settings.LAZY_RELEASES && putOff(t, lock);
-    if (!deferred) {
-      super.releaseHeld(t, lock);
-    }
   }
 }

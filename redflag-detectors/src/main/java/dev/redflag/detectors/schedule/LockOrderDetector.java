@@ -52,12 +52,6 @@ public final class LockOrderDetector extends FastTrackDetector {
   }
 
   @Override
-  public void releaseHeld(ThreadState t, SyncObject lock) {
-    super.releaseHeld(t, lock);
-    tracker.release(t, lock, EdgeKind.EXCLUSIVE_LOCK); // harmless if release was called already
-  }
-
-  @Override
   public void fork(ThreadState parent, ThreadState child) {
     super.fork(parent, child);
     tracker.fork(parent, child);

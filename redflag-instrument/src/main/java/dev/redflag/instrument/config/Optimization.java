@@ -26,9 +26,9 @@ public enum Optimization {
   SINGLE_THREAD,
   /** Uses of a hot class lose their hook once all threads know it: unrecorded-accesses.md. */
   SETTLED_CLASSES,
-  /** Calls on collections, and monitors, have the thread's state at hand: calls-in-place.md. */
+  /** Has no effect. Its switch is accepted for compatibility. */
   CALLS_IN_PLACE,
-  /** The clock of a release is made by who needs it: put-off-releases.md. */
+  /** Has no effect. Its switch is accepted for compatibility. */
   PUT_OFF_RELEASES,
   /** HotSpot is told what to inline and to compile: compiler-directives.md. */
   COMPILER_DIRECTIVES;

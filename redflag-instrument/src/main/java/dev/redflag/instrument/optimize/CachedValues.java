@@ -3,8 +3,6 @@ package dev.redflag.instrument.optimize;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.FieldKind;
-import dev.redflag.instrument.config.Optimization;
-import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.MethodFacts;
 import java.util.Set;
@@ -12,13 +10,12 @@ import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * The values that a method keeps in extra locals, so that its hooks need not look them up.
  *
- * @param thread whether the method keeps the thread state. That pays off if it has a loop, a
- *     monitor or several accesses.
+ * @param thread whether the method keeps the thread state. That pays off if it has a loop or
+ *     several accesses.
  * @param inlinesElements whether the fast path of element checks is compiled into the method
  */
 @NullMarked
@@ -40,34 +37,24 @@ public record CachedValues(boolean thread, boolean inlinesElements) {
   static CachedValues choose(
       ClassContext context,
       MethodFacts facts,
-      Pruning pruning,
       Set<AbstractInsnNode> withoutHook,
       boolean required) {
     AbstractInsnNode[] code = facts.original;
     boolean[] inLoop = facts.inLoops();
-    boolean callsInPlace = pruning.has(Optimization.CALLS_IN_PLACE);
-    boolean worthwhile = required || (callsInPlace && facts.isSynchronized());
+    boolean worthwhile = required;
     int elements = 0;
     int accesses = 0;
     for (int i = 0; i < code.length; i++) {
       AbstractInsnNode insn = code[i];
-      if (!mayHaveHook(insn.getOpcode()) || withoutHook.contains(insn)) {
+      if (withoutHook.contains(insn)) {
         continue;
       }
       boolean usesThread = false;
       if (insn instanceof FieldInsnNode field) {
         usesThread = usesThread(context, facts, field);
-      } else if (insn instanceof MethodInsnNode call) {
-        // The receiver is most likely a collection, whose calls have hooks too.
-        usesThread =
-            callsInPlace
-                && call.owner.startsWith("java/util/")
-                && call.getOpcode() != Opcodes.INVOKESTATIC;
       } else if (Elements.isAccess(insn.getOpcode())) {
         usesThread = true;
         elements++;
-      } else if (insn.getOpcode() == Opcodes.MONITORENTER) {
-        worthwhile |= callsInPlace;
       }
       if (usesThread) {
         accesses++;
@@ -76,10 +63,6 @@ public record CachedValues(boolean thread, boolean inlinesElements) {
     }
     return new CachedValues(
         worthwhile || accesses >= MIN_ACCESSES, elements <= MAX_INLINED_ELEMENTS);
-  }
-
-  private static boolean mayHaveHook(int opcode) {
-    return opcode >= Opcodes.GETSTATIC || Elements.isAccess(opcode);
   }
 
   /** Whether the hook of a field access is likely to need the thread state. */

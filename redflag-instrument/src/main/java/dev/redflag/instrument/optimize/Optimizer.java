@@ -67,7 +67,7 @@ public final class Optimizer implements MethodPlanner {
       Set<AbstractInsnNode> withoutHook =
           union(union(facts.barred, nonEscaping), union(redundant, loops.deferredAccesses()));
       boolean required = !loops.all().isEmpty();
-      cached = CachedValues.choose(context, facts, pruning, withoutHook, required);
+      cached = CachedValues.choose(context, facts, withoutHook, required);
     }
 
     // Long-lived locals must be added to every frame, which is possible only in expanded frames.

@@ -67,7 +67,7 @@ final class ExitWeaver {
       }
       pushMonitor(entry); //                      monitor
       entry.push(body.site(null, null, null)); // monitor site
-      entry.call(body, Hooks.MONITOR_ENTERED); //
+      entry.call(Hooks.MONITOR_ENTERED); //
     }
     if (handles()) {
       ends(start, original, initializes);
@@ -131,7 +131,7 @@ final class ExitWeaver {
           emitInitialized(before);
         } else {
           pushMonitor(before); //                monitor
-          before.call(body, Hooks.MONITOR_EXITING); //
+          before.call(Hooks.MONITOR_EXITING); //
         }
         guard(from, to, handler);
         from = body.labelAfter(insn);

@@ -11,7 +11,6 @@ import static org.objectweb.asm.Opcodes.GETSTATIC;
 import static org.objectweb.asm.Opcodes.ICONST_0;
 import static org.objectweb.asm.Opcodes.ICONST_1;
 import static org.objectweb.asm.Opcodes.ICONST_2;
-import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.SWAP;
@@ -47,7 +46,7 @@ final class MonitorWeaver {
     int kept = body.locals.firstFree();
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
-        .call(body, Hooks.MONITOR_ENTERING) // monitor
+        .call(Hooks.MONITOR_ENTERING) // monitor
         .op(DUP) //                             monitor monitor
         .local(ASTORE, kept); //                monitor
     //   monitorenter
@@ -55,7 +54,7 @@ final class MonitorWeaver {
     Emitter.after(body.code, guarded == null ? insn : guarded)
         .local(ALOAD, kept) //                  monitor
         .push(site) //                          monitor site
-        .call(body, Hooks.MONITOR_ENTERED); //
+        .call(Hooks.MONITOR_ENTERED); //
   }
 
   /**
@@ -85,7 +84,7 @@ final class MonitorWeaver {
     }
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
-        .call(body, Hooks.MONITOR_EXITING); // monitor
+        .call(Hooks.MONITOR_EXITING); // monitor
   }
 
   /**
@@ -175,13 +174,10 @@ final class MonitorWeaver {
         .field(PUTSTATIC, Hooks.OWNER, "lost", LOST); //
   }
 
-  /**
-   * The variable that holds the monitor which an instruction gives back; another may be loaded for
-   * the hook between.
-   */
+  /** The variable that holds the monitor which an instruction gives back. */
   private static int monitorOf(AbstractInsnNode exit) {
     AbstractInsnNode i = exit;
-    while (i.getOpcode() != ALOAD || Instructions.nextReal(i).getOpcode() == INVOKESTATIC) {
+    while (i.getOpcode() != ALOAD) {
       i = i.getPrevious();
     }
     return ((VarInsnNode) i).var;

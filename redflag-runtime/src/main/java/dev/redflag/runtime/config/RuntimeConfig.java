@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param layout the layout of the detector's shadows
  * @param historySize how many accesses per thread keep their stack traces
- * @param lazyReleases whether a monitor release may leave the creation of its clock to the next
- *     thread that acquires the monitor
  * @param settlesClasses whether the uses of a class may lose their hook once all threads are
  *     ordered after its initializer
  * @param aims the places whose accesses always keep their stack traces
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record RuntimeConfig(
     ShadowLayout layout,
     int historySize,
-    boolean lazyReleases,
     boolean settlesClasses,
     @Nullable Aims aims,
     @Nullable FieldFilter fieldFilter,
@@ -60,8 +57,7 @@ public record RuntimeConfig(
 
   private static synchronized RuntimeConfig installDefaults() {
     if (installed == null) {
-      installed =
-          new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, true, false, null, null, 0);
+      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, false, null, null, 0);
     }
     return installed;
   }

@@ -26,9 +26,6 @@ public abstract class HappensBeforeDetector extends Detector {
       return;
     }
     VectorClock before = t.clock;
-    if (object.owedBy() != 0 && takeOver(t, object, kind)) {
-      return;
-    }
     t.acquireClock(object.clock);
     if (kind == EdgeKind.EXCLUSIVE_LOCK) {
       t.acquireClock(object.sharedClock);
@@ -36,32 +33,6 @@ public abstract class HappensBeforeDetector extends Detector {
     if (t.clock != before) {
       t.history.lastSync.recordAcquire(object, kind);
     }
-  }
-
-  /**
-   * The lock is owed a clock: by this thread, which needs none, or by another.
-   *
-   * @return whether nothing is left to acquire, since the thread goes on where it left the lock
-   */
-  private static boolean takeOver(ThreadState t, SyncObject lock, EdgeKind kind) {
-    if (!t.owes(lock) || kind != EdgeKind.EXCLUSIVE_LOCK) {
-      lock.settle();
-      return false;
-    }
-    if (!t.reopen(lock)) {
-      return false;
-    }
-    t.history.lastSync.recordResume(Epoch.clock(t.since()));
-    return true;
-  }
-
-  /** A {@link #releaseHeld} that makes no clock; whether that was possible. */
-  protected static boolean putOff(ThreadState t, SyncObject lock) {
-    if (lock.retractable || lock.watched || !t.owe(lock)) {
-      return false;
-    }
-    t.history.lastSync.recordRelease(lock, EdgeKind.EXCLUSIVE_LOCK, Epoch.clock(t.epoch));
-    return true;
   }
 
   @Override

@@ -40,27 +40,9 @@ public final class SyncHooks {
     }
   }
 
-  /** The same, with the thread's state at hand: nothing where the monitor was the last one too. */
-  @ForceInline
-  public static void monitorEntering(Object monitor, Object[] lost, ThreadState t) {
-    if (ON && (lost != null || !t.monitors.isLast(monitor))) {
-      entering(monitor, lost, t);
-    }
-  }
-
   @DontInline
   private static void entering(Object monitor, Object[] lost) {
-    enteringAs(Threads.current(), monitor, lost);
-  }
-
-  @DontInline
-  private static void entering(Object monitor, Object[] lost, ThreadState t) {
-    if (monitor != null) { // else to enter it is about to fail
-      enteringAs(t, monitor, lost);
-    }
-  }
-
-  private static void enteringAs(ThreadState t, Object monitor, Object[] lost) {
+    ThreadState t = Threads.current();
     try {
       if (!t.inRuntime) {
         if (lost != null) {
@@ -87,25 +69,9 @@ public final class SyncHooks {
     }
   }
 
-  /** The same, with the thread's state at hand. */
-  @ForceInline
-  public static void monitorEntered(Object monitor, int site, Object[] lost, ThreadState t) {
-    if (ON) {
-      entered(monitor, site, lost, t);
-    }
-  }
-
   @DontInline
   private static void entered(Object monitor, int site, Object[] lost) {
-    enteredAs(Threads.current(), monitor, site, lost);
-  }
-
-  @DontInline
-  private static void entered(Object monitor, int site, Object[] lost, ThreadState t) {
-    enteredAs(t, monitor, site, lost);
-  }
-
-  private static void enteredAs(ThreadState t, Object monitor, int site, Object[] lost) {
+    ThreadState t = Threads.current();
     try {
       if (!t.inRuntime) {
         SyncObject sync = t.monitors.syncOf(monitor);
@@ -134,25 +100,9 @@ public final class SyncHooks {
     }
   }
 
-  /** The same, with the thread's state at hand. */
-  @ForceInline
-  public static void monitorExiting(Object monitor, ThreadState t) {
-    if (ON && monitor != null) {
-      exiting(monitor, t);
-    }
-  }
-
   @DontInline
   private static void exiting(Object monitor) {
-    exitingAs(Threads.current(), monitor);
-  }
-
-  @DontInline
-  private static void exiting(Object monitor, ThreadState t) {
-    exitingAs(t, monitor);
-  }
-
-  private static void exitingAs(ThreadState t, Object monitor) {
+    ThreadState t = Threads.current();
     SyncObject sync = null;
     try {
       if (!t.inRuntime) {
@@ -164,7 +114,7 @@ public final class SyncHooks {
           t.muted = 0; // see CallHooks: a stack that overflowed in a muted call left it so
         }
         if (t.locks.released(sync, false)) {
-          DETECTOR.releaseHeld(t, sync);
+          DETECTOR.release(t, sync, EdgeKind.EXCLUSIVE_LOCK);
         }
       }
     } catch (StackOverflowError overflow) {
@@ -190,7 +140,7 @@ public final class SyncHooks {
       ThreadState t = Threads.current();
       if (!t.inRuntime) {
         SyncObject sync = t.monitors.syncOf(monitor);
-        DETECTOR.releaseHeld(t, sync);
+        DETECTOR.release(t, sync, EdgeKind.EXCLUSIVE_LOCK);
         t.waiting = sync;
       }
     } catch (Throwable error) {

@@ -8,7 +8,6 @@ import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.LocksHeld;
 import dev.redflag.runtime.thread.SingleThread;
-import dev.redflag.runtime.thread.StackSampler;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -44,7 +43,6 @@ public final class Stacks {
   static {
     if (aims != null) {
       watching = true;
-      StackSampler.separateAllExecutions();
     }
   }
 
@@ -153,9 +151,6 @@ public final class Stacks {
 
   private static synchronized void watch(int site, byte how) {
     watching = true;
-    if (how != NEVER) {
-      StackSampler.separateSomeExecutions();
-    }
     byte[] w = watched;
     if (site >= w.length) {
       byte[] longer = new byte[Math.max(site + 1, w.length << 1)];

@@ -22,7 +22,7 @@ public final class CheckedRanges {
    * holds no reference, so it keeps nothing alive and needs no barrier of the garbage collector. Two
    * arrays with the same 31-bit hash share their ranges. Each entry has two words:
    *
-   *   key:    | rest of the hash (22) | first current epoch (42) |
+   *   key:    | rest of the hash (22) | epoch (42)               |
    *   range:  | length (32)           | first element (32)       |
    *
    * A release changes the epoch, which invalidates all entries at once.
@@ -200,7 +200,7 @@ public final class CheckedRanges {
 
   @ForceInline
   private static long key(ThreadState t, int hash) {
-    return ((long) (hash >>> SLOT_BITS) << EPOCH_BITS) | t.since();
+    return ((long) (hash >>> SLOT_BITS) << EPOCH_BITS) | t.epoch;
   }
 
   private static int start(long range) {

@@ -55,13 +55,6 @@ public final class LastSynchronization {
     }
   }
 
-  /**
-   * Records that the thread resumed an epoch, so that its clock value is not published after all.
-   */
-  public void recordResume(int clock) {
-    releaseClock = clock;
-  }
-
   /** Drops the references to the sync objects, whose clocks the ended thread must not retain. */
   void dropObjects() {
     acquired = null;

@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class StackSampler {
-  /** The number of executions that each thread separates after {@link #separateSomeExecutions}. */
-  public static final int EXECUTIONS_PER_REQUEST = 1 << 10;
-
   /** The time that a thread may spend on stack traces regardless of its age. */
   private static final long FREE_NANOS = 30_000_000;
 
@@ -28,12 +25,6 @@ public final class StackSampler {
   private static final int MAX_SLOTS = 1024;
   private static final long[] NO_SITES = {0};
 
-  /** Never reset. A thread that sees the write late separates fewer executions. */
-  private static boolean separatesAlways = DOUBLINGS > 0;
-
-  /** Counts the requests. Accessed racily: a thread that sees one late answers it later. */
-  private static int requests;
-
   /** Per slot, a site (high 32 bits) and its executions until the next sample (low 32 bits). */
   private long[] countdowns = NO_SITES;
 
@@ -42,11 +33,6 @@ public final class StackSampler {
 
   /** The number of sites that were evicted from their slots since the table last grew. */
   private int evictions;
-
-  /** The value of {@link #requests} that the thread saw last. */
-  private int requestsSeen;
-
-  private int executionsLeft;
 
   /** The time of the first stack trace, or 0. */
   private long startNanos;
@@ -143,31 +129,5 @@ public final class StackSampler {
   /** Charges the time that a stack trace took to the budget. */
   public void charge(long nanos) {
     spentNanos += nanos;
-  }
-
-  /**
-   * From now on, threads do not resume epochs ({@link LazyRelease}). Consecutive executions of a
-   * site then get separate epochs, so that each can have its own stack trace.
-   */
-  public static void separateAllExecutions() {
-    separatesAlways = true;
-  }
-
-  /** Asks each thread not to resume its next {@value #EXECUTIONS_PER_REQUEST} epochs. */
-  public static void separateSomeExecutions() {
-    requests++; // two concurrent requests may count as one
-  }
-
-  /** Counts an execution, and returns true if it must get an epoch of its own. */
-  public boolean separatesExecution() {
-    if (requestsSeen != requests) {
-      requestsSeen = requests;
-      executionsLeft = EXECUTIONS_PER_REQUEST;
-    }
-    if (executionsLeft == 0) {
-      return separatesAlways;
-    }
-    executionsLeft--;
-    return true;
   }
 }

@@ -20,8 +20,8 @@ import jdk.internal.vm.annotation.ForceInline;
  * clock to the joiners through the registry of threads.
  *
  * <p>Invariant: {@link #clock} (the vector clock) holds this thread's own entry as of its last
- * tick, or of an earlier one where that was at a monitor ({@link #owe}); it is less than the clock
- * in {@link #epoch}: what was accessed in the present epoch is not yet published to anyone.
+ * tick; it is less than the clock in {@link #epoch}: what was accessed in the present epoch is not
+ * yet published to anyone.
  */
 public final class ThreadState {
   private static final SerialNumbers SERIALS = new SerialNumbers();
@@ -58,13 +58,9 @@ public final class ThreadState {
   public long epoch;
 
   /**
-   * The first of the epochs, up to the present one, of which nobody else was told: what was
-   * accessed in one of them is as if it had been in the present one, site bits zero.
+   * The bits in which a current shadow word equals {@link #epoch}; none while the thread is alone.
    */
-  private long since;
-
-  /** How many these are. */
-  private long span;
+  private long presentMask = Epoch.MASK;
 
   /** The mark of the present epoch in the read word of a read-shared location, see ReaderMark. */
   private long readMark;
@@ -86,9 +82,6 @@ public final class ThreadState {
 
   /** Whether a shadow was marked with the present epoch: a release must then tick. */
   public boolean epochUsed;
-
-  /** The state of releases that built no clock. */
-  private final LazyRelease lazyRelease = new LazyRelease();
 
   /** The monitor that the thread waits on, released and not acquired again; else null. */
   public SyncObject waiting;
@@ -276,15 +269,13 @@ public final class ThreadState {
   /** From now on this is the thread's epoch. */
   void begin(long present) {
     epoch = present;
-    since = present;
-    span = alone ? Long.MAX_VALUE : 1;
     takePlace();
   }
 
   /** While the thread is alone, every shadow word counts as current, so every check is skipped. */
   void setAlone(boolean value) {
     alone = value;
-    span = value ? Long.MAX_VALUE : 1;
+    presentMask = value ? 0 : Epoch.MASK;
   }
 
   /**
@@ -337,12 +328,12 @@ public final class ThreadState {
   }
 
   /**
-   * Whether a word is of this thread's present epoch, or of one before it of which nobody else was
-   * told: then the thread has made that access, and whoever came since was found to race with it.
+   * Whether a word is of this thread's present epoch: then the thread has made that access, and
+   * whoever came since was found to race with it.
    */
   @ForceInline
   public boolean isPresent(long word) {
-    return (word - since & Epoch.MASK) < span;
+    return ((word ^ epoch) & presentMask) == 0;
   }
 
   /**
@@ -352,15 +343,9 @@ public final class ThreadState {
    */
   @ForceInline
   public boolean hasRead(long written, long read) {
-    return (read - since & Epoch.MASK) < span
-        || (written - since & Epoch.MASK) < span
+    return ((read ^ epoch) & presentMask) == 0
+        || ((written ^ epoch) & presentMask) == 0
         || ((read ^ readMark) & readMarkMask) == 0;
-  }
-
-  /** The first of the epochs that count as the present one. */
-  @ForceInline
-  public long since() {
-    return since;
   }
 
   /**
@@ -414,34 +399,8 @@ public final class ThreadState {
         epochUsed = false;
         Threads.renumber(this);
       }
-    } else if (lazyRelease.isClockBehind()) {
-      clock = clock.with(number, Epoch.clock(epoch) - 1, serial);
     }
-    lazyRelease.recordNormalRelease();
     return clock;
-  }
-
-  /** Tries to release a lock without building a clock; see {@link LazyRelease#defer}. */
-  @ForceInline
-  public boolean owe(SyncObject monitor) {
-    return lazyRelease.defer(this, monitor);
-  }
-
-  /** Whether a monitor that the thread has taken is owed a clock by this thread itself. */
-  public boolean owes(SyncObject monitor) {
-    return monitor.owedBy() == serial;
-  }
-
-  /** Tries to resume the epoch that ended at a lock's release; see {@link LazyRelease#resume}. */
-  @ForceInline
-  public boolean reopen(SyncObject monitor) {
-    return lazyRelease.resume(this, monitor);
-  }
-
-  /** Makes all epochs from {@code first} to the current one count as current. */
-  void extendPresent(long first) {
-    since = first;
-    span = alone ? Long.MAX_VALUE : epoch - first + 1;
   }
 
   /**
@@ -453,11 +412,9 @@ public final class ThreadState {
   }
 
   /**
-   * The same, to be published before the epoch has ended: it ends at the next release, used or not,
-   * and is not gone on with.
+   * The same, to be published before the epoch has ended: it ends at the next release, used or not.
    */
   public VectorClock tellAhead() {
-    lazyRelease.publishEarly(epoch);
     epochUsed = true;
     return presentClock();
   }
@@ -479,7 +436,7 @@ public final class ThreadState {
   /** Returns true if a release would publish exactly this clock, and change nothing else. */
   @ForceInline
   public boolean hasPublished(VectorClock released) {
-    return released == clock && !epochUsed && !lazyRelease.isClockBehind();
+    return released == clock && !epochUsed;
   }
 
   /** Undoes the acquires since the thread had an earlier clock. */

@@ -30,18 +30,6 @@ class HistoryTest {
   }
 
   @Test
-  void tellsPassesForAWhileEachTimeItIsAsked() {
-    History history = history();
-    for (int time = 0; time < 2; time++) {
-      StackSampler.separateSomeExecutions();
-      for (int i = 0; i < StackSampler.EXECUTIONS_PER_REQUEST; i++) {
-        assertThat(history.sampler.separatesExecution()).isTrue();
-      }
-      assertThat(history.sampler.separatesExecution()).isFalse();
-    }
-  }
-
-  @Test
   void findsTheAccessItselfOrTheLatestAtItsSite() {
     History history = history();
     for (int clock = 1; clock <= 3 * History.CAPACITY; clock++) {

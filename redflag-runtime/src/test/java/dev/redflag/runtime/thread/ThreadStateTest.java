@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
-import dev.redflag.runtime.sync.SyncObject;
 import org.junit.jupiter.api.Test;
 
 class ThreadStateTest {
@@ -37,131 +36,26 @@ class ThreadStateTest {
   }
 
   @Test
-  void whoTakesAMonitorAgainGoesOnWithItsEpochIfNobodyWasTold() {
-    ThreadState t = state(2);
-    SyncObject monitor = new SyncObject();
-    t.epochUsed = true;
-    assertThat(t.owe(monitor)).isTrue();
-    assertThat(Epoch.clock(t.epoch)).isEqualTo(2);
-    assertThat(t.epochUsed).isFalse();
-    assertThat(t.reopen(monitor)).isTrue();
-    assertThat(Epoch.clock(t.epoch)).isEqualTo(1);
-    assertThat(t.epochUsed).isTrue();
-    assertThat(monitor.owedBy()).isZero();
-  }
-
-  @Test
   void anEpochThatWasToldAheadEndsAtTheNextRelease() {
     ThreadState t = state(2);
-    SyncObject monitor = new SyncObject();
     assertThat(t.tellAhead().get(2)).isEqualTo(1);
-    assertThat(t.owe(monitor)).isTrue();
-    assertThat(Epoch.clock(t.epoch)).isEqualTo(2);
-    assertThat(t.reopen(monitor)).as("told while the monitor was held").isFalse();
-    t.epochUsed = true;
-    t.owe(monitor);
-    assertThat(t.tellAhead().get(2)).isEqualTo(3);
-    assertThat(t.reopen(monitor)).as("told since the monitor was left").isFalse();
     t.releaseClock();
-    assertThat(Epoch.clock(t.epoch)).isEqualTo(4);
-    t.epochUsed = true;
-    t.owe(monitor);
-    assertThat(t.reopen(monitor)).as("a later one, told to nobody").isTrue();
+    assertThat(Epoch.clock(t.epoch)).isEqualTo(2);
   }
 
   @Test
-  void anEpochIsNotReopenedOnceAnybodyWasTold() {
+  void onlyWordsOfTheCurrentEpochArePresent() {
     ThreadState t = state(2);
-    SyncObject monitor = new SyncObject();
+    long word = Epoch.at(t.epoch, 5);
     t.epochUsed = true;
-    t.owe(monitor);
-    assertThat(t.releaseClock().get(2)).isEqualTo(1);
-    assertThat(t.reopen(monitor)).as("published to another object").isFalse();
-    t.epochUsed = true;
-    t.owe(monitor);
-    t.owe(new SyncObject());
-    assertThat(t.reopen(monitor)).as("left another monitor since").isFalse();
-  }
-
-  @Test
-  void epochsThatNobodyWasToldOfCountAsThePresentOne() {
-    ThreadState t = state(2);
-    SyncObject monitor = new SyncObject();
-    long within = Epoch.at(t.epoch, 5);
-    t.epochUsed = true;
-    t.owe(monitor);
-    assertThat(t.isPresent(within)).as("the monitor may be taken by another thread").isFalse();
-    long between = Epoch.at(t.epoch, 6);
-    t.epochUsed = true;
-    assertThat(t.isPresent(between)).isTrue();
-    assertThat(t.reopen(monitor)).isTrue();
-    assertThat(t.isPresent(within)).isTrue();
-    assertThat(t.isPresent(between)).isTrue();
-    assertThat(t.isPresent(Epoch.of(2, 3))).as("a later epoch").isFalse();
-    assertThat(t.isPresent(Epoch.of(1, 2))).as("another thread").isFalse();
+    assertThat(t.isPresent(word)).isTrue();
+    assertThat(t.isPresent(Epoch.of(2, 2))).as("a later epoch").isFalse();
     assertThat(t.isPresent(Epoch.of(3, 1))).as("another thread").isFalse();
     assertThat(t.isPresent(Epoch.NONE)).isFalse();
     assertThat(t.isPresent(Epoch.LOCKED)).isFalse();
     assertThat(t.isPresent(Epoch.SHARED)).isFalse();
-    t.owe(monitor);
-    assertThat(t.isPresent(between)).isFalse();
-    assertThat(t.reopen(monitor)).isTrue();
-    assertThat(t.isPresent(within)).as("not told the second time either").isTrue();
     t.releaseClock();
-    assertThat(t.isPresent(within)).as("published").isFalse();
-    assertThat(t.isPresent(between)).as("published").isFalse();
-  }
-
-  @Test
-  void anEpochThatAnotherMonitorIsOwedCountsNoMore() {
-    ThreadState t = state(2);
-    SyncObject outer = new SyncObject();
-    SyncObject inner = new SyncObject();
-    long first = t.epoch;
-    t.epochUsed = true;
-    t.owe(inner);
-    long second = t.epoch;
-    t.epochUsed = true;
-    t.owe(outer);
-    t.epochUsed = true;
-    assertThat(t.reopen(inner)).isFalse();
-    assertThat(t.reopen(outer)).isTrue();
-    assertThat(t.isPresent(second)).isTrue();
-    assertThat(t.isPresent(first)).as("who takes the inner one learns of it").isFalse();
-  }
-
-  @Test
-  void whoTakesAMonitorMakesTheClockThatIsOwed() {
-    ThreadState a = state(0);
-    ThreadState b = state(1);
-    SyncObject monitor = new SyncObject();
-    long before = Epoch.at(a.epoch, 5);
-    a.epochUsed = true;
-    a.owe(monitor);
-    long after = Epoch.at(a.epoch, 6);
-    a.epochUsed = true;
-    assertThat(b.owes(monitor)).isFalse();
-    monitor.settle();
-    b.acquireClock(monitor.clock);
-    assertThat(b.knows(before)).isTrue();
-    assertThat(b.knows(after)).isFalse();
-    assertThat(a.reopen(monitor)).isFalse();
-  }
-
-  @Test
-  void whatIsOwedTwiceKeepsWhatOthersReleased() {
-    ThreadState a = state(0);
-    ThreadState b = state(1);
-    ThreadState c = state(2);
-    SyncObject monitor = new SyncObject();
-    a.epochUsed = true;
-    a.owe(monitor);
-    b.epochUsed = true;
-    b.owe(monitor); // without having acquired it
-    monitor.settle();
-    c.acquireClock(monitor.clock);
-    assertThat(c.clock.get(0)).isEqualTo(1);
-    assertThat(c.clock.get(1)).isEqualTo(1);
+    assertThat(t.isPresent(word)).as("published").isFalse();
   }
 
   @Test

@@ -147,10 +147,7 @@ public enum Hooks {
           CLASS_USED,
           STATE_CALL,
           STATE_CALL_AT,
-          STATE_VALUE,
-          MONITOR_ENTERING,
-          MONITOR_ENTERED,
-          MONITOR_EXITING);
+          STATE_VALUE);
 
   final String method;
   final String descriptor;

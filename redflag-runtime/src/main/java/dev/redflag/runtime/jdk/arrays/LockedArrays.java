@@ -222,11 +222,7 @@ public final class LockedArrays {
       while (--taken >= 0) {
         SyncObject lock = lent.lock(taken);
         if (t.locks.released(lock, false) && ORDERS) {
-          if (learned) { // else whoever owes the lock a clock need not join what it was told
-            DETECTOR.release(t, lock, EdgeKind.EXCLUSIVE_LOCK);
-          } else {
-            DETECTOR.releaseHeld(t, lock);
-          }
+          DETECTOR.release(t, lock, EdgeKind.EXCLUSIVE_LOCK);
         }
       }
     }

@@ -74,7 +74,7 @@ final class LockSteps {
       if (o != null && isOwned(o)) {
         SyncObject sync = t.objects.syncOf(o);
         if (t.locks.released(sync, false)) {
-          DETECTOR.releaseHeld(t, sync);
+          DETECTOR.release(t, sync, EdgeKind.EXCLUSIVE_LOCK);
         }
       }
     }

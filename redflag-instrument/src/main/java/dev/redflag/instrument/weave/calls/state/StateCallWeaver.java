@@ -3,7 +3,6 @@ package dev.redflag.instrument.weave.calls.state;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 
-import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.weave.emit.Body;
 import org.jspecify.annotations.NullMarked;
@@ -60,8 +59,7 @@ public final class StateCallWeaver {
   }
 
   private void weaveReceiver(MethodInsnNode insn) {
-    if (body.classPlan.pruning().has(Optimization.CALLS_IN_PLACE)
-        && body.context.extendsObject(insn.owner)) {
+    if (body.classPlan.isOptimized() && body.context.extendsObject(insn.owner)) {
       return; // Only a JDK superclass could give the receiver such state.
     }
     int entry = methods.number(insn.owner, traversals.lookupName(insn), insn.desc);
