@@ -43,8 +43,7 @@ public final class JvmTime {
           ? Math.max(0, system.getProcessCpuTime())
           : 0;
     } catch (LinkageError | RuntimeException | InternalError unavailable) {
-      return 0; // The module jdk.management is missing, or the JDK cannot read its container's
-      // limits.
+      return 0; // jdk.management is missing, or cannot read the container's limits.
     }
   }
 

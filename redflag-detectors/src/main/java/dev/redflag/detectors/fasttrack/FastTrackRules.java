@@ -21,9 +21,6 @@ import org.jspecify.annotations.NullMarked;
  *           still updates the state
  * </pre>
  *
- * <p>In the same-epoch rules, E_t includes the thread's preceding epochs if they were published to
- * no other thread, because no other thread can tell them apart.
- *
  * <p>{@link #read} and {@link #write} run under the location's lock and are correct for every
  * access. All other paths of this package are shortcuts with the same effect. If both assertions of
  * a write fail, the earlier write is reported.

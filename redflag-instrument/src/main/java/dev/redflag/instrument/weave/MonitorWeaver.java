@@ -46,7 +46,7 @@ final class MonitorWeaver {
     int kept = body.locals.firstFree();
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
-        .call(Hooks.MONITOR_ENTERING) // monitor
+        .call(Hooks.MONITOR_ENTERING) //       monitor
         .op(DUP) //                             monitor monitor
         .local(ASTORE, kept); //                monitor
     //   monitorenter
@@ -84,7 +84,7 @@ final class MonitorWeaver {
     }
     Emitter.before(body.code, insn) //          monitor
         .op(DUP) //                             monitor monitor
-        .call(Hooks.MONITOR_EXITING); // monitor
+        .call(Hooks.MONITOR_EXITING); //       monitor
   }
 
   /**

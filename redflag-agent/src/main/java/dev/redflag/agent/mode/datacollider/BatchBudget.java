@@ -62,6 +62,7 @@ final class BatchBudget {
   private final JvmTime time = new JvmTime();
   private CompilerLoad compilers;
   private long start;
+  private long firstMinute;
 
   private long lastCharge;
   private long paused;
@@ -92,6 +93,7 @@ final class BatchBudget {
     random = new Account(share * INSTRUMENTATION / 2, start);
     loading = new Account(share * LOADING, start);
     this.start = start;
+    firstMinute = start;
     lastCharge = start;
     lastSample = start;
     compilers = new CompilerLoad(start, time.compiling());
@@ -138,6 +140,9 @@ final class BatchBudget {
     random.restart(now);
     compilers = new CompilerLoad(now, time.compiling());
     hooks.woven(collider.passes(), collider.waitedNanos());
+    if (!isInDebt()) { // Otherwise, each burst of load could add to the debt for an overdue sample.
+      firstMinute = now;
+    }
     start = now;
     lastSample = now;
     restarted = true;
@@ -226,7 +231,7 @@ final class BatchBudget {
   long lastResortCredit() {
     long now = System.nanoTime();
     boolean overdue = now - lastSample >= PATIENCE;
-    return overdue && now - start < Account.MINUTE ? total.leftInMinute(now) : 0;
+    return overdue && now - firstMinute < Account.MINUTE ? total.leftInMinute(now) : 0;
   }
 
   /** Returns what a batch may spend on other code. */

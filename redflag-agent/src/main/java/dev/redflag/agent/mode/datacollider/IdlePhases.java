@@ -37,11 +37,12 @@ final class IdlePhases {
   }
 
   /**
-   * Takes the program's processor time so far, and returns true if an idle phase has just ended.
+   * Takes the program's processor time so far, and returns true if an idle phase has just ended. A
+   * time that is not positive is unknown, and is ignored.
    */
   boolean update(long now, long processorTime) {
     long period = now - lastTime;
-    if (period < MIN_PERIOD) {
+    if (period < MIN_PERIOD || processorTime <= 0) {
       return false;
     }
     double load = (processorTime - lastProcessorTime) / (double) period;
