@@ -46,14 +46,14 @@ public record CachedValues(boolean thread, boolean inlinesElements) {
     int accesses = 0;
     for (int i = 0; i < code.length; i++) {
       AbstractInsnNode insn = code[i];
-      if (withoutHook.contains(insn)) {
+      boolean isAccess = insn instanceof FieldInsnNode || Elements.isAccess(insn.getOpcode());
+      if (!isAccess || withoutHook.contains(insn)) {
         continue;
       }
-      boolean usesThread = false;
+      boolean usesThread = true;
       if (insn instanceof FieldInsnNode field) {
         usesThread = usesThread(context, facts, field);
-      } else if (Elements.isAccess(insn.getOpcode())) {
-        usesThread = true;
+      } else {
         elements++;
       }
       if (usesThread) {

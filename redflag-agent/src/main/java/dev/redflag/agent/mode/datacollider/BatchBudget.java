@@ -62,6 +62,8 @@ final class BatchBudget {
   private final JvmTime time = new JvmTime();
   private CompilerLoad compilers;
   private long start;
+
+  /** The start of the minute in which an overdue sample may exceed the credit. */
   private long firstMinute;
 
   private long lastCharge;
@@ -243,7 +245,7 @@ final class BatchBudget {
 
   boolean affordsBatch() {
     if (idlePhases.isDormant()) {
-      return false; // All recompilations of a night would fall on the first requests after it.
+      return false; // The recompilation of all batches would fall on the next requests.
     }
     if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= RETRY) {
       return true;

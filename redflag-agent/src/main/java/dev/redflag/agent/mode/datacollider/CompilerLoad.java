@@ -11,26 +11,18 @@ final class CompilerLoad {
   private static final double MEMORY = 4e9;
   private static final double SATURATED = 0.5;
 
-  private long lastTime;
-  private long lastCompilerTime;
-  private double elapsed;
-  private double compiling;
+  private final MovingRate load;
 
   CompilerLoad(long now, long compilerTime) {
-    lastTime = now;
-    lastCompilerTime = compilerTime;
+    load = new MovingRate(MEMORY, now, compilerTime);
   }
 
   void update(long now, long compilerTime) {
-    double kept = Math.exp((lastTime - now) / MEMORY);
-    elapsed = elapsed * kept + (now - lastTime);
-    compiling = compiling * kept + (compilerTime - lastCompilerTime);
-    lastTime = now;
-    lastCompilerTime = compilerTime;
+    load.update(now, compilerTime);
   }
 
   /** Returns true if the program is waiting for the compilers, as it does while it warms up. */
   boolean isSaturated() {
-    return compiling > SATURATED * elapsed;
+    return load.get() > SATURATED;
   }
 }

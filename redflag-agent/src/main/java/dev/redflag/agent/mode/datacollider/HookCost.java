@@ -16,10 +16,7 @@ final class HookCost {
    */
   private static final double MEMORY_NANOS = 5e8;
 
-  private long passes;
-  private long waited;
-  private double recentPasses;
-  private double recentWaits;
+  private MovingRate passes = new MovingRate(MEMORY_NANOS, 0, 0);
 
   /**
    * There are other hooks from now on, of which nothing is known yet.
@@ -28,25 +25,16 @@ final class HookCost {
    * @param waitedNow for how long threads waited so far, in nanoseconds
    */
   void woven(long passesNow, long waitedNow) {
-    passes = passesNow;
-    waited = waitedNow;
-    recentPasses = 0;
-    recentWaits = 0;
+    passes = new MovingRate(MEMORY_NANOS, waitedNow, passesNow);
   }
 
   /** Learns what was counted, as of {@link #woven}. */
   void learn(long passesNow, long waitedNow) {
-    if (waitedNow > waited) {
-      double kept = Math.exp((waited - waitedNow) / MEMORY_NANOS);
-      recentPasses = recentPasses * kept + (passesNow - passes);
-      recentWaits = recentWaits * kept + (waitedNow - waited);
-      passes = passesNow;
-      waited = waitedNow;
-    }
+    passes.update(waitedNow, passesNow);
   }
 
   /** The part of a thread's time that hooks take, from 0 on; more than 1 where several pass. */
   double share() {
-    return recentWaits == 0 ? 0 : recentPasses * PASS_NANOS / recentWaits;
+    return passes.get() * PASS_NANOS;
   }
 }
