@@ -2,13 +2,46 @@ package dev.redflag.analysis.suppress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.Races;
 import dev.redflag.analysis.Samples;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShippedSuppressionsTest {
+  /** Where H2 uses the arrays and JDK objects that the table names by type only. */
+  private static final Map<String, String> USERS =
+      Map.of(
+          "java.util.ArrayDeque", "org.h2.mvstore.db.MVTable.unlock",
+          "org.h2.mvstore.MVMap[]", "org.h2.mvstore.tx.TransactionStore.registerTransaction",
+          "org.h2.value.Value[]", "org.h2.value.Value.cache",
+          "org.h2.value.ValueInteger[]", "org.h2.value.ValueInteger.get",
+          "java.lang.String[]", "org.h2.util.StringUtils.toUpperEnglish",
+          "java.lang.String[][]", "org.h2.util.StringUtils.toUpperEnglish");
+
+  @Test
+  void everyRaceThatIsLabelledAsIntendedIsSuppressedButNotTheProjectsOwn() throws Exception {
+    Suppressions shipped = Suppressions.read(new Suppressions.Sources(List.of(), null, true));
+    List<String> intended =
+        Files.readAllLines(Path.of("../redflag-it/src/real/findings.tsv")).stream()
+            .map(line -> line.split("\t", -1))
+            .filter(cells -> cells.length > 2 && cells[2].equals("intended"))
+            .map(cells -> cells[1].replace("producer*", "producerMask").replace("*", "A$B.c"))
+            .toList();
+    assertThat(intended)
+        .hasSizeGreaterThan(15)
+        .allMatch(variable -> shipped.apply(raceOn(variable)).suppressed());
+    for (String type : USERS.keySet()) {
+      assertThat(shipped.apply(Races.onObject(type, null, "a.B.m", "a.B.m")).suppressed())
+          .as(type)
+          .isFalse();
+    }
+  }
+
   @Test
   void theIntendedRaceInKotlinsSelectIsSuppressed() throws Exception {
     String variable = "kotlinx.coroutines.selects.SelectImplementation.clauses";
@@ -16,5 +49,12 @@ class ShippedSuppressionsTest {
     Suppressions shipped = Suppressions.read(new Suppressions.Sources(List.of(), null, true));
 
     assertThat(shipped.apply(race).suppression()).isEqualTo("shipped-kotlin-select");
+  }
+
+  private static Finding raceOn(String variable) {
+    String user = USERS.getOrDefault(variable, "a.B.m");
+    return (USERS.containsKey(variable) || variable.endsWith("[]"))
+        ? Races.onObject(variable, null, user, user)
+        : Races.onField(variable, user, user);
   }
 }
