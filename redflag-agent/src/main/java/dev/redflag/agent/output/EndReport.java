@@ -2,7 +2,6 @@ package dev.redflag.agent.output;
 
 import dev.redflag.agent.context.FindingContexts;
 import dev.redflag.agent.options.Options;
-import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -27,9 +26,6 @@ import java.nio.file.Path;
  * since a JVM that is killed makes no report.
  */
 public final class EndReport implements Runnable {
-  /** Findings after which the session's file is written at the end only. */
-  private static final int EAGER = 200;
-
   private final Options options;
   private final Suppressions suppressions;
   private final HiddenState hidden;
@@ -40,8 +36,6 @@ public final class EndReport implements Runnable {
   private final SessionJournal journal;
   private final JvmFindings findings;
   private final ExplorationLog explorations;
-  private int eagerWrites;
-  private int eagerFailures;
   private boolean made;
 
   /**
@@ -86,9 +80,12 @@ public final class EndReport implements Runnable {
 
   /** Writes what is known so far for {@code redflag run}, where this JVM is one of its. */
   public synchronized void writeSession(Finding latest) {
-    int written = options.reporting().policy().fails(latest) ? eagerFailures++ : eagerWrites++;
-    if (session != null && !made && (written < EAGER || Evidence.of(latest).occurred())) {
-      writeSession(run(false));
+    try {
+      if (session != null && !made) {
+        session.add(latest, () -> run(false));
+      }
+    } catch (IOException e) {
+      StandardError.say("cannot write the findings for redflag run (" + e + ").");
     }
   }
 

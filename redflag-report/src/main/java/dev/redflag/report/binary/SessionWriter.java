@@ -113,9 +113,10 @@ public final class SessionWriter {
     out.text(notice.kind().key()).text(notice.text());
   }
 
-  /** Lets what was added outlive a kill. */
-  public void flush() {
+  /** Lets what was added outlive a kill; returns false if it could not be written. */
+  public boolean flush() {
     out.flush();
+    return out.failure() == null;
   }
 
   /** Ends the file; returns why it is not whole, or null. */

@@ -1,5 +1,7 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonReport;
@@ -7,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Supplier;
 
 /**
  * A JVM's place in a session's folder: a file that names it from the moment that it is attached to,
@@ -21,11 +24,20 @@ public final class SessionFile {
   static final String WRITING = ".writing";
   static final String CAPTURED = ".captured";
   static final String ENDED = ".ended";
+  static final String APPENDED = ".appended";
+
+  /** The whole report is rewritten when the number of findings has grown by this factor. */
+  private static final int GROWTH = 8;
 
   private final Path folder;
   private final String name;
   private volatile boolean ending;
   private volatile boolean aborted;
+
+  // Guarded by the caller of add.
+  private AppendedFindings appended;
+  private long added;
+  private long nextWhole = 1;
 
   private SessionFile(Path folder, String name) {
     this.folder = folder;
@@ -64,6 +76,25 @@ public final class SessionFile {
   }
 
   /**
+   * Saves a new finding, so that it survives a kill. Most findings are appended. The whole report,
+   * which also has the counts and the notices, is written so rarely that the total cost is linear.
+   * It is always written for a hang, after which the JVM is likely to be killed.
+   *
+   * @param report returns the report so far, which includes the finding
+   */
+  public void add(Finding finding, Supplier<Run> report) throws IOException {
+    boolean due = ++added >= nextWhole;
+    if (added > 1 && appended == null) {
+      appended = new AppendedFindings(folder.resolve(name + APPENDED));
+    }
+    boolean saved = appended != null && appended.tryAppend(finding);
+    if ((due || !saved || Evidence.of(finding).occurred()) && Files.isDirectory(folder)) {
+      nextWhole = added * GROWTH;
+      write(report.get());
+    }
+  }
+
+  /**
    * Writes what was found so far over what was written before.
    *
    * @return false where the session is over and its folder gone
@@ -74,6 +105,9 @@ public final class SessionFile {
     }
     markWriting();
     JsonReport.write(run, folder.resolve(name + FINDINGS));
+    if (ending) {
+      folder.resolve(name + APPENDED).toFile().delete(); // If it stays, it adds nothing.
+    }
     if (ending && !aborted) {
       Files.write(folder.resolve(name + ENDED), new byte[0]);
     }

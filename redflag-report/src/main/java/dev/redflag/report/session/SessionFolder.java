@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A session's folder as its launcher sees it. */
@@ -147,16 +149,17 @@ public final class SessionFolder implements AutoCloseable {
             && !Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
           killed++;
         }
-        // Read first: a running JVM empties this file after it has written its findings.
+        // Read first: a running JVM empties these files after it has written its findings.
         captured.addAll(CapturedRaces.read(folder.resolve(jvm + SessionFile.CAPTURED)));
+        List<Finding> appended = AppendedFindings.read(folder.resolve(jvm + SessionFile.APPENDED));
         if (Files.isRegularFile(findings)) {
-          runs.add(JsonInput.read(findings));
+          runs.add(AppendedFindings.addTo(JsonInput.read(findings), appended));
         }
       }
     }
-    for (Run run : runs) {
-      run.findings().forEach(reported -> captured.removeIf(f -> f.id().equals(reported.id())));
-    }
+    Set<String> reported = new HashSet<>();
+    runs.forEach(run -> run.findings().forEach(finding -> reported.add(finding.id())));
+    captured.removeIf(finding -> reported.contains(finding.id()));
     List<Finding> unreported = captured.isEmpty() ? List.of() : Findings.merge(captured);
     return new Outcome(attached, attached - runs.size(), runs, unwritten, killed, unreported);
   }
