@@ -1,7 +1,6 @@
 package java.redflag;
 
 import dev.redflag.runtime.hook.AccessChecks;
-import dev.redflag.runtime.hook.AllocationHooks;
 import dev.redflag.runtime.hook.AtomicValueHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
@@ -10,7 +9,6 @@ import dev.redflag.runtime.hook.CloneHooks;
 import dev.redflag.runtime.hook.ElementHooks;
 import dev.redflag.runtime.hook.FieldHooks;
 import dev.redflag.runtime.hook.FinalizerHooks;
-import dev.redflag.runtime.hook.FirstWriteHooks;
 import dev.redflag.runtime.hook.HandleHooks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
@@ -27,7 +25,6 @@ import dev.redflag.runtime.jdk.objects.buffers.BufferCalls;
 import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
 import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
 import dev.redflag.runtime.jdk.objects.calls.CountingCalls;
-import dev.redflag.runtime.jdk.objects.calls.LocalIterators;
 import dev.redflag.runtime.jdk.objects.calls.ModelVectors;
 import dev.redflag.runtime.jdk.objects.calls.MovingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ResultEffects;
@@ -146,43 +143,6 @@ public final class Hook {
   public static void writeField(
       Object target, long written, long read, ThreadState thread, int site) {
     FieldHooks.writeField(target, written, read, thread, site);
-  }
-
-  /**
-   * After a {@code putfield} in a constructor to a field with such members, whose object no other
-   * thread has yet.
-   *
-   * @return what the write word is to be
-   */
-  @Hidden
-  @ForceInline
-  public static long firstWrite(Object made, ThreadState thread, int site) {
-    return FirstWriteHooks.firstWrite(made, thread, site);
-  }
-
-  /**
-   * After {@link #firstWrite} where the words are those of the whole object.
-   *
-   * @return what the read word is to be
-   */
-  @Hidden
-  @ForceInline
-  public static long firstWriter(Object made, ThreadState thread, int site) {
-    return FirstWriteHooks.firstWriter(made, thread, site);
-  }
-
-  /** At the end of a constructor with such writes, after which others may have the object. */
-  @Hidden
-  @ForceInline
-  public static void made() {
-    FirstWriteHooks.made();
-  }
-
-  /** After the allocation of an array or a non-thread-safe JDK object. */
-  @Hidden
-  @ForceInline
-  public static void allocated(Object object) {
-    AllocationHooks.allocated(object);
   }
 
   /** Before a {@code getstatic} of a field known not to be volatile. */
@@ -520,25 +480,6 @@ public final class Hook {
   public static void stateCall(
       Object receiver, int index, int method, int site, ThreadState thread) {
     StateCalls.call(receiver, index, method, site, thread);
-  }
-
-  /** Before a method asks, at the site {@code loop}, for an iterator that it keeps to itself. */
-  @Hidden
-  @ForceInline
-  public static void iterating(Object iterable, int loop) {
-    if (AccessChecks.isOn()) {
-      LocalIterators.asking(iterable, loop);
-    }
-  }
-
-  /** Before {@code hasNext} or {@code next} of that iterator. */
-  @Hidden
-  @ForceInline
-  public static void iteratorStep(
-      Object iterator, int loop, int method, int site, ThreadState thread) {
-    if (AccessChecks.isOn()) {
-      LocalIterators.step(iterator, loop, method, site, thread);
-    }
   }
 
   /**

@@ -188,7 +188,7 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "on",
-      "Skip redundant checks and give directives to the JIT compiler: on, off, or single optimizations to turn off or on, as in no-counted-loops:young-objects."),
+      "Skip redundant checks and give directives to the JIT compiler: on, off, or single optimizations to turn off, as in no-counted-loops:no-single-thread."),
   PAIR(
       "pair",
       Type.PAIR,

@@ -21,10 +21,7 @@ public record ScheduleOptions(boolean predict, boolean deadlocks, boolean atomic
   /** The optimizations that leave out no access that another thread could depend on. */
   private static final Set<Optimization> SAFE_FOR_PREDICTION =
       Set.of(
-          Optimization.LOCAL_OBJECTS,
-          Optimization.LOCAL_ITERATORS,
-          Optimization.SINGLE_THREAD,
-          Optimization.COMPILER_DIRECTIVES);
+          Optimization.LOCAL_OBJECTS, Optimization.SINGLE_THREAD, Optimization.COMPILER_DIRECTIVES);
 
   static ScheduleOptions of(Map<Option, String> texts) throws OptionException {
     String detector = texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is skipped for young objects and for a single thread, and what is still found. */
+/** What is skipped for a single thread, and that the switches of removed shortcuts lose no race. */
 @ParameterizedClass
 @MethodSource("jdks")
 class UnrecordedAccessesIT {
@@ -40,7 +40,7 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "Plain, before, prune=young-objects, Plain.value",
+    "Plain, before, prune=young-objects, Plain.value Object[] int[] ArrayList",
     "Plain, before, prune=on, Plain.value Object[] int[] ArrayList",
     "Plain, before, 'prune=young-objects,excludes=*$Plain', Object[] int[] ArrayList",
     "Opaque, before, prune=young-objects, Object[] int[] ArrayList",
@@ -61,11 +61,11 @@ class UnrecordedAccessesIT {
     "thread, ignores, prune=settled-classes, 1",
     "thread, uses, prune=settled-classes, 0",
     "finalizer, uses, prune=settled-classes, 0",
-    "finalizer, ignores, prune=settled-classes, 0",
+    "finalizer, ignores, prune=settled-classes, 1",
     "finalizer, ignores, prune=on, 1",
   })
   @Tag("full")
-  void aHotClassIsSettledOnlyIfEveryStartedThreadKnowsIt(
+  void onlyAUseOfAHotClassAcquiresItsInitializer(
       String reader, String use, String options, int findings) {
     Outcome outcome = run(options, "HotClassUse", reader, use);
     assertThat(outcome.stdout()).as(outcome.stderr()).isEqualToIgnoringNewLines("2");
@@ -75,7 +75,7 @@ class UnrecordedAccessesIT {
   @ParameterizedTest
   @CsvSource({
     "alone, prune=no-young-objects, false",
-    "threads, prune=young-objects, false",
+    "threads, prune=young-objects, true",
     "threads, prune=no-young-objects, true",
     "alone, prune=no-young-objects:no-single-thread, true",
   })

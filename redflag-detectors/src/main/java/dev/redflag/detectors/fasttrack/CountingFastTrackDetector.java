@@ -26,7 +26,7 @@ public final class CountingFastTrackDetector extends FastTrackDetector {
 
   @Override
   public Capabilities capabilities() {
-    return super.capabilities().withInlinedFirstWrites(false) /* so that they are counted */;
+    return super.capabilities().withEpochs(false) /* so that they are counted */;
   }
 
   @Override

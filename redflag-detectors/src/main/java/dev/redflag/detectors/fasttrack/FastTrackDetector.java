@@ -1,6 +1,5 @@
 package dev.redflag.detectors.fasttrack;
 
-import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capabilities;
@@ -53,10 +52,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   public Capabilities capabilities() {
-    return super.capabilities()
-        .withInlinedFirstWrites(true)
-        .withSeparateAtomics(true)
-        .withVolatileChecks(true);
+    return super.capabilities().withEpochs(true).withSeparateAtomics(true).withVolatileChecks(true);
   }
 
   @Override
@@ -105,17 +101,6 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean isRedundantRelease(ThreadState t, SyncObject variable) {
     return t.hasPublished(variable.clock) && !variable.retractable && ignoresRelease(t, variable);
-  }
-
-  @Override
-  public boolean hasAcquired(ThreadState t, SyncObject object) {
-    return getClass() == FastTrackDetector.class && coversReleases(t, object);
-  }
-
-  /** Returns true if a thread's vector clock covers all that was released on an object. */
-  protected static boolean coversReleases(ThreadState t, SyncObject object) {
-    VectorClock released = object.clock;
-    return released == null || released.atMost(t.clock);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.redflag.detectors.racetrack;
 
-import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -11,11 +10,6 @@ import dev.redflag.runtime.thread.ThreadState;
 public final class CountingRaceTrackDetector extends RaceTrackDetector {
   public CountingRaceTrackDetector(Ablation ablation) {
     super(ablation);
-  }
-
-  @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withInlinedFirstWrites(false) /* so that they are counted */;
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.redflag.detectors.racetrack;
 import dev.redflag.detectors.racetrack.StateMachine.Outcome;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.detector.Capabilities;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.memory.Memory;
@@ -60,11 +59,6 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   public RaceTrackDetector(Ablation ablation) {
     this.ablation = ablation;
     this.machine = new StateMachine(ablation != Ablation.LOCKSET);
-  }
-
-  @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withInlinedFirstWrites(ablation == Ablation.GRANULARITY);
   }
 
   @Override
@@ -197,14 +191,6 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
       return isSettledWithin(t, target, offset, target, site, Slot.ordinal(slot), state, write);
     }
     return isSettled(t, state, Memory.U.getLong(target, Slot.readOffset(slot)), write);
-  }
-
-  @Override
-  public long firstState(ThreadState t, int site) {
-    if (!siteKinds.writes(site)) {
-      siteKinds.note(site, true);
-    }
-    return of(t).exclusive0;
   }
 
   @Override

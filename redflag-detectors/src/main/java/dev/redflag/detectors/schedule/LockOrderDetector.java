@@ -35,11 +35,6 @@ public final class LockOrderDetector extends FastTrackDetector {
   }
 
   @Override
-  public boolean hasAcquired(ThreadState t, SyncObject object) {
-    return coversReleases(t, object) && ScheduleTracker.hasAcquired(t, object);
-  }
-
-  @Override
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {
     super.acquire(t, object, kind);
     tracker.acquire(t, object, kind);

@@ -119,13 +119,6 @@ public final class ScheduleTracker {
         && thread.hardOrder.hasPublished(state);
   }
 
-  /** Returns whether hard edges order a thread after all releases of an object. */
-  static boolean hasAcquired(ThreadState t, SyncObject object) {
-    ScheduleSync state = ScheduleSync.find(object);
-    return state == null
-        || (t.detectorState instanceof ScheduleThread thread && thread.hardOrder.covers(state));
-  }
-
   void acquire(ThreadState t, SyncObject sync, EdgeKind kind) {
     if (isLock(kind)) {
       acquireLock(t, sync, kind == EdgeKind.SHARED_LOCK);

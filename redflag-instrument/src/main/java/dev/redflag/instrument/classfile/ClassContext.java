@@ -75,11 +75,6 @@ public final class ClassContext {
     return owner.equals(shape.internalName);
   }
 
-  /** Whether a name denotes the direct superclass. */
-  public boolean isSuperclass(String owner) {
-    return owner.equals(shape.superName);
-  }
-
   /** Whether a class is known to have no JDK superclass other than {@code Object}. */
   public boolean extendsObject(String owner) {
     ClassRecord known = recordOf(owner);

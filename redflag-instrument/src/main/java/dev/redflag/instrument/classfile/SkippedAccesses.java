@@ -3,10 +3,8 @@ package dev.redflag.instrument.classfile;
 import dev.redflag.runtime.doubt.NativeIo;
 import dev.redflag.runtime.hook.NativeSegmentChecks;
 import dev.redflag.runtime.thread.SingleThread;
-import dev.redflag.runtime.thread.YoungObjects;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Type;
 
 /**
  * Withdraws the runtime's reasons for not recording accesses, before a class runs that could
@@ -42,36 +40,8 @@ public final class SkippedAccesses {
             SingleThread.end();
           }
         }
-        // These access modes can pass a reference with neither a race nor an edge.
-        case "getOpaque",
-            "setOpaque",
-            "getReferenceOpaque",
-            "putReferenceOpaque",
-            "weakCompareAndSet",
-            "weakCompareAndSetPlain",
-            "weakCompareAndSetAcquire",
-            "weakCompareAndSetRelease",
-            "compareAndExchangeAcquire",
-            "compareAndExchangeRelease",
-            "getAndSetAcquire",
-            "getAndSetRelease" -> {
-          if (passesReference(name, reader.readUTF8(offset + 2, buffer))) {
-            YoungObjects.disable();
-          }
-        }
         default -> {}
       }
     }
-  }
-
-  /** The value is the result of a read, and the last argument of any other access. */
-  private static boolean passesReference(String name, String descriptor) {
-    if (!descriptor.startsWith("(")) {
-      return false;
-    }
-    Type[] arguments = Type.getArgumentTypes(descriptor);
-    boolean isRead = name.startsWith("get") || arguments.length == 0;
-    Type value = isRead ? Type.getReturnType(descriptor) : arguments[arguments.length - 1];
-    return value.getSort() >= Type.ARRAY || name.startsWith("getAndSet");
   }
 }

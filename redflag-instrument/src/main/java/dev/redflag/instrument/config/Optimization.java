@@ -8,7 +8,7 @@ import java.util.Locale;
 public enum Optimization {
   /** Arrays and JDK objects that never leave their method are not checked: pruning.md. */
   LOCAL_OBJECTS,
-  /** Nor is the place of an iterator that never leaves it: pruning.md. */
+  /** Has no effect. Its switch is accepted for compatibility. */
   LOCAL_ITERATORS,
   /** One check stands for others: covered-accesses.md. */
   COVERED_ACCESSES,
@@ -18,13 +18,13 @@ public enum Optimization {
   FOOTPRINTS,
   /** Has no effect. Its switch is accepted for compatibility. */
   ARRAY_FIELDS,
-  /** Constructors enter their writes without a check: pruning.md. */
+  /** Has no effect. Its switch is accepted for compatibility. */
   FIRST_WRITES,
-  /** New arrays and JDK objects are not checked until a release: unrecorded-accesses.md. */
+  /** Has no effect. Its switches are accepted for compatibility. */
   YOUNG_OBJECTS,
   /** Nothing is recorded while the program has one thread: unrecorded-accesses.md. */
   SINGLE_THREAD,
-  /** Uses of a hot class lose their hook once all threads know it: unrecorded-accesses.md. */
+  /** Has no effect. Its switches are accepted for compatibility. */
   SETTLED_CLASSES,
   /** Has no effect. Its switch is accepted for compatibility. */
   CALLS_IN_PLACE,

@@ -13,7 +13,7 @@ public record Pruning(Set<Optimization> optimizations) {
   /** All such work is left out. */
   public static final Pruning ON = new Pruning(Set.of(Optimization.values()));
 
-  /** The optimizations that lose no race. */
+  /** The default. The optimizations that it lacks also have a switch that turns them on. */
   public static final Pruning DEFAULT =
       ON.without(Optimization.YOUNG_OBJECTS).without(Optimization.SETTLED_CLASSES);
 

@@ -111,11 +111,6 @@ public final class Scope {
         NamePattern.of(""), excludes, unwatchedMethods, HiddenState.NONE, UnmodelledMethods.NONE);
   }
 
-  /** Returns true if the user has left any class or method unchecked. */
-  public boolean isNarrowed() {
-    return !includes.isEmpty() || !excludes.isEmpty() || !unwatchedMethods.isEmpty();
-  }
-
   NamePattern includes() {
     return includes;
   }

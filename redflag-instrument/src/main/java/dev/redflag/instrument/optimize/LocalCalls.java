@@ -1,7 +1,6 @@
 package dev.redflag.instrument.optimize;
 
 import java.util.Set;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -84,23 +83,6 @@ public final class LocalCalls {
     return insn instanceof MethodInsnNode call
         && call.owner.equals("java/lang/String")
         && (call.name.equals("toCharArray") || call.name.equals("split"));
-  }
-
-  /** Whether it asks what may be a collection of the JDK for its iterator. */
-  static boolean asksForIterator(AbstractInsnNode insn) {
-    return insn instanceof MethodInsnNode call
-        && (call.getOpcode() == Opcodes.INVOKEINTERFACE
-            || call.getOpcode() == Opcodes.INVOKEVIRTUAL)
-        && call.name.equals("iterator")
-        && call.desc.equals("()Ljava/util/Iterator;")
-        && call.owner.startsWith("java/");
-  }
-
-  /** Whether it is one of the two calls by which a loop goes on with an iterator. */
-  static boolean isStep(AbstractInsnNode insn) {
-    return insn instanceof MethodInsnNode call
-        && call.owner.equals("java/util/Iterator")
-        && (call.name.equals("hasNext") || call.name.equals("next"));
   }
 
   /** The internal names of the classes whose objects are followed. */

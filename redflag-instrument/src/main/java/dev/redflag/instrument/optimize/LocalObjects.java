@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -35,38 +34,12 @@ public final class LocalObjects {
   /** The flow of longer methods is not followed: they are few, and it costs time. */
   private static final int MAX_INSTRUCTIONS = 4_000;
 
-  /** Of a method that has none, or is not followed. */
-  static final LocalObjects NONE = new LocalObjects(Set.of(), Map.of(), Set.of());
-
-  /** The accesses to such objects. */
-  final Set<AbstractInsnNode> accesses;
-
-  /**
-   * The steps of iterators that never leave, through what comes from elsewhere, each with the one
-   * call that asked for its iterator. Whether that is a new one is known when the method runs.
-   */
-  final Map<AbstractInsnNode, AbstractInsnNode> steps;
-
-  /** The instructions that allocate such objects. */
-  final Set<AbstractInsnNode> allocations;
-
-  private LocalObjects(
-      Set<AbstractInsnNode> accesses,
-      Map<AbstractInsnNode, AbstractInsnNode> steps,
-      Set<AbstractInsnNode> allocations) {
-    this.allocations = allocations;
-    this.accesses = accesses;
-    this.steps = steps;
-  }
+  private LocalObjects() {}
 
   /** The accesses to such objects in a method of the class {@code owner}. */
   public static Set<AbstractInsnNode> accesses(MethodNode method, String owner) {
-    return of(method, owner).accesses;
-  }
-
-  static LocalObjects of(MethodNode method, String owner) {
     if (!mayHave(method)) {
-      return NONE;
+      return Set.of();
     }
     Origins origins = new Origins();
     OperandStack<SourceValue>[] frames;
@@ -74,27 +47,17 @@ public final class LocalObjects {
       frames =
           StackFlow.analyze(owner, method, origins, new Frame<>(method.maxLocals, method.maxStack));
     } catch (AnalyzerException | RuntimeException e) {
-      return NONE; // odd beyond our reading: all is checked
+      return Set.of(); // odd beyond our reading: all is checked
     }
     Set<AbstractInsnNode> found = Collections.newSetFromMap(new IdentityHashMap<>());
-    Map<AbstractInsnNode, AbstractInsnNode> steps = new IdentityHashMap<>();
     AbstractInsnNode[] code = method.instructions.toArray();
-    Set<AbstractInsnNode> allocations = new HashSet<>();
     for (int i = 0; i < code.length; i++) {
-      if (makes(code[i]) && !origins.left.contains(code[i])) {
-        allocations.add(code[i]);
-      }
       int depth = depth(code[i]);
-      if (depth > 0 && frames[i] != null) {
-        SourceValue object = frames[i].peek(depth);
-        if (origins.isLocal(object)) {
-          found.add(code[i]);
-        } else if (LocalCalls.isStep(code[i]) && origins.isLocalIterator(object)) {
-          steps.put(code[i], object.insns.iterator().next());
-        }
+      if (depth > 0 && frames[i] != null && origins.isLocal(frames[i].peek(depth))) {
+        found.add(code[i]);
       }
     }
-    return new LocalObjects(found, steps, allocations);
+    return found;
   }
 
   /** A glance: false where the method makes no such object or accesses none. */
@@ -109,7 +72,7 @@ public final class LocalObjects {
         insn = insn.getNext()) {
       int opcode = insn.getOpcode();
       if (opcode >= Opcodes.INVOKEVIRTUAL) {
-        makes = makes || makes(insn) || LocalCalls.isStep(insn);
+        makes = makes || makes(insn);
         accesses = accesses || depth(insn) > 0;
       } else {
         accesses |= Elements.isAccess(opcode);
@@ -164,19 +127,11 @@ public final class LocalObjects {
 
     boolean isLocal(SourceValue value) {
       for (AbstractInsnNode origin : value.insns) {
-        if (origin == ELSEWHERE || left.contains(origin) || LocalCalls.asksForIterator(origin)) {
+        if (origin == ELSEWHERE || left.contains(origin)) {
           return false;
         }
       }
       return !value.insns.isEmpty();
-    }
-
-    boolean isLocalIterator(SourceValue value) {
-      if (value.insns.size() != 1) {
-        return false;
-      }
-      AbstractInsnNode origin = value.insns.iterator().next();
-      return LocalCalls.asksForIterator(origin) && !left.contains(origin);
     }
 
     private void leaves(SourceValue value) {
@@ -256,10 +211,6 @@ public final class LocalObjects {
       int end = values.size() - (LocalCalls.onlyReadsArray(insn) ? 1 : 0);
       for (int i = call ? 1 : 0; i < end; i++) {
         leaves(values.get(i));
-      }
-      if (LocalCalls.asksForIterator(insn) && values.get(0).insns.contains(ELSEWHERE)) {
-        leaves(values.get(0));
-        return new SourceValue(1, insn);
       }
       return call && isCall(insn) && LocalCalls.returnsReceiver((MethodInsnNode) insn)
           ? values.get(0)

@@ -6,7 +6,6 @@ import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.flow.AccessShapes;
 import dev.redflag.instrument.flow.MethodFacts;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -41,14 +40,10 @@ public final class Optimizer implements MethodPlanner {
 
   @Override
   public MethodPlan plan(MethodFacts facts, boolean compact) {
-    LocalObjects local =
-        pruning.has(Optimization.LOCAL_OBJECTS) || pruning.has(Optimization.LOCAL_ITERATORS)
-            ? LocalObjects.of(facts.method, context.internalName())
-            : LocalObjects.NONE;
     Set<AbstractInsnNode> nonEscaping =
-        pruning.has(Optimization.LOCAL_OBJECTS) ? local.accesses : Set.of();
-    Set<AbstractInsnNode> firstWrites =
-        pruning.has(Optimization.FIRST_WRITES) ? NewObjects.writes(context, facts) : Set.of();
+        pruning.has(Optimization.LOCAL_OBJECTS)
+            ? LocalObjects.accesses(facts.method, context.internalName())
+            : Set.of();
 
     Set<AbstractInsnNode> handled = union(nonEscaping, facts.probes);
     LoopPlan loops =
@@ -77,18 +72,7 @@ public final class Optimizer implements MethodPlanner {
       loops = LoopPlan.NONE;
     }
     return new MethodPlan(
-        AccessShapes.of(facts.method),
-        nonEscaping,
-        pruning.has(Optimization.LOCAL_ITERATORS) ? local.steps : Map.of(),
-        redundant,
-        firstWrites,
-        NewObjects.first(firstWrites, facts.original),
-        pruning.has(Optimization.YOUNG_OBJECTS) && !selective && !compact
-            ? Allocations.of(facts, local.allocations)
-            : Set.of(),
-        loops,
-        cached,
-        needsExpandedFrames);
+        AccessShapes.of(facts.method), nonEscaping, redundant, loops, cached, needsExpandedFrames);
   }
 
   /** Most hot code is in loops, or in short methods that the JIT compiler inlines into loops. */

@@ -66,15 +66,6 @@ final class FieldWeaver {
       return;
     }
     boolean shared = Members.areShared(field);
-    if (body.plan.firstWrites().contains(insn)
-        && (!shared || insn == body.plan.earliestWrite())) { // the others find its words
-      Emitter after = Emitter.after(body.code, insn);
-      told(after, body, Hooks.FIRST_WRITE, insn.owner, field.writeMember(), site);
-      if (shared) {
-        told(after, body, Hooks.FIRST_WRITER, insn.owner, field.readMember(), site);
-      }
-      return;
-    }
     boolean wide = Type.getType(insn.desc).getSize() == 2;
     Emitter before = Emitter.before(body.code, insn);
     if (insn.getOpcode() == PUTFIELD) {
@@ -135,18 +126,6 @@ final class FieldWeaver {
           .push(site) //                        value target written read thread counter start site
           .call(Hooks.READ_FIELD_FIRST); //     value
     }
-  }
-
-  /** A hook that tells a word of the object that a constructor makes, which takes it. */
-  private static void told(
-      Emitter after, Body body, Hooks hook, String owner, String member, int site) {
-    after //                                    the target is this
-        .local(ALOAD, 0)
-        .op(DUP)
-        .pushThread(body)
-        .push(site) //                          this this thread site
-        .call(hook) //                          this word
-        .field(PUTFIELD, owner, member, "J");
   }
 
   /** Weaves the hooks before and after a read, either of which may be null, or before a write. */

@@ -46,19 +46,9 @@ final class MethodWeaver {
       } else if (mayHaveHook(insn.getOpcode())) {
         body.moveTo(insn, indices == null ? -1 : indices[i]);
         weaveInstruction(insn);
-        if (insn.getOpcode() >= Opcodes.INVOKEVIRTUAL && body.plan.allocations().contains(insn)) {
-          Emitter.after(body.code, insn).op(Opcodes.DUP).call(Hooks.ALLOCATED); // object
-        }
       }
     }
     body.moveToEntry();
-    if (!body.plan.firstWrites().isEmpty()) {
-      for (AbstractInsnNode insn : original) {
-        if (insn.getOpcode() == Opcodes.RETURN) {
-          Emitter.before(body.code, insn).call(Hooks.MADE);
-        }
-      }
-    }
     LoopWeaver.weave(body);
     body.guarded.weaveHandlers(exits.handles());
     exits.weave(original);

@@ -12,7 +12,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -29,21 +28,6 @@ class LocalObjectsTest {
   @TestFactory
   List<DynamicTest> callsOnObjectsThatStayAreFoundAndNoOthers() throws IOException {
     return eachMethod(SUBJECT, 21, LocalObjectsTest::check);
-  }
-
-  @TestFactory
-  List<DynamicTest> stepsOfIteratorsThatStayAreFoundAndNoOthers() throws IOException {
-    String subject = "subject/LocalIterators";
-    return eachMethod(
-        subject,
-        6,
-        method -> {
-          List<AbstractInsnNode> steps =
-              Stream.of(method.instructions.toArray()).filter(LocalCalls::isStep).toList();
-          assertThat(steps).isNotEmpty();
-          assertThat(LocalObjects.of(method, subject).steps)
-              .containsOnlyKeys(method.name.startsWith("stays") ? steps : List.of());
-        });
   }
 
   private List<DynamicTest> eachMethod(String name, int count, Consumer<MethodNode> check)

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param layout the layout of the detector's shadows
  * @param historySize how many accesses per thread keep their stack traces
- * @param settlesClasses whether the uses of a class may lose their hook once all threads are
- *     ordered after its initializer
  * @param aims the places whose accesses always keep their stack traces
  * @param fieldFilter selects the fields that are checked; all are if it is null
  * @param retireAfter in fast mode, how many executions of a site are checked per thread; otherwise
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record RuntimeConfig(
     ShadowLayout layout,
     int historySize,
-    boolean settlesClasses,
     @Nullable Aims aims,
     @Nullable FieldFilter fieldFilter,
     int retireAfter) {
@@ -57,7 +54,7 @@ public record RuntimeConfig(
 
   private static synchronized RuntimeConfig installDefaults() {
     if (installed == null) {
-      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, false, null, null, 0);
+      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, null, null, 0);
     }
     return installed;
   }

@@ -13,9 +13,8 @@ import org.jspecify.annotations.NullMarked;
  *     two of them. Otherwise they arrive as plain accesses and the hooks drop such races.
  * @param checksVolatiles whether it needs the accesses to volatile fields that a handle may also
  *     access plainly. This requires {@code separatesAtomics}.
- * @param inlinesFirstWrites whether the first write to an unpublished location only sets the write
- *     word to the thread's epoch and the site, so that woven code can do it. In the object layout,
- *     that value goes to the read word and {@link FastPath#firstState} to the write word.
+ * @param keepsEpochs whether the shadow words are epochs, and an access in the same epoch may be
+ *     skipped
  * @param canUndoAcquire whether restoring a thread's earlier clock undoes an acquire. The JDK model
  *     uses this for internal locks that order just one access.
  * @param needsVolatileEdges whether it needs the acquires and releases of volatile fields and
@@ -28,7 +27,7 @@ public record Capabilities(
     boolean needsNames,
     boolean separatesAtomics,
     boolean checksVolatiles,
-    boolean inlinesFirstWrites,
+    boolean keepsEpochs,
     boolean canUndoAcquire,
     boolean needsVolatileEdges) {
   /** Accesses and synchronization, with no shortcuts. */
@@ -43,7 +42,7 @@ public record Capabilities(
         needsNames,
         separatesAtomics,
         checksVolatiles,
-        inlinesFirstWrites,
+        keepsEpochs,
         canUndoAcquire,
         needsVolatileEdges);
   }
@@ -56,7 +55,7 @@ public record Capabilities(
         needsNames,
         separatesAtomics,
         checksVolatiles,
-        inlinesFirstWrites,
+        keepsEpochs,
         canUndoAcquire,
         needsVolatileEdges);
   }
@@ -69,7 +68,7 @@ public record Capabilities(
         value,
         separatesAtomics,
         checksVolatiles,
-        inlinesFirstWrites,
+        keepsEpochs,
         canUndoAcquire,
         needsVolatileEdges);
   }
@@ -82,7 +81,7 @@ public record Capabilities(
         needsNames,
         value,
         checksVolatiles,
-        inlinesFirstWrites,
+        keepsEpochs,
         canUndoAcquire,
         needsVolatileEdges);
   }
@@ -95,13 +94,13 @@ public record Capabilities(
         needsNames,
         separatesAtomics,
         value,
-        inlinesFirstWrites,
+        keepsEpochs,
         canUndoAcquire,
         needsVolatileEdges);
   }
 
-  /** Returns a copy with another value of {@link #inlinesFirstWrites}. */
-  public Capabilities withInlinedFirstWrites(boolean value) {
+  /** Returns a copy with another value of {@link #keepsEpochs}. */
+  public Capabilities withEpochs(boolean value) {
     return new Capabilities(
         needsSynchronization,
         needsSignals,
@@ -121,7 +120,7 @@ public record Capabilities(
         needsNames,
         separatesAtomics,
         checksVolatiles,
-        inlinesFirstWrites,
+        keepsEpochs,
         value,
         needsVolatileEdges);
   }
@@ -134,7 +133,7 @@ public record Capabilities(
         needsNames,
         separatesAtomics,
         checksVolatiles,
-        inlinesFirstWrites,
+        keepsEpochs,
         canUndoAcquire,
         value);
   }

@@ -98,17 +98,4 @@ public interface FastPath extends CheckedRanges.Rules {
   default boolean isRedundantRelease(ThreadState t, SyncObject variable) {
     return false;
   }
-
-  /**
-   * Returns whether a thread has already learned all that an object's releases have published. Any
-   * thread may ask, and then gets an estimate.
-   */
-  default boolean hasAcquired(ThreadState t, SyncObject object) {
-    return false;
-  }
-
-  /** Returns the write word of a new object in the object layout. */
-  default long firstState(ThreadState t, int site) {
-    throw new UnsupportedOperationException("keeps no state of objects");
-  }
 }

@@ -37,14 +37,11 @@ public final class AccessChecks {
   /** Whether the fields of an object share its shadow words. */
   static final boolean PARTS = ON && DETECTOR.layout() == ShadowLayout.OBJECT;
 
-  /** Whether woven constructors set the shadow words of a new object themselves. */
-  static final boolean INLINES_FIRST_WRITES = WORDS && DETECTOR.capabilities().inlinesFirstWrites();
-
   /**
    * Whether the words are epochs and the detector need not see every access. The thread's state
    * then shows what is redundant, and element accesses may be deferred and recorded as a range.
    */
-  static final boolean EPOCHS = INLINES_FIRST_WRITES && !PARTS;
+  static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.capabilities().keepsEpochs();
 
   private AccessChecks() {}
 

@@ -1,7 +1,5 @@
 package dev.redflag.runtime.hook;
 
-import dev.redflag.runtime.clock.VectorClock;
-import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
@@ -25,10 +23,6 @@ public final class ClassInitHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
       DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
-
-  private static final boolean SETTLES = RuntimeConfig.get().settlesClasses();
-
-  private static final int MAX_SETTLING_INTERVAL = 1 << 16;
 
   private ClassInitHooks() {}
 
@@ -60,40 +54,8 @@ public final class ClassInitHooks {
   /** Runs when a thread uses a class, in a method that has the thread's state. */
   @ForceInline
   public static void classUsed(int classNumber, ThreadState t) {
-    if (ON && !UnorderedUses.has(classNumber) && !isRepeatedUse(t, classNumber)) {
-      recordUse(t, classNumber);
-    }
-  }
-
-  /** Counts a use of a class. Returns true if the use needs nothing else. */
-  @ForceInline
-  private static boolean isRepeatedUse(ThreadState t, int classNumber) {
-    return isMarked(t, classNumber) && (!SETTLES || --t.usesUntilSettling > 0);
-  }
-
-  @DontInline
-  private static void recordUse(ThreadState t, int classNumber) {
-    if (!isMarked(t, classNumber)) {
+    if (ON && !UnorderedUses.has(classNumber) && !isMarked(t, classNumber)) {
       recordFirstUse(t, classNumber);
-    } else if (!t.inRuntime) {
-      settle(t, classNumber);
-    }
-  }
-
-  /** Uses are sampled, so the class is probably hot. */
-  @DontInline
-  private static void settle(ThreadState t, int classNumber) {
-    boolean outer = t.enterRuntime();
-    try {
-      t.settlingInterval = Math.min(2 * t.settlingInterval, MAX_SETTLING_INTERVAL);
-      if (SettledClasses.trySettle(recordOf(classNumber))) {
-        t.settlingInterval = ThreadState.USES_BETWEEN_SETTLING;
-      }
-    } catch (Throwable error) {
-      Faults.caught("class use", error);
-    } finally {
-      t.usesUntilSettling = t.settlingInterval;
-      t.inRuntime = outer;
     }
   }
 
@@ -111,27 +73,6 @@ public final class ClassInitHooks {
       Faults.lostOrder(error);
       Faults.caught("class initialized by name", error);
     }
-  }
-
-  /**
-   * Returns true if using the class cannot change the thread's clock, now or later. In that case
-   * the use is recorded. If it would change the clock, the thread is left as it was.
-   */
-  @SuppressWarnings("ReferenceEquality") // an acquire that adds nothing keeps the clock object
-  static boolean isKnownUse(ThreadState t, int classNumber) {
-    if (hasUsed(t, classNumber)) {
-      return true;
-    }
-    VectorClock before = t.clock;
-    recordFirstUse(t, classNumber);
-    if (t.clock == before) {
-      return hasUsed(t, classNumber);
-    }
-    t.restoreClock(before);
-    if (hasUsed(t, classNumber)) {
-      t.initialised[classNumber >> 6] &= ~(1L << classNumber);
-    }
-    return false;
   }
 
   /** Returns true if the thread has nothing left to acquire when it uses the class. */

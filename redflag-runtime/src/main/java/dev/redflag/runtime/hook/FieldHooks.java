@@ -171,7 +171,7 @@ public final class FieldHooks {
   }
 
   @DontInline
-  static void checkWrite(Object target, ThreadState t, int site, Moment moment) {
+  private static void checkWrite(Object target, ThreadState t, int site, Moment moment) {
     try {
       if (FAST_PATH.ignores(site, true)) {
         return;

@@ -64,11 +64,6 @@ public final class Stacks {
     return !(watching && mayBeWatched(site)) && t.history.sampler.trySkip(site);
   }
 
-  /** Remembers the access that was just entered, which the history has said it wants. */
-  public static void rememberNow(ThreadState t, int site) {
-    take(t, site, watching && isWatched(site));
-  }
-
   @DontInline
   private static void take(ThreadState t, int site, boolean atAnyCost) {
     if (t.thread == null || t.inRuntime) { // in a replay there is no call chain
@@ -111,11 +106,6 @@ public final class Stacks {
       w[site]--; // a lost count of two at once does not matter
     }
     return left > 0 || left == 0 && aims != null && isAimed(site);
-  }
-
-  /** Whether there are places that are aimed at. */
-  public static boolean isAiming() {
-    return aims != null;
   }
 
   /** Whether a site is at one of the places that are aimed at. */

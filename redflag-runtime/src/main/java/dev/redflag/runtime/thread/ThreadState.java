@@ -101,25 +101,10 @@ public final class ThreadState {
   /** Class initialisations whose end this thread has acquired, a bit a class number. */
   public long[] initialised = NONE_INITIALISED;
 
-  /** How many more class uses pass before the thread tries to settle a class. */
-  public int usesUntilSettling = USES_BETWEEN_SETTLING;
-
-  /** The value at which {@link #usesUntilSettling} restarts. It grows after each failure. */
-  public int settlingInterval = USES_BETWEEN_SETTLING;
-
-  /** The smallest {@link #settlingInterval}. */
-  public static final int USES_BETWEEN_SETTLING = 1 << 10;
-
-  /** Whether Redflag saw the thread's start. Written before the thread runs. */
-  boolean forked;
-
   private static final long[] NONE_INITIALISED = new long[0];
 
   /** Shadows of the arrays used last. */
   public final ArrayCache arrays = new ArrayCache();
-
-  /** The objects that the thread allocated last; null until it allocates one. */
-  YoungObjects young;
 
   /** The credit of {@link LateTracking}. Only RaceTrack spends it. */
   int trackingCredit = LateTracking.ALLOWANCE;
@@ -278,14 +263,6 @@ public final class ThreadState {
     presentMask = value ? 0 : Epoch.MASK;
   }
 
-  /**
-   * Returns true for a daemon that the program did not start and that has used none of its classes,
-   * such as the JVM's finalizer. Any thread may ask, and then gets an estimate.
-   */
-  public boolean isIdleService() {
-    return !forked && thread != null && thread.isDaemon() && initialised.length == 0;
-  }
-
   /** Returns true during the {@link SingleThread} phase. */
   public boolean isAlone() {
     return alone;
@@ -294,10 +271,7 @@ public final class ThreadState {
   /** Returns true if an access to an array or JDK object is skipped, and counts it. */
   @ForceInline
   public boolean needsNoRecord(Object object) {
-    if (alone) {
-      return true;
-    }
-    return young != null ? young.covers(this, object) : LateTracking.trySkip(this, object);
+    return alone || LateTracking.trySkip(this, object);
   }
 
   /**

@@ -210,7 +210,6 @@ public final class Threads {
         return null;
       }
       s = insert(child, id, inherited);
-      s.forked = true;
       forks++;
     } finally {
       unlock();

@@ -65,7 +65,6 @@ public record FullMode(Options options) implements AgentMode {
         new RuntimeConfig(
             detector.layout(),
             options.history(),
-            options.pruning().has(Optimization.SETTLED_CLASSES),
             aims,
             (owner, field) ->
                 !hidden.hidesField(owner, field) && suppressions.watches(owner, field),

@@ -23,7 +23,6 @@ import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Optimization;
-import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
 import dev.redflag.instrument.jdk.JdkArrays;
@@ -35,7 +34,6 @@ import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.thread.SingleThread;
-import dev.redflag.runtime.thread.YoungObjects;
 import java.lang.instrument.Instrumentation;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -78,11 +76,7 @@ record Weaving(
     JvmEnd.beforeReport(
         new IneffectiveRules(rules, customRules, appliedRules, instrumentation, cache));
 
-    Pruning pruning =
-        scope.isNarrowed()
-            ? options.pruning().without(Optimization.YOUNG_OBJECTS)
-            : options.pruning();
-    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, pruning, cache);
+    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, cache);
     if (candidates != null) {
       instrumenter = instrumenter.selecting(candidates);
     }
@@ -95,7 +89,7 @@ record Weaving(
                 jdkWeaver,
                 context.coverage(),
                 warnings,
-                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, pruning, cache));
+                (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
@@ -108,9 +102,6 @@ record Weaving(
             cache);
     if (isSingleThreaded()) {
       SingleThread.begin();
-    }
-    if (scope.isNarrowed()) {
-      YoungObjects.disable(); // Unchecked code could pass a reference to another thread unnoticed.
     }
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);
@@ -153,13 +144,11 @@ record Weaving(
   }
 
   private Instrumenter instrumenter(
-      Scope scope,
-      Coverage coverage,
-      CallTables tables,
-      Pruning pruning,
-      @Nullable ClassCache cache) {
+      Scope scope, Coverage coverage, CallTables tables, @Nullable ClassCache cache) {
     Instrumenter instrumenter =
-        new Instrumenter(scope, layout, coverage, tables, pruning).noting(annotated).caching(cache);
+        new Instrumenter(scope, layout, coverage, tables, options.pruning())
+            .noting(annotated)
+            .caching(cache);
     if (pair != null) {
       instrumenter = instrumenter.selecting(pair);
     }

@@ -73,9 +73,6 @@ public final class StateCallWeaver {
     }
     int number = StateCall.numberOf(entry) | (special ? StateMethods.EXACT : 0);
     StateCall call = new StateCall(insn, entry, number, site);
-    if (traversals.tryWeaveIteratorStep(call)) {
-      return;
-    }
     if (call.has(StateMethods.KEYED)) {
       KeyedCallWeaver.weave(body, call);
     } else if (call.has(StateMethods.AFTER)) {

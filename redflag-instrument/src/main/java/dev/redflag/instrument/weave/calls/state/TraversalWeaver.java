@@ -7,24 +7,18 @@ import dev.redflag.instrument.weave.emit.Arguments;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Instruments traversals by streams and by iterators that do not escape. A traversal spans several
- * calls, so the calls of the method must be presented in code order.
+ * Instruments traversals by streams. A traversal spans several calls, so the calls of the method
+ * must be presented in code order.
  */
 @NullMarked
 final class TraversalWeaver {
   private final Body body;
   private final StreamUse streams;
-
-  /** The sites of the instrumented calls that create iterators. */
-  private final Map<AbstractInsnNode, Integer> iteratorSites = new HashMap<>();
 
   TraversalWeaver(Body body) {
     this.body = body;
@@ -54,28 +48,6 @@ final class TraversalWeaver {
       before.op(DUP).push(shortCircuits ? 1 : 0).push(site).call(Hooks.STREAMED); // stream
       Arguments.load(before, arguments, end); // stream a b
     }
-    return true;
-  }
-
-  /**
-   * Instruments the creation or a step of an iterator that does not escape.
-   *
-   * @return whether the call is a step, and so needs no other hook for its receiver
-   */
-  boolean tryWeaveIteratorStep(StateCall call) {
-    Map<AbstractInsnNode, AbstractInsnNode> steps = body.plan.iteratorSteps();
-    Emitter before = Emitter.before(body.code, call.insn());
-    if (steps.containsValue(call.insn())) {
-      before.op(DUP).push(call.site()).call(Hooks.ITERATING); // collection
-      iteratorSites.put(call.insn(), call.site());
-    }
-    AbstractInsnNode creation = steps.get(call.insn());
-    Integer creationSite = creation == null ? null : iteratorSites.get(creation);
-    if (creationSite == null) {
-      return false;
-    }
-    before.op(DUP).push(creationSite).push(call.number()).push(call.site());
-    before.pushThread(body).call(Hooks.ITERATOR_STEP); // iterator
     return true;
   }
 }

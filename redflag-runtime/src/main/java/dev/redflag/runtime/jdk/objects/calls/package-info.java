@@ -5,8 +5,8 @@
  *   <li>Before a call: {@link StateCalls} dispatches on the receiver, and {@link ValueCalls}
  *       handles calls with a map key. {@link CallReceivers} decides whether the arguments are
  *       accessed.
- *   <li>By receiver: {@link Views}, {@link IteratorCalls}, {@link LocalIterators}, {@link
- *       SynchronizedCalls} and {@link StreamCalls}.
+ *   <li>By receiver: {@link Views}, {@link IteratorCalls}, {@link SynchronizedCalls} and {@link
+ *       StreamCalls}.
  *   <li>After a call: {@link ResultEffects}, {@link Comparisons} and {@link ArgumentEffects} use
  *       its result.
  *   <li>Around a call: {@link CountingCalls}, {@link MovingCalls} and {@link ThrowingCalls} compare

@@ -60,42 +60,6 @@ public final class ClassTraits {
           "java.util.LinkedHashSet$1ReverseLinkedHashSetView",
           "java.util.LinkedList$ReverseOrderLinkedListView");
 
-  /**
-   * Classes that return a new or a stateless iterator each time, and pass it to no other code. The
-   * collections that are nested in these classes do so too.
-   */
-  private static final Set<String> ITERATOR_FACTORIES =
-      Set.of(
-          "java.util.ArrayDeque",
-          "java.util.ArrayList",
-          "java.util.Arrays$ArrayList",
-          "java.util.Collections$EmptyList",
-          "java.util.Collections$EmptySet",
-          "java.util.Collections$SingletonList",
-          "java.util.Collections$SingletonSet",
-          "java.util.EnumMap",
-          "java.util.HashMap",
-          "java.util.HashSet",
-          "java.util.IdentityHashMap",
-          "java.util.ImmutableCollections",
-          "java.util.JumboEnumSet",
-          "java.util.LinkedHashMap",
-          "java.util.LinkedHashSet",
-          "java.util.LinkedList",
-          "java.util.PriorityQueue",
-          "java.util.RegularEnumSet",
-          "java.util.TreeMap",
-          "java.util.TreeSet",
-          "java.util.Vector",
-          "java.util.WeakHashMap",
-          "java.util.concurrent.ConcurrentHashMap",
-          "java.util.concurrent.ConcurrentLinkedDeque",
-          "java.util.concurrent.ConcurrentLinkedQueue",
-          "java.util.concurrent.ConcurrentSkipListMap",
-          "java.util.concurrent.ConcurrentSkipListSet",
-          "java.util.concurrent.CopyOnWriteArrayList",
-          "java.util.concurrent.CopyOnWriteArraySet");
-
   private static final Class<?> HASH_MAP = Memory.jdkClass("java.util.HashMap");
   private static final Class<?> TREE_MAP = Memory.jdkClass("java.util.TreeMap");
   private static final Class<?> ENUM_MAP = Memory.jdkClass("java.util.EnumMap");
@@ -108,7 +72,6 @@ public final class ClassTraits {
 
   private final boolean format;
   private final boolean statelessComparer;
-  private final boolean freshIterators;
   private final long mapOffset;
   private final long sizeOffset;
 
@@ -124,25 +87,11 @@ public final class ClassTraits {
     checkedMap = renamesCalls && rowName.equals("java.util.Collections$CheckedMap");
     format = rowName.startsWith("java.text.");
     comparedClass = DATES.contains(rowName) ? ClassHierarchy.declaringEquals(c) : null;
-    freshIterators = isIteratorFactory(c.getName());
     mapOffset = StateOwners.field(c);
     statelessComparer = c.getClassLoader() == null && STATELESS_COMPARERS.contains(c.getName());
     boolean programSubclass = row != null && !ClassHierarchy.isJdk(c);
     sizeOffset = programSubclass ? ClassHierarchy.intFieldOffset(c, "size") : -1;
     iteratorEnd = kind == StateKind.ITERATOR ? IteratorEnd.of(c) : null;
-  }
-
-  private static boolean isIteratorFactory(String name) {
-    int nested = name.indexOf('$');
-    return ITERATOR_FACTORIES.contains(name)
-        || (nested > 0
-            && ITERATOR_FACTORIES.contains(name.substring(0, nested))
-            && !name.contains("Reverse")); // a reversed view asks its target for the iterator
-  }
-
-  /** Returns true if no other code has the iterators that such a collection returns. */
-  public boolean createsFreshIterators() {
-    return freshIterators;
   }
 
   /** Returns true if the iterator is at its end, so that the method throws and changes nothing. */

@@ -34,7 +34,7 @@ public final class StateChecks {
 
   /** True if a redundant access implies that the thread made such an access in its epoch. */
   public static final boolean EPOCHS =
-      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.capabilities().inlinesFirstWrites();
+      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.capabilities().keepsEpochs();
 
   private static final boolean NAMES = ON && DETECTOR.capabilities().needsNames();
 
