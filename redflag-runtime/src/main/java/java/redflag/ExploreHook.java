@@ -1,5 +1,8 @@
 package java.redflag;
 
+import dev.redflag.runtime.mode.explore.hook.IdentityHashes;
+import dev.redflag.runtime.mode.explore.hook.InitializerHooks;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.mode.explore.hook.ClockHooks;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
@@ -37,7 +40,34 @@ public final class ExploreHook {
     PointHooks.onCall(receiver, point);
   }
 
-  /** See {@link PointHooks#onBlockingCall}. */
+    /** See {@link PointHooks#onEnter}. */
+  public static @Nullable Object enter(String call) {
+    return PointHooks.onEnter(call);
+  }
+
+  /** See {@link PointHooks#onReturn}. */
+  public static void returned(@Nullable Object outerCall) {
+    PointHooks.onReturn(outerCall);
+  }
+
+  /** See {@link PointHooks#onElement}. */
+  public static void element() {
+    PointHooks.onElement();
+  }
+
+  /** Runs before a hash table reads a bin. Only a bin with an entry is an {@link #element}. */
+  public static void bin(@Nullable Object[] table, int index) {
+    if (table[index] != null) {
+      PointHooks.onElement();
+    }
+  }
+
+  /** See {@link Progress#count}. */
+  public static void counting() {
+    Progress.count();
+  }
+
+/** See {@link PointHooks#onBlockingCall}. */
   public static void blockingCall(String point) {
     PointHooks.onBlockingCall(point);
   }
@@ -57,7 +87,27 @@ public final class ExploreHook {
     PointHooks.onMonitorEnter(monitor, point);
   }
 
-  /** See {@link PointHooks#onPin}. */
+    /** See {@link PointHooks#onForeignMonitorEnter}. */
+  public static void foreignMonitorEnter(@Nullable Object monitor, boolean stopsIfNested) {
+    PointHooks.onForeignMonitorEnter(monitor, stopsIfNested);
+  }
+
+  /** See {@link InitializerHooks#onUse}. */
+  public static void using(String chain) {
+    InitializerHooks.onUse(chain);
+  }
+
+  /** See {@link InitializerHooks#onBegin}. */
+  public static void initializing(String name, @Nullable String point) {
+    InitializerHooks.onBegin(name, point);
+  }
+
+  /** See {@link InitializerHooks#onEnd}. */
+  public static void initialized(String name) {
+    InitializerHooks.onEnd(name);
+  }
+
+/** See {@link PointHooks#onPin}. */
   public static void pin(@Nullable Object monitor) {
     PointHooks.onPin(monitor);
   }
@@ -129,7 +179,12 @@ public final class ExploreHook {
     WaitHooks.waitOn(monitor, millis, nanos);
   }
 
-  /** Replaces {@link Object#notify}. */
+    /** See {@link WaitHooks#endSpuriously}. */
+  public static void awaited(@Nullable InterruptedException thrown) throws InterruptedException {
+    WaitHooks.endSpuriously(thrown);
+  }
+
+/** Replaces {@link Object#notify}. */
   @Hidden
   public static void notifyOne(Object monitor) {
     WakeHooks.notifyOn(monitor, false);
@@ -203,7 +258,17 @@ public final class ExploreHook {
     FailureHooks.dispatch(handler, thread, error);
   }
 
-  /** See {@link FailureHooks#onUncaught}. */
+    /** See {@link FailureHooks#onCreated}. */
+  public static void created(Throwable error) {
+    FailureHooks.onCreated(error);
+  }
+
+  /** See {@link ThreadHooks#onCollection}. */
+  public static void collected() {
+    ThreadHooks.onCollection();
+  }
+
+/** See {@link FailureHooks#onUncaught}. */
   public static void uncaught(Throwable error) {
     FailureHooks.onUncaught(error);
   }
@@ -248,6 +313,16 @@ public final class ExploreHook {
   /** See {@link ClockHooks#random}. */
   public static double random() {
     return ClockHooks.random();
+  }
+
+    /** See {@link ClockHooks#onRandomNumber}. */
+  public static void drawing() {
+    ClockHooks.onRandomNumber();
+  }
+
+/** See {@link IdentityHashes#assign}. */
+  public static void hashing(@Nullable Object object) {
+    IdentityHashes.assign(object);
   }
 
   /** See {@link ClockHooks#threadId}. */

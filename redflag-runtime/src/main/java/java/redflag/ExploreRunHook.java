@@ -33,6 +33,11 @@ public final class ExploreRunHook {
         : Class.forName(name, initialize, loader);
   }
 
+  /** See {@link Takeover#onTestsBegin}. */
+  public static void testsBegin() {
+    installed().onTestsBegin();
+  }
+
   /** See {@link Takeover#onJupiterPrepare}. */
   public static void jupiterPrepare(Object descriptor, Object parentContext) {
     installed().onJupiterPrepare(descriptor, parentContext);
@@ -45,8 +50,8 @@ public final class ExploreRunHook {
   }
 
   /** See {@link Takeover#runJunit4}. */
-  public static void junit4(Object statement, Object description) throws Throwable {
-    installed().runJunit4(statement, description);
+  public static void junit4(Object statement, Object runner, Object description) throws Throwable {
+    installed().runJunit4(statement, runner, description);
   }
 
   /** See {@link Takeover#runJunit3}. */
@@ -54,10 +59,9 @@ public final class ExploreRunHook {
     installed().runJunit3(testCase);
   }
 
-  /** See {@link Takeover#runTestNg}. */
-  public static @Nullable Object testNg(
-      Method method, @Nullable Object instance, @Nullable Object[] arguments)
-      throws ReflectiveOperationException {
-    return installed().runTestNg(method, instance, arguments);
+  /** See {@link Takeover#tryRunTestNg}. */
+  public static @Nullable Object testNg(Object invoker, @Nullable Object[] arguments)
+      throws Throwable {
+    return installed().tryRunTestNg(invoker, arguments);
   }
 }

@@ -1,5 +1,8 @@
 package dev.redflag.agent;
 
+import java.util.Map;
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.mode.explore.TestJvmMode;
 import dev.redflag.agent.attach.AttachRequests;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
@@ -40,11 +43,11 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
       return;
     }
     try {
-      Options options =
-          Options.of(OptionReader.read(argument, System::getProperty, System::getenv));
+      Map<Option, String> texts = OptionReader.read(argument, System::getProperty, System::getenv);
+      Options options = Options.of(texts);
       if (!skipBuildTool(options)) {
         ModuleAccess.open(instrumentation);
-        requests.serveDumpsFrom(AgentRun.start(mode(options), options, instrumentation));
+        requests.serveDumpsFrom(AgentRun.start(mode(options, texts), options, instrumentation));
       }
     } catch (OptionException | SuppressionException e) {
       StandardError.say("detection is off: " + e.getMessage() + ".");
@@ -53,7 +56,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     }
   }
 
-  private static AgentMode mode(Options options) {
+  private static AgentMode mode(Options options, Map<Option, String> texts) throws IOException {
     if (options.detector().equals(CaperDetector.NAME)) {
       return new CaperMode(options);
     } else if (options.collide() != null) {
@@ -61,15 +64,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     } else if (options.chase() != null) {
       return new RaceChaserMode(options);
     }
-    ExploreOptions explore = options.explore();
-    boolean explores =
-        explore.all() || explore.replay() != null || (explore.supported() && MarkedTests.exist());
-    if (!explore.supported() && MarkedTests.exist()) {
-      RunNotices.add(
-          Notice.Kind.WARNING,
-          "tests with @Explore run only once, because exploration needs the default detector in precise mode.");
-    }
-    return explores ? new ExploreMode(options) : new FullMode(options);
+    return ExploreMode.isNeeded(options) ? new ExploreMode(options, texts) : new TestJvmMode(options, texts);
   }
 
   /** Returns whether this JVM is a build tool that stays unchecked, and notifies the launcher. */

@@ -72,7 +72,7 @@ public record CodeLocation(
   }
 
   /** Classifies the source of the classes of a protection domain, given the project's outputs. */
-  static CodeLocation among(ProtectionDomain domain, List<BuildLayout.Output> outputs) {
+  public static CodeLocation among(ProtectionDomain domain, List<BuildLayout.Output> outputs) {
     CodeSource source = domain.getCodeSource();
     URL url = source == null ? null : source.getLocation();
     if (url == null) {
@@ -86,7 +86,8 @@ public record CodeLocation(
     return name.endsWith(".jar") ? new CodeLocation(null, name, null, false) : UNKNOWN;
   }
 
-  private static File fileOf(URL url) {
+  /** Returns the file that a URL with the protocol "file" names. */
+  public static File fileOf(URL url) {
     try {
       return new File(url.toURI());
     } catch (URISyntaxException | IllegalArgumentException e) {

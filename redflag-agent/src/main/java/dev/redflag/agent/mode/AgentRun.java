@@ -91,17 +91,12 @@ public final class AgentRun {
             session,
             mode.recording(),
             journal);
-    RunContext context =
-        new RunContext(
-            hidden, coverage, new TestFailures(options, RunNotices::add), report.explorations());
+    TestFailures tests = new TestFailures(options, RunNotices::add);
     try {
-      RaceSink printer =
+      FindingPrinter printer =
           new FindingPrinter(
-              report.findings(),
-              options.reporting(),
-              journal,
-              context.tests(),
-              afterFinding(options, report));
+              report.findings(), options.reporting(), journal, tests, afterFinding(options, report));
+      RunContext context = new RunContext(hidden, coverage, tests, report.explorations(), printer);
       BackgroundReports background = inBackground ? startBackground(printer, session) : null;
       Races.sink(background == null ? printer : background);
       if (options.mbean()) {
@@ -117,7 +112,7 @@ public final class AgentRun {
                 if (background != null) {
                   background.finish();
                 }
-                context.tests().noteUnfinishedTest();
+                tests.noteUnfinishedTest();
                 report.run();
               }),
           report::markAborted);

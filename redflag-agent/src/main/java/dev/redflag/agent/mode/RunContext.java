@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode;
 
+import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.happensbefore.HiddenState;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
  * @param coverage collects what was not instrumented
  * @param tests fails the tests that race
  * @param explorations collects the results of schedule exploration
+ * @param printer reports the findings
  */
 @NullMarked
 public record RunContext(
-    HiddenState hidden, Coverage coverage, TestFailures tests, ExplorationLog explorations) {}
+    HiddenState hidden, Coverage coverage, TestFailures tests, ExplorationLog explorations, FindingPrinter printer) {}

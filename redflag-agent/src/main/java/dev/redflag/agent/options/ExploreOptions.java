@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all whether every test that uses a second thread is explored
  * @param program whether the main class is explored, unless it is a test runner
+ * @param worker whether this JVM runs schedules for another one
  * @param supported whether the detector and the mode allow exploration
  * @param schedules the number of schedules, or 0 for the default
  * @param millis the time budget of a program or of one test, or 0 for the default
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record ExploreOptions(
     boolean all,
     boolean program,
+    boolean worker,
     boolean supported,
     int schedules,
     long millis,
@@ -51,6 +53,7 @@ public record ExploreOptions(
     return new ExploreOptions(
         all && replay == null,
         Options.flag(Option.EXPLORE_MAIN, texts),
+        Options.flag(Option.WORKER, texts),
         supported,
         count(Option.SCHEDULES, texts.get(Option.SCHEDULES)),
         (limited && texts.containsKey(Option.FOR))
@@ -86,6 +89,11 @@ public record ExploreOptions(
               + "', but must be a whole number of at least 1, without separators");
     }
     return Integer.parseInt(text);
+  }
+
+  /** Returns the seed of a JVM's searches. Each call may return another one if none was given. */
+  public long chooseSeed() {
+    return seed == null ? Math.floorMod(System.nanoTime(), 1_000_000) : seed;
   }
 
   /** Reads the schedule to replay, if there is one. */

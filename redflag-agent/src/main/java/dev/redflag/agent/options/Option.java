@@ -49,7 +49,7 @@ public enum Option {
       Type.NUMBER,
       Place.BOTH,
       "1000; 100 for each test of a suite",
-      "For exploration: the number of schedules."),
+      "For exploration: the number of schedules. By default, a search stops earlier if it finds no new ones."),
   EARLY_TIMEOUTS(
       "early-timeouts",
       Type.FLAG,
@@ -314,6 +314,7 @@ public enum Option {
       "Print the effective options, every finding with its full stack traces, and each class that could not be instrumented."),
   EXPLORE_MAIN(
       "explore-main", Type.FLAG, Place.INTERNAL, "off", "Explore the main class, and not tests."),
+  WORKER("worker", Type.FLAG, Place.INTERNAL, "off", "This JVM runs schedules for another one."),
   JOBS("jobs", Type.NUMBER, Place.INTERNAL, "1", "The number of JVMs that explore a program."),
   LAUNCH(
       "launch",

@@ -65,7 +65,7 @@ public final class EndReport implements Runnable {
     this.journal = journal;
     this.findings =
         new JvmFindings(new FindingContexts(instrumentation, options.reporting()), suppressions);
-    this.explorations = new ExplorationLog(findings);
+    this.explorations = new ExplorationLog(findings, this::present);
   }
 
   /** Returns the results of exploration that this report includes. */

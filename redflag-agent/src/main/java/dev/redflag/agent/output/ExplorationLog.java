@@ -1,5 +1,9 @@
 package dev.redflag.agent.output;
 
+import java.util.ArrayList;
+import dev.redflag.analysis.explore.ExploredTest;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
@@ -20,11 +24,13 @@ public final class ExplorationLog {
   /** By field, or by the method of a racy array access or call, the harm that its race did. */
   private final Map<String, String> harms = new HashMap<>();
 
-  private @Nullable Exploration total;
+  private final Supplier<Run> present;
+  private final List<Exploration> finished = new ArrayList<>();
   private @Nullable Exploration current;
 
-  ExplorationLog(JvmFindings findings) {
+  ExplorationLog(JvmFindings findings, Supplier<Run> present) {
     this.findings = findings;
+    this.present = present;
   }
 
   /** Returns the findings of this JVM so far. */
@@ -32,15 +38,27 @@ public final class ExplorationLog {
     return findings.all();
   }
 
+  /** Returns the report of this JVM so far. */
+  public Run report() {
+    return present.get();
+  }
+
   /** Sets the state of the running exploration, which is reported if the JVM ends meanwhile. */
   public synchronized void update(Exploration running) {
     current = running;
   }
 
-  /** Adds the running exploration to the total. */
-  public synchronized void commit() {
-    total = Exploration.merge(total, current);
+  /** Adds a finished exploration. It replaces the running one. */
+  public synchronized void add(Exploration exploration) {
+    finished.add(exploration);
     current = null;
+  }
+
+  /** Returns true if a program or a test was explored. */
+  public synchronized boolean hasExplored() {
+    return Stream.concat(finished.stream(), Stream.ofNullable(current))
+        .flatMap(part -> part.tests().stream())
+        .anyMatch(ExploredTest::isExplored);
   }
 
   /** Marks the races on a field, or those on arrays and JDK objects in a method, as harmful. */
@@ -50,7 +68,8 @@ public final class ExplorationLog {
 
   /** Returns a run with what was explored. */
   synchronized Run addTo(Run run) {
-    Run explored = run.withExploration(Exploration.merge(total, current));
+    List<Exploration> parts = Stream.concat(finished.stream(), Stream.ofNullable(current)).toList();
+    Run explored = parts.isEmpty() ? run : run.withExploration(Exploration.merge(parts));
     return harms.isEmpty()
         ? explored
         : explored.withFindings(run.findings().stream().map(this::withHarm).toList());

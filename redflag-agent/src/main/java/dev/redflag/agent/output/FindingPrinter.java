@@ -57,7 +57,16 @@ public final class FindingPrinter implements RaceSink {
 
   @Override
   public void race(RaceRecord record, boolean repeat) {
-    Finding finding = findings.add(record).withCount(repeat ? 0 : 1);
+    report(findings.add(record).withCount(repeat ? 0 : 1), record);
+  }
+
+  /** Reports a finding that a worker JVM has made for this one. */
+  public void imported(Finding finding) {
+    findings.add(finding);
+    report(finding, null);
+  }
+
+  private void report(Finding finding, @Nullable RaceRecord record) {
     if (journal != null) {
       journal.add(finding);
     }
@@ -65,7 +74,7 @@ public final class FindingPrinter implements RaceSink {
       return;
     }
     boolean fails = options.policy().fails(finding);
-    if (fails) {
+    if (fails && record != null) {
       tests.add(record, finding);
     }
     boolean hangs = Evidence.of(finding).occurred(); // no launcher or plugin will get to print it

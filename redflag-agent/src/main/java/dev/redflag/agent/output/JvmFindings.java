@@ -49,6 +49,11 @@ public final class JvmFindings {
     return finding;
   }
 
+  /** Adds a finding of another JVM. */
+  synchronized void add(Finding finding) {
+    seen.merge(finding.id(), finding, Findings::merge);
+  }
+
   /** Returns all findings so far, ranked. */
   List<Finding> all() {
     Map<String, Long> counts = new HashMap<>();

@@ -31,6 +31,12 @@ public final class Steering {
     return (plan == null || directory == null) ? null : new Steering(plan, directory);
   }
 
+  /** Returns true if the launcher has asked in its directory for steering under the scheduler. */
+  public static boolean isScheduled(@Nullable Path directory) throws IOException {
+    SteeringPlan plan = directory == null ? null : SteeringPlan.read(directory);
+    return plan != null && plan.scheduled();
+  }
+
   public SteeringPlan plan() {
     return plan;
   }

@@ -58,6 +58,21 @@ final class FrameworkObjects {
     return c.getName() + "#" + call(method, TESTNG_METHOD, "getMethodName");
   }
 
+  static boolean isSuccessful(Object platformResult) throws ReflectiveOperationException {
+    Object status = platformResult.getClass().getMethod("getStatus").invoke(platformResult);
+    return status.toString().equals("SUCCESSFUL");
+  }
+
+  static boolean testNgPassed(Object result) throws ReflectiveOperationException {
+    return Boolean.TRUE.equals(call(result, TESTNG_RESULT, "isSuccess"));
+  }
+
+  /** Returns a result of the JUnit Platform, which is successful if an extension has replaced the test. */
+  static Object withoutNotRun(Object result) throws ReflectiveOperationException {
+    Object thrown = orNull(result.getClass().getMethod("getThrowable").invoke(result));
+    return thrown instanceof TestExtension.NotRun ? result.getClass().getMethod("successful").invoke(null) : result;
+  }
+
   /** Returns a failed result of the JUnit Platform. The test's own failure becomes the cause. */
   static Object platformFailure(Object result, AssertionError error)
       throws ReflectiveOperationException {

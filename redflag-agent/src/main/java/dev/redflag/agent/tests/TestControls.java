@@ -5,6 +5,7 @@ import static dev.redflag.agent.tests.FrameworkObjects.orNull;
 import static dev.redflag.agent.tests.FrameworkObjects.type;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
+import java.util.function.BiPredicate;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.work.TestControl;
 import dev.redflag.text.Glob;
@@ -22,15 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class TestControls implements TestControl {
   private static final String ANNOTATION = "dev.redflag.junit.DisabledUnderRedflag";
   private static final String REASON = "disabled under Redflag";
+  private static final String NOT_SELECTED = "Redflag runs only one test in this JVM";
   private static final String JUNIT4_FAILURE = "org.junit.runner.notification.Failure";
   private static final String RESULT = FrameworkObjects.TESTNG_RESULT;
   private static final int TESTNG_FAILURE = 2;
 
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
+  private final TestExtension extension;
   private final AtomicBoolean hinted = new AtomicBoolean();
 
-  TestControls(List<String> patterns, BiConsumer<Notice.Kind, String> notices) {
+  /** The thread that has reported the failure of its running JUnit 4 test. */
+  private volatile @Nullable Thread lastJunit4Failure;
+
+  TestControls(List<String> patterns, BiConsumer<Notice.Kind, String> notices, TestExtension extension) {
+    this.extension = extension;
     this.notices = notices;
     this.patterns = patterns;
   }
@@ -42,16 +49,37 @@ final class TestControls implements TestControl {
             t -> {
               if (!type(result, FrameworkObjects.DESCRIPTOR).isInstance(node)
                   || Boolean.TRUE.equals(result.getClass().getMethod("isSkipped").invoke(result))
-                  || !isDisabledNode(node)) {
+                  ) {
                 return null;
               }
-              noteSkippedNodes(node);
-              return result.getClass().getMethod("skip", String.class).invoke(null, REASON);
+              boolean selected = !extension.skipsNode(node) && !anyOf(node, extension::skipsMethod);
+              if (selected && !isDisabledNode(node)) {
+                return extension.replaces(node) ? new TestExtension.NotRun() : null;
+              } else if (selected) {
+                noteSkippedNodes(node);
+              }
+              return result.getClass().getMethod("skip", String.class).invoke(null, selected ? REASON : NOT_SELECTED);
             });
+    if (skipped instanceof TestExtension.NotRun notRun) {
+      throw notRun;
+    }
     return skipped == null ? result : skipped;
   }
 
   private boolean isDisabledNode(Object node) throws ReflectiveOperationException {
+    Boolean disabled = testSource(node, this::isDisabled);
+    // The platform is older than 1.7, or the engine's tests are not Java methods.
+    return disabled == null ? matches(String.valueOf(FrameworkObjects.platformName(node))) : disabled;
+  }
+
+  private static boolean anyOf(Object node, BiPredicate<Class<?>, @Nullable Method> condition)
+      throws ReflectiveOperationException {
+    return Boolean.TRUE.equals(testSource(node, condition));
+  }
+
+  /** Tests the class and the method of a node, and returns null if they cannot be resolved. */
+  private static @Nullable Boolean testSource(Object node, BiPredicate<Class<?>, @Nullable Method> condition)
+      throws ReflectiveOperationException {
     Object source = orNull(call(node, FrameworkObjects.DESCRIPTOR, "getSource"));
     String kind = source == null ? "" : source.getClass().getName();
     boolean method = kind.equals(FrameworkObjects.METHOD_SOURCE);
@@ -60,10 +88,9 @@ final class TestControls implements TestControl {
     }
     try {
       return call(source, kind, "getJavaClass") instanceof Class<?> c
-          && isDisabled(c, method ? (Method) call(source, kind, "getJavaMethod") : null);
+          && condition.test(c, method ? (Method) call(source, kind, "getJavaMethod") : null);
     } catch (NoSuchMethodException | java.lang.reflect.InvocationTargetException e) {
-      // The platform is older than 1.7, or the engine's tests are not Java methods.
-      return matches(String.valueOf(FrameworkObjects.platformName(node)));
+      return null;
     }
   }
 
@@ -105,12 +132,26 @@ final class TestControls implements TestControl {
 
   @Override
   public void junit4Failed(Object failure) {
+    lastJunit4Failure = Thread.currentThread();
     unobserved(
         t ->
             hint(
                 FrameworkObjects.junit4Name(
                     Objects.requireNonNull(call(failure, JUNIT4_FAILURE, "getDescription"))),
                 call(failure, JUNIT4_FAILURE, "getException")));
+  }
+
+  /** Returns true if the current thread has reported a JUnit 4 failure since the last call. */
+  boolean takeJunit4Failure() {
+    boolean failed = Thread.currentThread().equals(lastJunit4Failure);
+    lastJunit4Failure = failed ? null : lastJunit4Failure;
+    return failed;
+  }
+
+  /** Returns true if a TestNG result belongs to a test, and not to a configuration method. */
+  static boolean isTestNgTest(Object result) throws ReflectiveOperationException {
+    Object method = call(result, RESULT, "getMethod");
+    return method != null && Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"));
   }
 
   @Override
@@ -145,11 +186,9 @@ final class TestControls implements TestControl {
           if (error == null) {
             return failed && hint(FrameworkObjects.testNgName(result), thrown);
           }
-          Object method = call(result, RESULT, "getMethod");
           // A failed configuration method would make TestNG skip the tests, and leave them
           // unchecked.
-          if (method != null
-              && Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"))) {
+          if (isTestNgTest(result)) {
             if (failed && thrown instanceof Throwable own) {
               error.initCause(own);
             }
@@ -162,9 +201,11 @@ final class TestControls implements TestControl {
 
   /** Returns true if a test method is disabled, and counts it as skipped. */
   boolean trySkip(@Nullable Object testClass, @Nullable Object testMethod) {
-    if (testClass instanceof Class<?> c
-        && testMethod instanceof Method method
-        && isDisabled(c, method)) {
+    if (!(testClass instanceof Class<?> c) || !(testMethod instanceof Method method)) {
+      return false;
+    } else if (extension.skipsMethod(c, method)) {
+      return true;
+    } else if (isDisabled(c, method)) {
       noteSkipped(c.getName() + "#" + method.getName());
       return true;
     }

@@ -29,7 +29,8 @@ public final class TestFailures {
   /** Groups that a failure shows in full. The report has all of them. */
   private static final int SHOWN = 3;
 
-  private record Race(RaceRecord record, Finding finding) {}
+  /** The record is null if another JVM has found the race. */
+  private record Race(@Nullable RaceRecord record, Finding finding) {}
 
   private final Map<TestCase, List<Race>> ofRunning = new HashMap<>();
   private volatile boolean enabled;
@@ -37,6 +38,7 @@ public final class TestFailures {
   private final Options options;
   private final BiConsumer<Notice.Kind, String> notices;
   private final PrintedRaces printed;
+  private TestExtension extension = TestExtension.NONE;
   private boolean started;
   private boolean marked;
 
@@ -48,8 +50,17 @@ public final class TestFailures {
     this.printed = new PrintedRaces(options.reporting().layout().shared());
   }
 
+  /** Sets the extension of all tests. Call this before the instrumentation starts. */
+  public void extend(TestExtension only) {
+    extension = only;
+  }
+
+  TestExtension extension() {
+    return extension;
+  }
+
   TestControls controls() {
-    return new TestControls(options.reporting().disabledTests(), notices);
+    return new TestControls(options.reporting().disabledTests(), notices, extension);
   }
 
   void enable() {
@@ -102,9 +113,19 @@ public final class TestFailures {
 
   /** Returns the error that a finished test must fail with, or null if it caused no race. */
   @Nullable AssertionError finish(TestCase test) {
+    return finish(test, List.of());
+  }
+
+  /** Returns the error of a finished test whose races include some that another JVM has found. */
+  @Nullable AssertionError finish(TestCase test, List<Finding> imported) {
     List<Race> races;
     synchronized (this) {
       races = ofRunning.remove(test);
+    }
+    if (races != null) {
+      for (Finding finding : imported) {
+        races.add(new Race(null, finding));
+      }
     }
     if (!enabled || races == null || races.isEmpty()) {
       return null;
@@ -118,7 +139,7 @@ public final class TestFailures {
         .findFirst()
         .ifPresent(
             race -> {
-              StackTraceElement[] trace = traceOf(race.record(), test);
+              StackTraceElement[] trace = race.record() == null ? traceOf(test.name()) : traceOf(race.record(), test);
               boolean full = error.toString().contains("\n");
               error.setStackTrace(
                   Arrays.copyOfRange(trace, full ? 0 : trace.length - 1, trace.length));
@@ -146,6 +167,13 @@ public final class TestFailures {
     }
     fresh.forEach(group -> out.append('\n').append(FindingText.withoutRules(group)));
     return out.toString();
+  }
+
+  /** Returns a stack trace that only names a test. */
+  public static StackTraceElement[] traceOf(String test) {
+    String[] name = test.split("#", 2);
+    String method = name.length == 2 ? name[1].replaceFirst("\\[.*", "") : "<class>";
+    return new StackTraceElement[] {new StackTraceElement(name[0], method, null, -1)};
   }
 
   /**

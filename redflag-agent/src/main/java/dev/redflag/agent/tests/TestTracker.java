@@ -18,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  * reports the JUnit 4 and TestNG tests that it runs, so their own events are ignored under it.
  */
 final class TestTracker implements TestListener {
-  private record Running(TestCase test, @Nullable Work before) {}
+  /** The source is the framework's object for the test. */
+  private record Running(TestCase test, Object source, @Nullable Work before) {}
 
   interface Step<T> {
     @Nullable T run(ThreadState t) throws ReflectiveOperationException;
   }
 
   private final TestFailures failures;
+  private final TestControls controls;
   private final Runnable atTestStart;
 
   /** By descriptor on the JUnit Platform, and by thread in the other frameworks. */
@@ -32,7 +34,8 @@ final class TestTracker implements TestListener {
 
   private volatile boolean onPlatform;
 
-  TestTracker(TestFailures failures, Runnable atTestStart) {
+  TestTracker(TestFailures failures, TestControls controls, Runnable atTestStart) {
+    this.controls = controls;
     this.atTestStart = atTestStart;
     this.failures = failures;
   }
@@ -48,9 +51,7 @@ final class TestTracker implements TestListener {
     unobserved(
         t ->
             start(
-                t,
-                descriptor,
-                FrameworkObjects.platformName(descriptor),
+                t, descriptor, descriptor, FrameworkObjects.platformName(descriptor),
                 !FrameworkObjects.isTest(descriptor)));
   }
 
@@ -59,8 +60,9 @@ final class TestTracker implements TestListener {
     Object failed =
         unobserved(
             t -> {
-              AssertionError error = finish(t, descriptor);
-              return error == null ? result : FrameworkObjects.platformFailure(result, error);
+              Object own = FrameworkObjects.withoutNotRun(result);
+              AssertionError error = finish(t, descriptor, FrameworkObjects.isSuccessful(own));
+              return error == null ? own : FrameworkObjects.platformFailure(own, error);
             });
     return failed == null ? result : failed;
   }
@@ -68,13 +70,14 @@ final class TestTracker implements TestListener {
   @Override
   public void junit4Started(Object description) {
     if (!onPlatform) {
-      unobserved(t -> start(t, t, FrameworkObjects.junit4Name(description), false));
+      unobserved(t -> start(t, t, description, FrameworkObjects.junit4Name(description), false));
     }
   }
 
   @Override
   public void junit4Finished(Object notifier, Object description) {
-    AssertionError error = onPlatform ? null : unobserved(t -> finish(t, t));
+    boolean passed = !controls.takeJunit4Failure();
+    AssertionError error = onPlatform ? null : unobserved(t -> finish(t, t, passed));
     if (error != null) {
       try { // the framework's listeners run with their synchronization tracked
         FrameworkObjects.reportJunit4Failure(notifier, description, error);
@@ -89,18 +92,25 @@ final class TestTracker implements TestListener {
     if (!onPlatform) {
       unobserved(
           t -> {
-            finish(t, t);
-            return start(t, t, result == null ? null : FrameworkObjects.testNgName(result), false);
+            finish(t, t, null);
+            return result != null && start(t, t, result, FrameworkObjects.testNgName(result), false);
           });
     }
   }
 
   @Override
   public @Nullable AssertionError testNgFinishing() {
-    return onPlatform ? null : unobserved(t -> finish(t, t));
+    return onPlatform
+        ? null
+        : unobserved(
+            t -> {
+              Running test = running.get(t);
+              boolean isTest = test != null && TestControls.isTestNgTest(test.source());
+              return finish(t, t, (test != null && isTest) ? FrameworkObjects.testNgPassed(test.source()) : null);
+            });
   }
 
-  private boolean start(ThreadState t, Object key, @Nullable String name, boolean container) {
+  private boolean start(ThreadState t, Object key, Object source, @Nullable String name, boolean container) {
     if (name == null) {
       return false;
     }
@@ -110,19 +120,29 @@ final class TestTracker implements TestListener {
     if (!container) {
       atTestStart.run();
     }
-    running.put(key, new Running(test, before));
+    running.put(key, new Running(test, source, before));
+    failures.extension().onStart(source, test);
     return true;
   }
 
-  /** Finishes a test, and returns the error that it must fail with, if any. */
-  private @Nullable AssertionError finish(ThreadState t, Object key) {
+  /**
+   * Finishes a test, and returns the error that it must fail with, if any.
+   *
+   * @param passed whether it has passed by itself; null if it is not a test with a result
+   */
+  private @Nullable AssertionError finish(ThreadState t, Object key, @Nullable Boolean passed) {
     Running finished = running.remove(key);
     if (finished == null) {
       return null;
     }
     RunningTests.finish(t, finished.test(), finished.before());
     Races.drain();
-    return failures.finish(finished.test());
+    TestExtension.Addition added =
+        passed == null
+            ? TestExtension.Addition.NONE
+            : failures.extension().onFinish(finished.source(), finished.test(), passed);
+    AssertionError ofRaces = failures.finish(finished.test(), added.findings());
+    return added.error() == null ? ofRaces : added.error();
   }
 
   /** Runs a step with the hooks off, so that its locks do not order the program's threads. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param uncontrolled the number of schedules in which something happened outside control
  * @param seed the seed of the first JVM
  * @param raceSchedules by the id of a finding, the file of a schedule that shows it
+ * @param tests the tests whose exploration was asked for, or the program
  */
 public record Exploration(
     long schedules,
@@ -23,44 +24,72 @@ public record Exploration(
     long uncontrolled,
     long seed,
     List<Failure> failures,
-    Map<String, String> raceSchedules) {
+    Map<String, String> raceSchedules,
+    List<ExploredTest> tests) {
 
   public Exploration {
     failures = List.copyOf(failures);
     raceSchedules = Map.copyOf(raceSchedules);
+    tests = List.copyOf(tests);
   }
 
-  /** Returns the failures that no suppression covers. */
+  /** Returns the exploration of one test or program. */
+  public static Exploration of(
+      ExploredTest test, long seed, List<Failure> failures, Map<String, String> raceSchedules) {
+    return new Exploration(
+        test.schedules(), test.distinct(), test.uncontrolled(), seed, failures, raceSchedules, List.of(test));
+  }
+
+  /** Returns the failures that fail the run: they are neither suppressed nor only suspected. */
   public List<Failure> openFailures() {
-    return failures.stream().filter(failure -> !failure.suppressed()).toList();
+    return failures.stream().filter(Failure::fails).toList();
   }
 
   /** Returns this exploration with each failure replaced. */
   public Exploration mapFailures(UnaryOperator<Failure> change) {
     List<Failure> changed = failures.stream().map(change).toList();
-    return new Exploration(schedules, distinct, uncontrolled, seed, changed, raceSchedules);
+    return new Exploration(schedules, distinct, uncontrolled, seed, changed, raceSchedules, tests);
   }
 
-  /** Adds up two explorations. Of two failures with one id, a replayable one is kept. */
+  /** Adds up two explorations. */
   public static @Nullable Exploration merge(
       @Nullable Exploration one, @Nullable Exploration other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
+    return merge(List.of(one, other));
+  }
+
+  /** Adds up at least one exploration. Of failures with one id, the best confirmed one is kept. */
+  public static Exploration merge(List<Exploration> parts) {
     Map<String, Failure> failures = new LinkedHashMap<>();
-    for (Exploration part : List.of(one, other)) {
+    Map<String, String> raceSchedules = new HashMap<>();
+    Map<String, ExploredTest> programs = new LinkedHashMap<>();
+    List<ExploredTest> tests = new ArrayList<>();
+    for (Exploration part : parts) {
       for (Failure failure : part.failures) {
-        failures.merge(failure.id(), failure, (kept, next) -> kept.replayable() ? kept : next);
+        failures.merge(
+            failure.id(),
+            failure,
+            (kept, next) -> (!kept.suspected() && (kept.replayable() || next.suspected())) ? kept : next);
+      }
+      part.raceSchedules.forEach(raceSchedules::putIfAbsent);
+      for (ExploredTest test : part.tests) {
+        if (test.isProgram()) {
+          programs.merge(test.test(), test, ExploredTest::beside);
+        } else {
+          tests.add(test);
+        }
       }
     }
-    Map<String, String> raceSchedules = new HashMap<>(other.raceSchedules);
-    raceSchedules.putAll(one.raceSchedules);
+    tests.addAll(programs.values());
     return new Exploration(
-        one.schedules + other.schedules,
-        one.distinct + other.distinct,
-        one.uncontrolled + other.uncontrolled,
-        one.seed,
+        parts.stream().mapToLong(Exploration::schedules).sum(),
+        parts.stream().mapToLong(Exploration::distinct).sum(),
+        parts.stream().mapToLong(Exploration::uncontrolled).sum(),
+        parts.get(0).seed,
         new ArrayList<>(failures.values()),
-        raceSchedules);
+        raceSchedules,
+        tests);
   }
 }

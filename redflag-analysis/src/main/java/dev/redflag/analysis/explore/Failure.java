@@ -1,5 +1,6 @@
 package dev.redflag.analysis.explore;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param location the stack frame in the program that is closest to the failure; may be empty
  * @param details the stack trace, or one sentence for each thread of a hang
  * @param schedule the path of the schedule file, unless it could not be written
- * @param replayable whether a replay in the same JVM reproduced the failure exactly
+ * @param replayable whether a replay in a new JVM failed in the same way
  * @param steps the steps that lead to the failure, without the unimportant ones
- * @param output the last lines that a program printed in this schedule
+ * @param output the last lines that were printed in this schedule
  * @param suppression the id of the suppression that covers the failure, or {@code baseline}
+ * @param needs what the failure needs besides an order of threads, as the keys of {@link Need}
+ * @param notes sentences that explain those needs, and why a failure is only suspected
+ * @param suspected whether the failure is too uncertain to fail the run
  */
 public record Failure(
     String id,
@@ -29,7 +33,10 @@ public record Failure(
     boolean replayable,
     List<Step> steps,
     List<String> output,
-    @Nullable String suppression) {
+    @Nullable String suppression,
+    List<String> needs,
+    List<String> notes,
+    boolean suspected) {
 
   /** How a schedule failed. */
   public enum Kind {
@@ -37,7 +44,7 @@ public record Failure(
     EXCEPTION,
     /** The program exited with a status other than 0. */
     EXIT,
-    /** No thread could continue. */
+    /** Some threads would never have finished. */
     HANG;
 
     /** Returns the name of this kind in files. */
@@ -46,28 +53,75 @@ public record Failure(
     }
   }
 
+  /** What a failure may need besides an order of threads. */
+  public enum Need {
+    STALL,
+    SPURIOUS_WAKEUP,
+    EARLY_TIMEOUT;
+
+    /** Returns the name of this need in files. */
+    public String key() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
   /**
-   * One step of a schedule.
+   * One step of the story of a failure.
    *
-   * @param number its position among all steps, from 1
+   * @param number its position among all steps of the story, from 1
    * @param action what the thread does, as a phrase that follows its name
-   * @param location a stack frame; may be empty
+   * @param location the innermost project frame if there is one, or another frame; may be empty
+   * @param critical whether the failure depends on the switch to this step
+   * @param librarySteps the number of steps inside libraries that are folded into this one
+   * @param libraryLines the first and the last of those steps, in words
    */
-  public record Step(int number, String thread, String action, String location) {}
+  public record Step(
+      int number,
+      String thread,
+      String action,
+      String location,
+      boolean critical,
+      int librarySteps,
+      List<String> libraryLines) {
+    public Step {
+      libraryLines = List.copyOf(libraryLines);
+    }
+  }
 
   public Failure {
     details = List.copyOf(details);
     steps = List.copyOf(steps);
     output = List.copyOf(output);
+    needs = List.copyOf(needs);
+    notes = List.copyOf(notes);
   }
 
   public boolean suppressed() {
     return suppression != null;
   }
 
+  /** Returns true if this failure fails the run. */
+  public boolean fails() {
+    return !suppressed() && !suspected;
+  }
+
   /** Returns this failure with another suppression. */
   public Failure withSuppression(@Nullable String other) {
     return new Failure(
-        id, kind, test, message, location, details, schedule, replayable, steps, output, other);
+        id, kind, test, message, location, details, schedule, replayable, steps, output, other, needs, notes, suspected);
+  }
+
+  /** Returns this failure with its schedule file. */
+  public Failure withSchedule(@Nullable String file, boolean reproduces) {
+    boolean usable = reproduces && file != null;
+    return new Failure(
+        id, kind, test, message, location, details, file, usable, steps, output, suppression, needs, notes, suspected);
+  }
+
+  /** Returns this failure as one that does not fail the run, with a sentence that says why. */
+  public Failure asSuspected(String why) {
+    List<String> more = Stream.concat(notes.stream(), Stream.of(why)).toList();
+    return new Failure(
+        id, kind, test, message, location, details, schedule, replayable, steps, output, suppression, needs, more, true);
   }
 }

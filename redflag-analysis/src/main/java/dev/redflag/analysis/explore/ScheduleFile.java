@@ -1,5 +1,9 @@
 package dev.redflag.analysis.explore;
 
+import java.util.Locale;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import java.util.Set;
+import java.util.TreeSet;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import java.io.IOException;
@@ -13,19 +17,23 @@ import java.util.Map;
  * Everything that a replay needs. The file is text, so that it can be committed and compared:
  *
  * <pre>
- * redflag-schedule 1
+ * redflag-schedule 2
  * subject com.acme.CartTest#addsConcurrently
  * seed 42
  * clock 1000000000000 1767225600000
+ * points coarse 50000
  * racy com.acme.Cart.total
- * step 1 READ READ;com.acme.Cart.total;com.acme.Cart.add(Cart.java:7)
+ * step 1 READ READ;com.acme.Cart.total;com.acme.Cart.add(Cart.java:7);p
+ * in 1 CALL;Cart.add;com.acme.CartTest.addsConcurrently(CartTest.java:9);pt
  * turn main.1 1 2*3
  * end 4
  * </pre>
  *
- * A "step" line numbers an operation at a point. A "turn" line lists the consecutive steps of one
- * thread, where {@code 2*3} repeats step 2 three times. The "end" line holds the total number of
- * steps.
+ * A "step" line numbers an operation at a point. An "in" line names the call of project code in
+ * which that step lies, and an "enters" line does so for the first step of the call. A "turn" line
+ * lists the consecutive steps of one thread, where {@code 2*3} repeats step 2 three times. The "end"
+ * line holds the total number of steps. The lines "points", "must-end" and "tolerates" hold the
+ * {@link Rules}. Version 1 has neither rules nor calls.
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points
@@ -35,12 +43,16 @@ public record ScheduleFile(
     long seed,
     long startNanos,
     long startMillis,
+    Rules rules,
     List<String> racy,
     List<Entry> steps) {
 
-  static final String MAGIC = "redflag-schedule";
-  static final int VERSION = 1;
+  /** The rules of every file of version 1. */
+  public static final Rules VERSION_1 =
+      new Rules(Rules.Granularity.VERSION_1, Long.MAX_VALUE, Set.of(), Set.of());
 
+  static final String MAGIC = "redflag-schedule";
+  static final int VERSION = 2;
   private static final int LINE_LENGTH = 90;
 
   /**
@@ -48,8 +60,14 @@ public record ScheduleFile(
    *
    * @param thread the id of the thread
    * @param point the text of the point
+   * @param call the text of the point of the enclosing call; empty if there is none
    */
-  public record Entry(String thread, Operation operation, String point) {}
+  public record Entry(
+      String thread, Operation operation, String point, String call, boolean entersCall) {
+    Entry by(String other) {
+      return new Entry(other, operation, point, call, entersCall);
+    }
+  }
 
   public ScheduleFile {
     racy = List.copyOf(racy);
@@ -61,21 +79,22 @@ public record ScheduleFile(
     return new ScheduleParser(file).parse();
   }
 
-  /** Writes the file, and creates its directory if necessary. */
-  public void write(Path file) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    String text = text();
-    WholeFile.write(file, out -> out.write(text));
-  }
-
-  private String text() {
-    StringBuilder out = new StringBuilder(MAGIC + " " + VERSION + "\n");
+  /** Returns the content of the file. */
+  public String text() {
+    boolean version1 = rules.equals(VERSION_1);
+    StringBuilder out = new StringBuilder(MAGIC + " " + (version1 ? 1 : VERSION) + "\n");
     out.append("subject " + subject.replaceAll("\\R", " ") + "\nseed " + seed + "\n");
     out.append("clock " + startNanos + " " + startMillis + "\n");
+    if (!version1) {
+      String points = rules.granularity().name().toLowerCase(Locale.ROOT);
+      out.append("points " + points + " " + rules.endlessAfter() + "\n");
+      new TreeSet<>(rules.mustEnd()).forEach(key -> out.append("must-end " + key + "\n"));
+      new TreeSet<>(rules.tolerated()).forEach(type -> out.append("tolerates " + type + "\n"));
+    }
     racy.forEach(name -> out.append("racy " + name + "\n"));
-    Map<String, Integer> numbers = new LinkedHashMap<>();
-    steps.forEach(step -> numbers.putIfAbsent(definition(step), numbers.size() + 1));
-    numbers.forEach((definition, number) -> out.append("step " + number + " " + definition + "\n"));
+    Map<Entry, Integer> numbers = new LinkedHashMap<>();
+    steps.forEach(step -> numbers.putIfAbsent(step.by(""), numbers.size() + 1));
+    numbers.forEach((definition, number) -> out.append(define(number, definition)));
     StringBuilder line = new StringBuilder();
     for (int i = 0, repeats; i < steps.size(); i += repeats) {
       Entry step = steps.get(i);
@@ -87,13 +106,14 @@ public record ScheduleFile(
         out.append(line).append(i == 0 ? "" : "\n");
         line = new StringBuilder("turn " + step.thread);
       }
-      line.append(' ').append(numbers.get(definition(step)));
+      line.append(' ').append(numbers.get(step.by("")));
       line.append(repeats > 1 ? "*" + repeats : "");
     }
     return out + (steps.isEmpty() ? "" : line + "\n") + "end " + steps.size() + "\n";
   }
 
-  private static String definition(Entry step) {
-    return step.operation + " " + step.point;
+  private static String define(int number, Entry step) {
+    String call = (step.entersCall ? "enters " : "in ") + number + " " + step.call + "\n";
+    return "step " + number + " " + step.operation + " " + step.point + "\n" + (step.call.isEmpty() ? "" : call);
   }
 }

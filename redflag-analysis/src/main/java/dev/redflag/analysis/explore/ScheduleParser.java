@@ -1,5 +1,7 @@
 package dev.redflag.analysis.explore;
 
+import java.util.Locale;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.text.Line;
@@ -27,6 +29,11 @@ final class ScheduleParser {
   private final List<String> racy = new ArrayList<>();
   private final Map<Integer, Entry> definitions = new HashMap<>();
   private final List<Entry> steps = new ArrayList<>();
+  private final Set<String> mustEnd = new HashSet<>();
+  private final Set<String> tolerated = new HashSet<>();
+  private Rules.Granularity granularity = Rules.Granularity.VERSION_1;
+  private long endlessAfter = Long.MAX_VALUE;
+  private int version;
   private String subject = "";
   private long seed;
   private long nanos;
@@ -50,13 +57,14 @@ final class ScheduleParser {
     } catch (TextException e) {
       throw new IOException(e.getMessage(), e);
     }
-    for (String keyword : List.of(ScheduleFile.MAGIC, "subject", "seed", "clock", "end")) {
-      if (!keywords.contains(keyword)) {
+    for (String keyword : List.of(ScheduleFile.MAGIC, "subject", "seed", "clock", "points", "end")) {
+      if (!keywords.contains(keyword) && !(keyword.equals("points") && version == 1)) {
         throw new IOException(
             "the schedule file '" + file + "' is incomplete: it has no line '" + keyword + "'");
       }
     }
-    return new ScheduleFile(subject, seed, nanos, millis, racy, steps);
+    Rules rules = new Rules(granularity, endlessAfter, Set.copyOf(mustEnd), Set.copyOf(tolerated));
+    return new ScheduleFile(subject, seed, nanos, millis, rules, racy, steps);
   }
 
   private void parseLine(Line line, String text) throws IOException {
@@ -79,10 +87,19 @@ final class ScheduleParser {
 
   private void parseValue(String keyword, String value) {
     switch (keyword) {
-      case ScheduleFile.MAGIC ->
-          require(
-              Integer.parseInt(value) == ScheduleFile.VERSION,
-              "version " + value + " needs a newer Redflag");
+      case ScheduleFile.MAGIC -> {
+        version = Integer.parseInt(value);
+        require(version >= 1 && version <= ScheduleFile.VERSION, "version " + value + " needs a newer Redflag");
+      }
+      case "points" -> {
+        String[] parts = fields(value, 2);
+        require(parts[0].equals("fine") || parts[0].equals("coarse"), "the points must be fine or coarse");
+        granularity = Rules.Granularity.valueOf(parts[0].toUpperCase(Locale.ROOT));
+        endlessAfter = Long.parseLong(parts[1]);
+      }
+      case "must-end" -> mustEnd.add(value);
+      case "tolerates" -> tolerated.add(value);
+      case "in", "enters" -> addCall(fields(value, 2), keyword.equals("enters"));
       case "subject" -> subject = value;
       case "seed" -> seed = Long.parseLong(value);
       case "clock" -> {
@@ -102,12 +119,29 @@ final class ScheduleParser {
   }
 
   private void define(String[] fields) {
-    String[] point = fields[2].split(";", 3);
-    require(
-        point.length == 3 && isOperation(point[0]) && isOperation(fields[1]),
-        "the step is damaged");
+    require(isPoint(fields[2]) && isOperation(fields[1]), "the step is damaged");
     definitions.put(
-        Integer.parseInt(fields[0]), new Entry("", Operation.valueOf(fields[1]), fields[2]));
+        Integer.parseInt(fields[0]), new Entry("", Operation.valueOf(fields[1]), fields[2], "", false));
+  }
+
+  private void addCall(String[] fields, boolean enters) {
+    Entry step = defined(fields[0]);
+    require(isPoint(fields[1]), "the call is damaged");
+    definitions.put(
+        Integer.parseInt(fields[0]), new Entry("", step.operation(), step.point(), fields[1], enters));
+  }
+
+  private Entry defined(String number) {
+    Entry step = definitions.get(Integer.parseInt(number));
+    if (step == null) {
+      throw new IllegalArgumentException("step " + number + " is not defined");
+    }
+    return step;
+  }
+
+  private static boolean isPoint(String text) {
+    String[] parts = text.split(";", 3);
+    return parts.length == 3 && isOperation(parts[0]);
   }
 
   private static boolean isOperation(String name) {
@@ -117,14 +151,11 @@ final class ScheduleParser {
   private void addTurn(String[] words) {
     for (int i = 1; i < words.length; i++) {
       String[] run = words[i].split("\\*", 2);
-      Entry defined = definitions.get(Integer.parseInt(run[0]));
-      if (defined == null) {
-        throw new IllegalArgumentException("step " + run[0] + " is not defined");
-      }
+      Entry defined = defined(run[0]);
       int repeats = run.length == 1 ? 1 : Integer.parseInt(run[1]);
       require(repeats > 0 && repeats <= MAX_STEPS - steps.size(), "a count is out of range");
       steps.addAll(
-          Collections.nCopies(repeats, new Entry(words[0], defined.operation(), defined.point())));
+          Collections.nCopies(repeats, defined.by(words[0])));
     }
   }
 

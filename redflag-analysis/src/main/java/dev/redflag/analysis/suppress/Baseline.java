@@ -84,7 +84,9 @@ public final class Baseline {
 
   private static Set<String> lines(Collection<Finding> findings, Collection<Failure> failures) {
     Set<String> lines = new TreeSet<>();
-    failures.forEach(failure -> lines.add(line(Kind.FINDING, failure.id())));
+    failures.stream()
+.filter(failure -> !failure.suspected())
+.forEach(failure -> lines.add(line(Kind.FINDING, failure.id())));
     for (Finding f : findings) {
       String jar = f.context().jar();
       if (f.context().origin() == Origin.DEPENDENCY && jar != null) {

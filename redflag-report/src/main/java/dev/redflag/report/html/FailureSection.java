@@ -1,6 +1,10 @@
 package dev.redflag.report.html;
 
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.report.source.SourceRoots;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.report.source.Excerpt;
+import dev.redflag.report.source.Frame;
 import dev.redflag.analysis.explore.Failure.Step;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.text.FailureText;
@@ -14,24 +18,31 @@ import org.jspecify.annotations.NullMarked;
 final class FailureSection {
   private FailureSection() {}
 
-  static void writeAll(Run run, Html html) throws IOException {
-    if (run.exploration() != null) {
-      html.element("p", "Redflag " + FailureText.summary(run.exploration()));
+  static void writeAll(Run run, SourceRoots sources, Html html) throws IOException {
+    Exploration exploration = run.exploration();
+    if (exploration == null) {
+      return;
     }
+    html.element("p", "Redflag " + FailureText.summary(exploration));
     for (Failure failure : run.failures()) {
-      write(failure, html);
+      write(failure, sources, html);
     }
+    ExploredTestsTable.write(exploration.tests(), html);
   }
 
-  private static void write(Failure failure, Html html) throws IOException {
+  private static void write(Failure failure, SourceRoots sources, Html html) throws IOException {
     html.markup("<section class=\"failure\" id=\"").text(failure.id()).markup("\">\n");
+    String title = failure.suspected() ? "Suspected failure " : "Failure ";
     html.element(
         "h2",
-        (failure.suppressed() ? "Suppressed failure " : "Failure ")
+        (failure.suppressed() ? "Suppressed failure " : title)
             + failure.id()
             + (failure.test() == null ? "" : " in " + failure.test()));
-    writeLanes(failure.steps(), html);
+    writeLanes(failure.steps(), sources, html);
     html.markup("<p class=\"outcome\">").text("Then " + failure.message()).markup("</p>\n");
+    for (String note : failure.notes()) {
+      html.element("p", note);
+    }
     for (List<String> lines : List.of(failure.details(), failure.output())) {
       if (!lines.isEmpty()) {
         html.element("pre", String.join("\n", lines));
@@ -40,7 +51,8 @@ final class FailureSection {
     html.element("p", FailureText.replay(failure)).markup("</section>\n");
   }
 
-  private static void writeLanes(List<Step> steps, Html html) throws IOException {
+  private static void writeLanes(List<Step> steps, SourceRoots sources, Html html)
+      throws IOException {
     List<String> lanes = steps.stream().map(Step::thread).distinct().toList();
     html.markup("<div class=\"lanes\" tabindex=\"0\"><table>\n<tr><th scope=\"col\">Step</th>");
     for (String lane : lanes) {
@@ -49,16 +61,19 @@ final class FailureSection {
     html.markup("</tr>\n");
     int previous = 0;
     for (Step step : steps) {
+      String across = "<td></td><td colspan=\"" + lanes.size() + "\">";
       if (step.number() > previous + 1) {
-        html.markup("<tr><td></td><td colspan=\"" + lanes.size() + "\">");
+        html.markup("<tr>" + across);
         html.text("... " + Plural.of(step.number() - previous - 1, "step")).markup("</td></tr>\n");
+      }
+      if (step.critical()) {
+        html.markup("<tr class=\"critical\">" + across).text(FailureText.CRITICAL).markup("</td></tr>\n");
       }
       previous = step.number();
       html.markup("<tr><th scope=\"row\">" + step.number() + "</th>");
       for (String lane : lanes) {
         if (lane.equals(step.thread())) {
-          html.markup("<td class=\"step\">").text(step.action());
-          html.markup("<code>").text(step.location()).markup("</code></td>");
+          writeStep(step, sources, html);
         } else {
           html.markup("<td></td>");
         }
@@ -66,5 +81,20 @@ final class FailureSection {
       html.markup("</tr>\n");
     }
     html.markup("</table></div>\n");
+  }
+
+  private static void writeStep(Step step, SourceRoots sources, Html html) throws IOException {
+    String place = step.location().isEmpty() ? "" : FailureText.placeOf(step.location()) + " ";
+    html.markup("<td class=\"step\" title=\"").text(step.location()).markup("\">");
+    html.text(place + step.action());
+    Excerpt source = place.isEmpty() ? null : sources.excerpt(Frame.of(step.location()), 0);
+    if (source != null) {
+      html.element("code", source.lines().get(0).strip());
+    }
+    if (!step.libraryLines().isEmpty()) {
+      html.markup("<details>").element("summary", Plural.of(step.librarySteps(), "library step"));
+      html.element("pre", String.join("\n", step.libraryLines())).markup("</details>");
+    }
+    html.markup("</td>");
   }
 }

@@ -113,7 +113,7 @@ public final class HtmlReport {
       html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
     }
     if (page == 0) {
-      FailureSection.writeAll(run, html);
+      FailureSection.writeAll(run, sources, html);
     }
     if (groups.isEmpty()) {
       html.element("p", "No data race was found in the code that ran and was checked.");

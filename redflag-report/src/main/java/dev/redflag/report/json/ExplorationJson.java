@@ -1,5 +1,6 @@
 package dev.redflag.report.json;
 
+import dev.redflag.analysis.explore.ExploredTest;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -71,7 +72,14 @@ public final class ExplorationJson {
     out.name("schedules").value(exploration.schedules());
     out.name("distinct").value(exploration.distinct());
     out.name("uncontrolled").value(exploration.uncontrolled());
-    out.name("seed").value(exploration.seed()).endObject();
+    out.name("seed").value(exploration.seed()).name("tests").beginArray();
+    for (ExploredTest test : exploration.tests()) {
+      out.beginObject().name("test").value(test.test()).name("schedules").value(test.schedules());
+      out.name("distinct").value(test.distinct()).name("uncontrolled").value(test.uncontrolled());
+      out.name("millis").value(test.millis()).name("stopped").value(test.stopped().key());
+      out.name("reason").value(test.reason()).name("outside").value(test.outside()).endObject();
+    }
+    out.endArray().endObject();
   }
 
   private static void write(JsonWriter out, Failure failure) throws IOException {
@@ -87,10 +95,16 @@ public final class ExplorationJson {
     if (failure.suppressed()) {
       out.name("suppression").value(failure.suppression());
     }
+    out.name("suspected").value(failure.suspected());
+    write(out.name("needs"), failure.needs());
+    write(out.name("notes"), failure.notes());
     out.name("steps").beginArray();
     for (Failure.Step step : failure.steps()) {
       out.beginObject().name("number").value(step.number()).name("thread").value(step.thread());
-      out.name("action").value(step.action()).name("location").value(step.location()).endObject();
+      out.name("action").value(step.action()).name("location").value(step.location());
+      out.name("critical").value(step.critical()).name("librarySteps").value(step.librarySteps());
+      write(out.name("libraryLines"), step.libraryLines());
+      out.endObject();
     }
     write(out.endArray().name("output"), failure.output());
     out.endObject();
@@ -122,7 +136,21 @@ public final class ExplorationJson {
         required(counts, "uncontrolled").getAsLong(),
         required(counts, "seed").getAsLong(),
         objects(root, "failures").stream().map(ExplorationJson::failure).toList(),
-        schedules);
+        schedules,
+        counts.has("tests") ? objects(counts, "tests").stream().map(ExplorationJson::test).toList() : List.of());
+  }
+
+  private static ExploredTest test(JsonObject o) {
+    String stopped = required(o, "stopped").getAsString();
+    return new ExploredTest(
+        required(o, "test").getAsString(),
+        required(o, "schedules").getAsLong(),
+        required(o, "distinct").getAsLong(),
+        required(o, "uncontrolled").getAsLong(),
+        required(o, "millis").getAsLong(),
+        ExploredTest.Stopped.valueOf(stopped.toUpperCase(Locale.ROOT).replace('-', '_')),
+        optional(o, "reason"),
+        optional(o, "outside"));
   }
 
   private static Failure failure(JsonObject o) {
@@ -133,7 +161,10 @@ public final class ExplorationJson {
               required(step, "number").getAsInt(),
               required(step, "thread").getAsString(),
               required(step, "action").getAsString(),
-              required(step, "location").getAsString()));
+              required(step, "location").getAsString(),
+              isSet(step, "critical"),
+              step.has("librarySteps") ? step.get("librarySteps").getAsInt() : 0,
+              optionalStrings(step, "libraryLines")));
     }
     return new Failure(
         required(o, "id").getAsString(),
@@ -146,7 +177,18 @@ public final class ExplorationJson {
         required(o, "replayable").getAsBoolean(),
         steps,
         strings(o, "output"),
-        optional(o, "suppression"));
+        optional(o, "suppression"),
+        optionalStrings(o, "needs"),
+        optionalStrings(o, "notes"),
+        isSet(o, "suspected"));
+  }
+
+  private static boolean isSet(JsonObject o, String key) {
+    return o.has(key) && o.get(key).getAsBoolean();
+  }
+
+  private static List<String> optionalStrings(JsonObject o, String key) {
+    return o.has(key) ? strings(o, key) : List.of();
   }
 
   private static JsonElement required(JsonObject o, String key) {

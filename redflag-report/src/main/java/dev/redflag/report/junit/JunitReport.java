@@ -58,14 +58,14 @@ public final class JunitReport {
   }
 
   private void addFailure(Failure f) {
-    failures += f.suppressed() ? 0 : 1;
-    skipped += f.suppressed() ? 1 : 0;
+    failures += f.fails() ? 1 : 0;
+    skipped += f.fails() ? 0 : 1;
     String attributes = "type=\"" + f.kind().key() + "\" message=\"" + escaped(f.message()) + "\"";
     add(
         f.test() == null ? "redflag" : f.test(),
         "failed schedule " + f.id(),
-        f.suppressed()
-            ? "<skipped message=\"suppressed\"/>"
+        !f.fails()
+            ? "<skipped message=\"" + (f.suppressed() ? "suppressed" : "suspected") + "\"/>"
             : "<failure " + attributes + ">" + escaped(FailureText.of(f)) + "</failure>");
   }
 

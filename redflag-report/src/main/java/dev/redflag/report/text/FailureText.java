@@ -1,5 +1,7 @@
 package dev.redflag.report.text;
 
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.Failure.Step;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 /** The text of failed schedules, and the summary of exploration. */
 @NullMarked
 public final class FailureText {
+  /** The words that mark a critical step. */
+  public static final String CRITICAL = "the failure depends on this switch";
+
   private FailureText() {}
 
   /**
@@ -25,18 +30,37 @@ public final class FailureText {
       return "";
     }
     StringBuilder out = new StringBuilder();
-    for (Failure failure : exploration.openFailures()) {
+    for (Failure failure : exploration.failures()) {
       String brief = "Redflag: failure " + failure.id() + " in " + failure.test();
-      out.append(
-          failure.test() == null ? of(failure) + "\n" : join(List.of(brief, replay(failure))));
+      if (failure.fails() && failure.test() != null) {
+        out.append(join(List.of(brief, replay(failure))));
+      } else if (!failure.suppressed()) {
+        out.append(of(failure)).append('\n');
+      }
     }
-    return out + "Redflag: " + summary(exploration) + "\n";
+    String tests = ofTests(exploration.tests());
+    return out + (tests.isEmpty() ? "" : "Redflag: " + tests + "\n") + "Redflag: " + summary(exploration) + "\n";
+  }
+
+  /** Returns the sentence that says how many tests were explored, or nothing for a program. */
+  public static String ofTests(List<ExploredTest> tests) {
+    long exhausted = tests.stream().filter(test -> test.stopped() == ExploredTest.Stopped.NOTHING_NEW).count();
+    if (tests.stream().allMatch(ExploredTest::isProgram)) {
+      return exhausted == 0 ? "" : "the search stopped early, because it found no new schedules.";
+    }
+    return "explored "
+        + tests.stream().filter(ExploredTest::isExplored).count()
+        + " of "
+        + tests.size()
+        + " tests"
+        + (exhausted == 0 ? "." : "; " + exhausted + " stopped early, with no new schedules.");
   }
 
   /** Returns the sentence that says how much was explored. */
   public static String summary(Exploration exploration) {
     int failed = exploration.openFailures().size();
-    int suppressed = exploration.failures().size() - failed;
+    long suppressed = exploration.failures().stream().filter(Failure::suppressed).count();
+    long suspected = exploration.failures().size() - failed - suppressed;
     return "explored "
         + Plural.of(exploration.schedules(), "schedule")
         + " ("
@@ -49,6 +73,7 @@ public final class FailureText {
         + exploration.seed()
         + "; "
         + (failed == 0 ? "no failure" : Plural.of(failed, "failure"))
+        + (suspected == 0 ? "" : ", " + suspected + " suspected")
         + (suppressed == 0 ? "." : ", " + suppressed + " suppressed.");
   }
 
@@ -59,7 +84,8 @@ public final class FailureText {
 
   /** Returns the steps, the failure and the way to replay it. */
   public static String of(Failure failure) {
-    List<String> lines = new ArrayList<>(List.of("WARNING: FAILED SCHEDULE"));
+    List<String> lines = new ArrayList<>();
+    lines.add(failure.suspected() ? "NOTE: SUSPECTED FAILURE" : "WARNING: FAILED SCHEDULE");
     if (failure.test() != null) {
       lines.add("Test: " + failure.test());
     }
@@ -72,8 +98,9 @@ public final class FailureText {
     failure
         .details()
         .forEach(line -> lines.add(failure.kind() == Failure.Kind.HANG ? "  " + line : line));
+    lines.addAll(failure.notes());
     if (!failure.output().isEmpty()) {
-      lines.addAll(List.of("", "The program's last output in this schedule:"));
+      lines.addAll(List.of("", "The last output in this schedule:"));
       failure.output().forEach(line -> lines.add("    " + line.replace("\t", "  ")));
     }
     lines.addAll(List.of("", "Failure " + failure.id() + ", " + failure.kind().key() + "."));
@@ -82,23 +109,31 @@ public final class FailureText {
   }
 
   private static void addSteps(List<Step> steps, List<String> lines) {
-    Step previous = new Step(0, "", "", "");
+    Step previous = null;
     for (Step step : steps) {
-      int skipped = step.number() - previous.number() - 1;
-      if (skipped > 0) {
-        lines.add("  ... " + Plural.of(skipped, "step"));
-      }
-      if (skipped > 0 || !step.thread().equals(previous.thread())) {
-        lines.add("Thread \"" + step.thread() + "\"");
+      if (previous == null || step.critical() || !step.thread().equals(previous.thread())) {
+        lines.add("Thread \"" + step.thread() + "\"" + (step.critical() ? "  <-- " + CRITICAL : ""));
+      } else if (step.number() > previous.number() + 1) {
+        lines.add("       ...");
       }
       String number = Integer.toString(step.number());
-      String at = step.location().isEmpty() ? "" : " at " + step.location();
-      lines.add(" ".repeat(Math.max(1, 5 - number.length())) + number + ". " + step.action() + at);
+      String place = step.location().isEmpty() ? "" : placeOf(step.location()) + " ";
+      String folded = step.librarySteps() < 2 ? "" : " (" + step.librarySteps() + " library steps)";
+      lines.add(" ".repeat(Math.max(1, 5 - number.length())) + number + ". " + place + step.action() + folded);
       previous = step;
     }
     if (!steps.isEmpty()) {
       lines.add("");
     }
+  }
+
+  /** Shortens a stack frame to its class without the package, its method and its line. */
+  public static String placeOf(String location) {
+    String type = Frames.className(location);
+    String method = Frames.method(location).substring(type.lastIndexOf('.') + 1);
+    int colon = location.lastIndexOf(':');
+    String line = colon < 0 ? "" : location.substring(colon, location.length() - 1);
+    return method.replaceFirst("\\.lambda\\$(\\w+)\\$[\\w$]*$", ".$1") + line;
   }
 
   /** Returns the sentence that says how to replay a failure. */

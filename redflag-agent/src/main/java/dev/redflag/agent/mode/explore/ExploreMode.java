@@ -1,5 +1,16 @@
 package dev.redflag.agent.mode.explore;
 
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.runtime.mode.explore.hook.IoHooks;
+import dev.redflag.agent.mode.explore.program.MainCommand;
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.mode.explore.story.ProjectCode;
+import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.schedule.ScheduleAnalyses;
+import dev.redflag.agent.schedule.Steering;
+import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.OwnThread;
@@ -28,9 +39,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Full instrumentation, with a pass before and after it that puts threads under the scheduler. */
-public record ExploreMode(Options options) implements AgentMode {
+public record ExploreMode(Options options, Map<Option, String> texts) implements AgentMode {
   /** The JVM shows no transformer the classes that a transformation loads. */
   private static final int ROUNDS = 3;
+
+  /** Returns true if this JVM runs schedules itself: of a program, a replay, or for another JVM. */
+  public static boolean isNeeded(Options options) throws IOException {
+    ExploreOptions explore = options.explore();
+    return explore.worker()
+        || explore.replay() != null
+        || (explore.all() && (Steering.isScheduled(options.launch()) || (explore.program() && MainCommand.mayBeProgram())));
+  }
 
   @Override
   public Installed install(Suppressions suppressions, Instrumentation instrumentation)
@@ -51,26 +70,29 @@ public record ExploreMode(Options options) implements AgentMode {
       RunContext context,
       Instrumentation instrumentation)
       throws IOException, OptionException {
-    Explorer explorer =
-        new Explorer(options.explore(), replay, full.suppressions(), context.explorations());
-    ExploreRunHook.install(new Runners(explorer, options.launch()));
-    instrumentation.redefineModule( // to reset the common pool
+    ProjectCode project = new ProjectCode(options.reporting().layout());
+    Runners runners = Runners.of(controlledJvm(full, replay, context, project), options.launch());
+    context.tests().extend(runners.tests());
+    ExploreRunHook.install(runners);
+    Set<Module> agent = Set.of(ExploreMode.class.getModule());
+    instrumentation.redefineModule( // to reset the common pool, and to poll descriptors
         Object.class.getModule(),
         Set.of(),
         Map.of(),
-        Map.of("java.util.concurrent", Set.of(ExploreMode.class.getModule())),
+        Map.of("java.util.concurrent", agent, "sun.nio.ch", agent),
         Set.of(),
         Map.of());
+    IoHooks.install(new JdkDescriptors());
     Set<Class<?>> loaded = new HashSet<>();
     for (Class<?> type : instrumentation.getAllLoadedClasses()) {
       loaded.add(type);
     }
-    instrumentation.addTransformer(new PointTransformer(false, loaded), true);
+    instrumentation.addTransformer(new PointTransformer(false, loaded, project), true);
     Runnable finish = full.starter().start(context);
-    instrumentation.addTransformer(new PointTransformer(true, loaded), true);
+    instrumentation.addTransformer(new PointTransformer(true, loaded, project), true);
     weaveLoadedJdkClasses(instrumentation);
     OwnThread.start("Redflag scheduler watchdog", new Watchdog(Debugger.isPresent()));
-    JvmEnd.beforeReport(() -> reportIfIdle(explorer));
+    
     return finish;
   }
 
@@ -93,16 +115,16 @@ public record ExploreMode(Options options) implements AgentMode {
     }
   }
 
-  private void reportIfIdle(Explorer explorer) {
-    String replayed = explorer.replayedSubject();
-    if (explorer.hasExplored()) {
-      return;
-    } else if (replayed != null) {
-      RunNotices.nothingChecked("the schedule of " + replayed + " could not be replayed.");
-    } else if (options.explore().all()) {
-      RunNotices.nothingChecked(
-          "nothing could be explored. Exploration needs a main class on the class path, or a test"
-              + " that passes and uses a second thread, and must be able to repeat it.");
-    }
+  private ControlledJvm controlledJvm(
+      Installed full, @Nullable ScheduleFile replay, RunContext context, ProjectCode project) {
+    ExplorationLog log = context.explorations();
+    Explorer explorer = new Explorer(options.explore(), full.suppressions(), log);
+    return new ControlledJvm(
+        new Results(options, texts, log, context.printer(), full.suppressions()),
+        explorer,
+        project,
+        replay,
+        ScheduleAnalyses.scheduledSteering(),
+        options.explore().worker() ? new WorkerChannel(options.launch(), log, explorer) : null);
   }
 }

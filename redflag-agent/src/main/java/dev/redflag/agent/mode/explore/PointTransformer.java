@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore;
 
+import dev.redflag.agent.mode.explore.story.ProjectCode;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.mode.explore.program.ScheduleLoader;
 import dev.redflag.agent.output.RunNotices;
@@ -26,19 +27,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes either the JDK's classes or all others to the {@link ExploreWeaver}. */
 final class PointTransformer implements ClassFileTransformer {
-  /** Their threads stay free, and they measure the real duration of each test. */
+  /** Their threads are outside control, and they measure the real duration of each test. */
   private static final Prefixes BUILD_TOOLS =
       Prefixes.of(
           "org/apache/maven/surefire/", "org/gradle/", "worker/org/gradle/", "com/intellij/");
 
-  private static final Prefixes TEST_FRAMEWORKS =
-      Prefixes.of("org/junit/", "junit/", "org/testng/");
+  
 
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record Woven(byte[] original, byte @Nullable [] result) {}
 
   private final boolean forJdk;
   private final Set<Class<?>> loadedBefore;
+  private final ProjectCode project;
   private final Scope scope = Scope.standard();
   private final Declarations ofJdk = new Declarations(ClassLoader.getPlatformClassLoader());
   private final Map<ClassLoader, Declarations> declarations =
@@ -52,11 +53,13 @@ final class PointTransformer implements ClassFileTransformer {
    *
    * @param loadedBefore the classes whose synchronized methods can no longer be rewritten
    */
-  PointTransformer(boolean forJdk, Set<Class<?>> loadedBefore) {
+  PointTransformer(boolean forJdk, Set<Class<?>> loadedBefore, ProjectCode project) {
+    this.project = project;
     this.forJdk = forJdk;
     this.loadedBefore = loadedBefore;
     // Loads what every later call needs: a transformer must not load classes for each class.
     transform(Object.class.getModule(), null, "java/lang/Object", null, null, new byte[0]);
+    ExploreWeaver.concernsJdk("java/util/List", new byte[0]);
   }
 
   @Override
@@ -70,7 +73,7 @@ final class PointTransformer implements ClassFileTransformer {
     if (name == null
         || loader instanceof AgentLoader
         || CodeOrigin.isJdk(name, module, loader) != forJdk
-        || (forJdk && !ExploreWeaver.concernsJdk(name))) {
+        || (forJdk && !ExploreWeaver.concernsJdk(name, bytes))) {
       return null;
     }
     ThreadState state = Threads.current();
@@ -80,7 +83,7 @@ final class PointTransformer implements ClassFileTransformer {
         return ExploreWeaver.weave(bytes, Role.JDK, ofJdk);
       }
       boolean skips = redefined != null && loadedBefore.contains(redefined);
-      return (skips || loader == null) ? null : weaveOrReuse(loader, name, bytes);
+      return (skips || loader == null) ? null : weaveOrReuse(loader, name, domain, bytes);
     } catch (RuntimeException | LinkageError e) {
       RunNotices.add(
           forJdk ? Notice.Kind.INCOMPLETE : Notice.Kind.WARNING,
@@ -91,22 +94,19 @@ final class PointTransformer implements ClassFileTransformer {
     }
   }
 
-  private byte @Nullable [] weaveOrReuse(ClassLoader loader, String name, byte[] bytes) {
+  private byte @Nullable [] weaveOrReuse(ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
     if (!(loader instanceof ScheduleLoader)) {
-      return weave(loader, name, bytes);
+      return weave(loader, name, domain, bytes);
     }
     Woven woven = reloaded.get(name);
     if (woven == null || !Arrays.equals(woven.original, bytes)) {
-      woven = new Woven(bytes, weave(loader.getParent(), name, bytes));
+      woven = new Woven(bytes, weave(loader.getParent(), name, domain, bytes));
       reloaded.put(name, woven);
     }
     return woven.result;
   }
 
-  private byte @Nullable [] weave(ClassLoader loader, String name, byte[] bytes) {
-    if (TEST_FRAMEWORKS.match(name)) {
-      ThreadHooks.track();
-    }
+  private byte @Nullable [] weave(ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
     String className = name.replace('/', '.');
     if (OwnPackages.contains(className) || BUILD_TOOLS.match(name)) {
       return null;
@@ -116,7 +116,21 @@ final class PointTransformer implements ClassFileTransformer {
       known = new Declarations(loader);
       declarations.put(loader, known);
     }
-    Role role = scope.of(className) == Scope.Verdict.WHOLE ? Role.APPLICATION : Role.FRAMEWORK;
-    return ExploreWeaver.weave(bytes, role, known);
+    boolean hasPoints = scope.of(className) == Scope.Verdict.WHOLE;
+    return weave(className, bytes, hasPoints ? project.roleOf(className, domain) : Role.FRAMEWORK, known);
+  }
+
+  private static byte @Nullable [] weave(String className, byte[] bytes, Role role, Declarations known) {
+    try {
+      return ExploreWeaver.weave(bytes, role, known);
+    } catch (ExploreWeaver.TooLargeException e) {
+      Role reduced = ExploreWeaver.reduced(role);
+      if (reduced == null) {
+        throw e;
+      } else if (reduced == Role.FRAMEWORK) {
+        RunNotices.add(Notice.Kind.WARNING, className + " has no scheduling points, because a method would become too large.");
+      }
+      return weave(className, bytes, reduced, known);
+    }
   }
 }

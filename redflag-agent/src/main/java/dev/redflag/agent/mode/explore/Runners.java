@@ -1,18 +1,22 @@
 package dev.redflag.agent.mode.explore;
 
-import dev.redflag.agent.mode.explore.program.ProgramExplorer;
-import dev.redflag.agent.mode.explore.search.Explorer;
-import dev.redflag.agent.mode.explore.tests.Frameworks;
-import dev.redflag.agent.mode.explore.tests.TestExplorer;
-import dev.redflag.runtime.mode.explore.hook.Takeover;
-import java.lang.reflect.Method;
-import java.nio.file.Path;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.tests.ControlledTests;
 import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import dev.redflag.agent.mode.explore.program.ProgramExplorer;
+import dev.redflag.agent.mode.explore.tests.ReplayedTests;
+import dev.redflag.runtime.mode.explore.hook.Takeover;
+import dev.redflag.agent.mode.explore.worker.WorkerChannel;
+import dev.redflag.agent.mode.explore.tests.WorkerTests;
 
 /** Routes the calls of the JVM's launcher and of the test frameworks. */
-record Runners(ProgramExplorer program, Frameworks frameworks) implements Takeover {
-  Runners(Explorer explorer, @Nullable Path launch) {
-    this(new ProgramExplorer(explorer, launch), new Frameworks(new TestExplorer(explorer)));
+record Runners(ProgramExplorer program, ControlledTests tests) implements Takeover {
+  static Runners of(ControlledJvm jvm, @Nullable Path launch) {
+    WorkerChannel channel = jvm.channel();
+    return new Runners(
+        new ProgramExplorer(jvm, launch),
+        channel == null ? new ReplayedTests(jvm) : new WorkerTests(jvm, channel));
   }
 
   @Override
@@ -22,34 +26,42 @@ record Runners(ProgramExplorer program, Frameworks frameworks) implements Takeov
 
   @Override
   public void runMain(String[] arguments) {
-    program.run(arguments);
+    if (!program.hasClaimed() && tests instanceof WorkerTests worker) {
+      worker.run();
+    } else {
+      program.run(arguments);
+    }
+  }
+
+  @Override
+  public void onTestsBegin() {
+    tests.onTestsBegin();
   }
 
   @Override
   public void onJupiterPrepare(Object descriptor, Object parentContext) {
-    frameworks.onJupiterPrepare(descriptor, parentContext);
+    tests.repeaters().onJupiterPrepare(descriptor, parentContext);
   }
 
   @Override
   public boolean tryRunJupiter(Object descriptor, Object context, Object executor)
       throws Throwable {
-    return frameworks.tryRunJupiter(descriptor, context, executor);
+    return tests.repeaters().tryRunJupiter(descriptor, context, executor);
   }
 
   @Override
-  public void runJunit4(Object statement, Object description) throws Throwable {
-    frameworks.runJunit4(statement, description);
+  public void runJunit4(Object statement, Object runner, Object description) throws Throwable {
+    tests.repeaters().runJunit4(statement, runner, description);
   }
 
   @Override
   public void runJunit3(Object testCase) throws Throwable {
-    frameworks.runJunit3(testCase);
+    tests.repeaters().runJunit3(testCase);
   }
 
   @Override
-  public @Nullable Object runTestNg(
-      Method method, @Nullable Object instance, @Nullable Object[] arguments)
-      throws ReflectiveOperationException {
-    return frameworks.runTestNg(method, instance, arguments);
+  public @Nullable Object tryRunTestNg(Object invoker, @Nullable Object[] arguments)
+      throws Throwable {
+    return tests.repeaters().tryRunTestNg(invoker, arguments);
   }
 }

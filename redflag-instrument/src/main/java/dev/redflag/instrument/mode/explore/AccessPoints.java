@@ -81,22 +81,39 @@ final class AccessPoints {
           "java/lang/Thread.enumerate",
           "java/lang/Thread.getAllStackTraces");
 
+  /** The calls that use the file system, which is shared like a variable. */
+  private static final Prefixes FILE_CALLS =
+      Prefixes.of(
+          "java/nio/file/Files.", "java/nio/channels/FileChannel.", "java/io/RandomAccessFile.",
+          "java/io/FileInputStream.<init>", "java/io/FileOutputStream.<init>", "java/io/FileReader.<init>",
+          "java/io/FileWriter.<init>", "java/io/File.exists", "java/io/File.isFile", "java/io/File.isDirectory",
+          "java/io/File.length", "java/io/File.list", "java/io/File.createNewFile", "java/io/File.mkdir",
+          "java/io/File.renameTo", "java/io/File.delete");
+
+  private static final Prefixes RANDOM_CALLS =
+      Prefixes.of(
+          "java/util/Random.next", "java/util/concurrent/ThreadLocalRandom.next", "java/lang/Math.random",
+          "java/util/random/", "java/util/Collections.shuffle");
+
   private final MethodCode code;
+  private final Sites sites;
   private final Declarations declarations;
 
-  AccessPoints(MethodCode code, Declarations declarations) {
+  AccessPoints(MethodCode code, Sites sites, Declarations declarations) {
     this.code = code;
+    this.sites = sites;
     this.declarations = declarations;
   }
 
   void weave() {
-    Set<LabelNode> passed = new HashSet<>();
+    
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
-      if (insn instanceof LabelNode label) {
-        passed.add(label);
-      } else if (insn instanceof JumpInsnNode jump && passed.contains(jump.label)) {
+      if (countsAt(i)) {
+        code.before(code.original[i - pushesBefore(i, i)], ExploreHooks.call("counting", "()V"));
+      }
+      if (sites.isBackwardJump(i)) {
         insert(i, "loop", Operation.LOOP, "");
       } else if (insn instanceof FieldInsnNode field) {
         weaveField(i, field);
@@ -110,17 +127,27 @@ final class AccessPoints {
     }
   }
 
+  /** Returns true at the end of a loop that computes, and where a computed value is stored. */
+  private boolean countsAt(int index) {
+    int opcode = code.original[index].getOpcode();
+    boolean stores =
+        opcode == Opcodes.PUTFIELD
+            || opcode == Opcodes.PUTSTATIC
+            || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE);
+    if (!stores || ExploreHooks.isComparison(code.method) || isInitializer()) {
+      return sites.counts(index);
+    }
+    AbstractInsnNode before = code.original[index - 1];
+    boolean duplicates = before.getOpcode() >= Opcodes.DUP && before.getOpcode() <= Opcodes.DUP2_X2;
+    return Sites.isArithmetic(duplicates ? code.original[index - 2] : before);
+  }
+
   private boolean isInitializer() {
     return code.method.name.equals("<clinit>");
   }
 
-  /** The detector's pass must still see that such a method only reads fields. */
-  private boolean isComparison() {
-    return code.method.name.equals("equals") || code.method.name.equals("hashCode");
-  }
-
   private void weaveElement(int index, Operation operation, String type) {
-    if (!isInitializer() && !isComparison()) {
+    if (!isInitializer() && !ExploreHooks.isComparison(code.method)) {
       insert(index, "access", operation, type);
     }
   }
@@ -132,7 +159,7 @@ final class AccessPoints {
     Declarations.Field field = declarations.field(insn.owner, insn.name, insn.desc);
     int access = field == null ? 0 : field.access();
     boolean isVolatile = (access & Opcodes.ACC_VOLATILE) != 0;
-    if (isVolatile || ((access & Opcodes.ACC_FINAL) == 0 && !isComparison())) {
+    if (isVolatile || ((access & Opcodes.ACC_FINAL) == 0 && !ExploreHooks.isComparison(code.method))) {
       boolean reads = insn.getOpcode() == Opcodes.GETFIELD || insn.getOpcode() == Opcodes.GETSTATIC;
       insert(
           index,
@@ -143,36 +170,70 @@ final class AccessPoints {
   }
 
   private void weaveCall(int index, MethodInsnNode call) {
-    if (LOCAL_METHODS.contains(call.name)) {
-      return;
+    String qualified = call.owner + '.' + call.name;
+    if (RANDOM_CALLS.match(qualified)) {
+      code.before(call, ExploreHooks.call("drawing", "()V"));
     }
+    boolean handle = sites.isProject() && qualified.startsWith("java/lang/invoke/MethodHandle.invoke");
+    if (handle || FILE_CALLS.match(qualified)) {
+      code.before(
+          call,
+          sites.newPoint(index, Operation.CALL, ExploreHooks.subjectOf(call.owner, call.name)),
+          ExploreHooks.call("point", "(" + STRING + ")V"));
+    } else if (qualified.equals("java/lang/reflect/Method.invoke")) {
+      Type[] arguments = {Type.getType(Object[].class)};
+      passReceiver(index, arguments, sites.newPoint(index, Operation.CALL, "Method.invoke"));
+    } else if (!LOCAL_METHODS.contains(call.name)) {
+      weaveJdkCall(index, call);
+    }
+  }
+
+  private void weaveJdkCall(int index, MethodInsnNode call) {
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
     String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
     if (UNSHARED.match(owner)) {
       return;
     }
-    String subject = owner.substring(owner.lastIndexOf('/') + 1) + '.' + call.name;
+    String subject = ExploreHooks.subjectOf(owner, call.name);
+    Type[] arguments = Type.getArgumentTypes(call.desc);
     if (call.getOpcode() == Opcodes.INVOKESTATIC) {
       if (owner.startsWith("java/util/concurrent/")
           || STATIC_POINTS.contains(owner + '.' + call.name)) {
         insert(index, "point", Operation.CALL, subject);
       }
     } else if (RECEIVERS.match(owner)) {
-      Type[] arguments = Type.getArgumentTypes(call.desc);
-      int pushed = pushesBefore(index, arguments.length);
-      code.below(
-          code.original[index - pushed],
-          Arrays.copyOf(arguments, arguments.length - pushed),
-          new InsnNode(Opcodes.DUP),
-          ExploreHooks.point(code, index, Operation.CALL, subject),
-          ExploreHooks.call("call", "(" + OBJECT + STRING + ")V"));
+      passReceiver(index, arguments, sites.point(index, Operation.CALL, subject));
+    } else if (call.itf && mayBeShared(call.owner)) {
+      subject = ExploreHooks.subjectOf(call.owner, call.name);
+      passReceiver(index, arguments, sites.newPoint(index, Operation.CALL, subject));
     }
+  }
+
+  /** Returns true if an interface extends one whose instances may be shared collections or locks. */
+  private boolean mayBeShared(String type) {
+    for (String supertype : declarations.jdkSupertypes(type)) {
+      if (RECEIVERS.match(supertype) && !UNSHARED.match(supertype)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Calls the hook with the operand that lies below some arguments. */
+  private void passReceiver(int index, Type[] arguments, AbstractInsnNode point) {
+    int pushed = pushesBefore(index, arguments.length);
+    code.below(
+        code.original[index - pushed],
+        Arrays.copyOf(arguments, arguments.length - pushed),
+        new InsnNode(Opcodes.DUP),
+        point,
+        ExploreHooks.call("call", "(" + OBJECT + STRING + ")V"));
   }
 
   private void insert(int index, String hook, Operation operation, String subject) {
     code.before(
         code.original[index - pushesBefore(index, index)],
-        ExploreHooks.point(code, index, operation, subject),
+        sites.point(index, operation, subject),
         ExploreHooks.call(hook, "(" + STRING + ")V"));
   }
 

@@ -3,6 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
+import org.objectweb.asm.tree.AbstractInsnNode;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
@@ -21,11 +22,13 @@ final class BlockingCalls {
   private static final String DURATION = "(Ljava/time/Duration;)";
 
   private final MethodCode code;
+  private final Sites sites;
   private final Role role;
   private final Declarations declarations;
 
-  BlockingCalls(MethodCode code, Role role, Declarations declarations) {
+  BlockingCalls(MethodCode code, Sites sites, Role role, Declarations declarations) {
     this.code = code;
+    this.sites = sites;
     this.role = role;
     this.declarations = declarations;
   }
@@ -44,6 +47,18 @@ final class BlockingCalls {
     }
   }
 
+  /** Replaces only the calls that read a clock. */
+  void weaveClocks() {
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof MethodInsnNode call && call.owner.equals("java/lang/System")) {
+        String hook = replacementOf(call.owner, call.name);
+        if (hook != null) {
+          redirect(call, hook, call.desc);
+        }
+      }
+    }
+  }
+
   private void weaveInstance(int index, MethodInsnNode call) {
     switch (call.name + call.desc) {
       case "wait()V", "wait(J)V", "wait(JI)V" -> {
@@ -53,6 +68,12 @@ final class BlockingCalls {
       case "sleep(J)V" -> {
         if (call.owner.equals(TIME_UNIT)) {
           mark(index, Operation.CALL, "TimeUnit.sleep");
+        }
+      }
+      case "gc()V" -> {
+        if (call.owner.equals("java/lang/Runtime")) {
+          
+          code.after(call, ExploreHooks.call("collected", "()V"));
         }
       }
       case "notify()V" -> redirect(call, "notifyOne", "(" + OBJECT + ")V");
@@ -111,7 +132,7 @@ final class BlockingCalls {
 
   /** Returns the hook that replaces a static method. It has the same descriptor. */
   private @Nullable String replacementOf(String owner, String name) {
-    boolean application = role == Role.APPLICATION;
+    boolean application = role.hasPoints();
     return switch (owner + '.' + name) {
       case "java/lang/Thread.sleep" -> code.owner.name.equals(THREAD) ? null : "sleep";
       case "java/lang/System.nanoTime" -> application ? "nanoTime" : "jdkNanoTime";
@@ -140,10 +161,10 @@ final class BlockingCalls {
 
   /** Records where an application thread is, for the report. */
   private void mark(int index, Operation operation, String subject) {
-    if (role == Role.APPLICATION) {
+    if (role.hasPoints()) {
       code.before(
           code.original[index],
-          ExploreHooks.point(code, index, operation, subject),
+          sites.point(index, operation, subject),
           ExploreHooks.call("blockingCall", "(" + STRING + ")V"));
     }
   }

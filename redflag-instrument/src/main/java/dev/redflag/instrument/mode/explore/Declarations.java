@@ -74,6 +74,40 @@ public final class Declarations {
     return type;
   }
 
+  /** Returns the JDK types that a type extends or implements, directly or through other types. */
+  List<String> jdkSupertypes(String type) {
+    List<String> found = new ArrayList<>();
+    Outline outline = type.startsWith("java/") ? null : outline(type);
+    for (String supertype : outline == null ? List.<String>of() : outline.supertypes) {
+      found.addAll(supertype.startsWith("java/") ? List.of(supertype) : jdkSupertypes(supertype));
+    }
+    return found;
+  }
+
+  /** Returns the class that declares a member, or else the class that the instruction names. */
+  String memberOwner(String owner, String name, String descriptor) {
+    Field declared = field(owner, name, descriptor);
+    return declared == null ? owner : declared.owner();
+  }
+
+  /**
+   * Returns the names of a class and its superclasses outside the JDK, each followed by a semicolon.
+   * The result is empty if none of them has an initializer.
+   */
+  String initializationChain(String type) {
+    StringBuilder chain = new StringBuilder();
+    boolean initializes = false;
+    String name = type;
+    Outline outline = name.startsWith("java/") ? null : outline(name);
+    while (outline != null && !outline.supertypes.isEmpty()) {
+      chain.append(name.replace('/', '.')).append(';');
+      initializes |= outline.access.containsKey("<clinit>()V");
+      name = outline.supertypes.get(0);
+      outline = name.startsWith("java/") ? null : outline(name);
+    }
+    return initializes ? chain.toString() : "";
+  }
+
   private @Nullable Outline outline(String name) {
     Optional<Outline> known = outlines.get(name);
     if (known == null) {

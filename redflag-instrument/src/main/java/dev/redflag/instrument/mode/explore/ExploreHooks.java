@@ -1,5 +1,6 @@
 package dev.redflag.instrument.mode.explore;
 
+import org.objectweb.asm.tree.MethodNode;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
@@ -24,6 +25,11 @@ final class ExploreHooks {
     return new MethodInsnNode(Opcodes.INVOKESTATIC, OWNER, name, descriptor, false);
   }
 
+  /** Returns the name of a method as reports show it, such as {@code Map$Entry.getKey}. */
+  static String subjectOf(String owner, String name) {
+    return owner.substring(owner.lastIndexOf('/') + 1) + '.' + name;
+  }
+
   /** Turns a call into the call of a hook. */
   static void redirect(
       MethodCode code, MethodInsnNode call, String owner, String name, String descriptor) {
@@ -35,12 +41,9 @@ final class ExploreHooks {
     code.changed = true;
   }
 
-  /** Returns the instruction that pushes the name of the point at an original instruction. */
-  static AbstractInsnNode point(MethodCode code, int index, Operation operation, String subject) {
-    String file = code.owner.sourceFile == null ? "Unknown Source" : code.owner.sourceFile;
-    String line = code.line(index) < 0 ? "" : ":" + code.line(index);
-    String location = code.className() + '.' + code.method.name + '(' + file + line + ')';
-    return new LdcInsnNode(Point.text(operation, subject, location));
+  /** The detector's pass must still see that such a method only reads fields. */
+  static boolean isComparison(MethodNode method) {
+    return method.name.equals("equals") || method.name.equals("hashCode");
   }
 
   static void atEntry(MethodCode code, AbstractInsnNode... inserted) {

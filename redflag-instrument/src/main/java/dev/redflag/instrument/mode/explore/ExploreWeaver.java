@@ -14,12 +14,33 @@ import org.objectweb.asm.tree.MethodNode;
 public final class ExploreWeaver {
   /** How much of a class the scheduler sees. */
   public enum Role {
+    /** Threads stop at its scheduling points, and its calls are reported. */
+    PROJECT,
+    /** Like the project's other code, but the class belongs to its tests. */
+    TEST,
     /** Threads stop at its scheduling points. */
-    APPLICATION,
-    /** Threads stop in it only where they block. */
+    LIBRARY,
+    /** Threads stop in it where they block, and at the first monitor of a call. */
     FRAMEWORK,
-    /** Like a framework, but the class may be loaded already and must keep its modifiers. */
-    JDK
+    /** Threads stop in it where they block. It may be loaded already, and must keep its modifiers. */
+    JDK;
+
+    boolean isProject() {
+      return this == PROJECT || this == TEST;
+    }
+
+    boolean hasPoints() {
+      return isProject() || this == LIBRARY;
+    }
+  }
+
+  /** An instrumented class would exceed a limit of the class file format. */
+  public static final class TooLargeException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    TooLargeException(Throwable cause) {
+      super(cause);
+    }
   }
 
   private ExploreWeaver() {}
@@ -29,62 +50,110 @@ public final class ExploreWeaver {
     return JdkEvents.concerns(name);
   }
 
-  /** Returns the instrumented class, or null if it needs no change. */
-  public static byte @Nullable [] weave(byte[] bytes, Role role, Declarations declarations) {
-    try {
-      return weaveAs(bytes, role, declarations);
-    } catch (MethodTooLargeException | ClassTooLargeException e) {
-      if (role != Role.APPLICATION) {
-        throw e;
-      }
-      return weaveAs(bytes, Role.FRAMEWORK, declarations);
-    }
+  /** Returns true if a JDK class is instrumented, or is loaded now and may read a clock. */
+  public static boolean concernsJdk(String name, byte[] bytes) {
+    return JdkEvents.concerns(name) || JdkEvents.readsClock(name, bytes);
   }
 
-  private static byte @Nullable [] weaveAs(byte[] bytes, Role role, Declarations declarations) {
+  /** Returns the role with less code that a class gets if it would be too large, if there is one. */
+  public static @Nullable Role reduced(Role role) {
+    if (role.isProject()) {
+      return Role.LIBRARY;
+    }
+    return role == Role.LIBRARY ? Role.FRAMEWORK : null;
+  }
+
+  /**
+   * Returns the instrumented class, or null if it needs no change.
+   *
+   * @throws TooLargeException if the class or a method would be too large
+   */
+  public static byte @Nullable [] weave(byte[] bytes, Role role, Declarations declarations) {
     ClassReader reader = new ClassReader(bytes);
     ClassNode owner = new ClassNode();
-    reader.accept(owner, ClassReader.EXPAND_FRAMES);
+    boolean hasFrames = reader.readUnsignedShort(6) >= Opcodes.V1_6; // The JVM ignores older ones.
+    reader.accept(owner, hasFrames ? ClassReader.EXPAND_FRAMES : ClassReader.SKIP_FRAMES);
     if (role != Role.JDK) {
       declarations.add(owner);
     }
-    if (role == Role.APPLICATION) {
-      MethodReferences.expand(owner);
+    if (role.hasPoints()) {
+      MethodReferences.expand(owner, role.isProject());
     }
     boolean changed = false;
     for (MethodNode method : owner.methods) {
       if (method.instructions.size() > 0) {
-        changed |= weave(owner, method, role, declarations);
+        changed |=
+            role == Role.JDK
+                ? weaveJdk(new MethodCode(owner, method), declarations)
+                : weave(owner, method, role, declarations);
       }
     }
     if (!changed) {
       return null;
+    } else if (role.isProject()) {
+      ConditionWaits.weave(owner);
     }
     WovenClassWriter writer = new WovenClassWriter(reader);
     owner.accept(writer);
-    return writer.toByteArray();
+    try {
+      return writer.toByteArray();
+    } catch (MethodTooLargeException | ClassTooLargeException e) {
+      throw new TooLargeException(e);
+    }
   }
 
   private static boolean weave(
       ClassNode owner, MethodNode method, Role role, Declarations declarations) {
-    if (role != Role.JDK) {
-      SynchronizedMethods.turnIntoBlock(owner, method);
-    }
+    SynchronizedMethods.turnIntoBlock(owner, method);
     MethodCode code = new MethodCode(owner, method);
-    if (role == Role.APPLICATION) {
-      new AccessPoints(code, declarations).weave();
+    Sites sites = new Sites(code, role);
+    if (role.hasPoints()) {
+      new AccessPoints(code, sites, declarations).weave();
+      if (role.isProject()) {
+        ProjectCalls.weave(code, sites, declarations);
+      }
+      ClassUses.weave(code, declarations);
+      if (!ExploreHooks.isComparison(method)) {
+ HashOrders.weave(code);
+}
     }
-    MonitorEvents.weave(code, role);
-    new BlockingCalls(code, role, declarations).weave();
-    if (role == Role.JDK) {
-      JdkEvents.weave(code);
-    } else if (role == Role.FRAMEWORK) {
+    weaveWaits(code, sites, role, declarations);
+    if (role == Role.FRAMEWORK) {
       TestRunners.weave(code);
     }
+    markRun(code);
+    return code.changed;
+  }
+
+  private static boolean weaveJdk(MethodCode code, Declarations declarations) {
+    Sites sites = new Sites(code, Role.JDK);
+    if (JdkEvents.controlsWaits(code.owner.name)) {
+      weaveWaits(code, sites, Role.JDK, declarations);
+      } else if (!JdkEvents.concerns(code.owner.name)) {
+      new BlockingCalls(code, sites, Role.JDK, declarations).weaveClocks();
+    }
+    JdkEvents.weave(code, sites);
+    JdkIo.weave(code);
+    if (HashOrders.concernsJdk(code.owner.name)) {
+      HashOrders.weave(code);
+    }
+    if (JdkEvents.controlsWaits(code.owner.name)) {
+      markRun(code);
+    }
+    return code.changed;
+  }
+
+  private static void weaveWaits(
+      MethodCode code, Sites sites, Role role, Declarations declarations) {
+    MonitorEvents.weave(code, sites, role);
+    new BlockingCalls(code, sites, role, declarations).weave();
+  }
+
+  private static void markRun(MethodCode code) {
+    MethodNode method = code.method;
     boolean instance = (method.access & Opcodes.ACC_STATIC) == 0;
     if (instance && method.name.equals("run") && method.desc.equals("()V")) {
       ExploreHooks.atEntry(code, ExploreHooks.call("running", "()V"));
     }
-    return code.changed;
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.call;
 
+import java.nio.charset.StandardCharsets;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.Set;
@@ -38,11 +39,11 @@ final class JdkEvents {
           "java/time/Clock",
           "sun/net/httpserver/",
           "jdk/internal/net/http/",
-          "sun/nio/ch/NioSocketImpl",
-          "sun/nio/ch/SelChImpl",
-          "sun/nio/ch/SocketChannelImpl",
-          "sun/nio/ch/ServerSocketChannelImpl",
-          "sun/nio/ch/DatagramChannelImpl",
+          "sun/nio/ch/",
+          "java/nio/channels/",
+          "sun/net/www/http/",
+          "sun/net/www/protocol/http/HttpURLConnection",
+          "java/lang/ref/ReferenceQueue",
           "com/sun/tools/javac/launcher/");
 
   private static final Set<String> CLASSES =
@@ -53,7 +54,11 @@ final class JdkEvents {
           "java/lang/StringBuffer",
           "java/util/Random",
           "java/util/Date",
-          "java/util/GregorianCalendar",
+          "java/util/Calendar",
+"java/util/GregorianCalendar",
+"sun/util/locale/provider/CalendarProviderImpl",
+"java/net/Socket",
+"java/net/ServerSocket",
           "sun/misc/Unsafe",
           "sun/launcher/LauncherHelper");
 
@@ -64,17 +69,53 @@ final class JdkEvents {
           "java/util/concurrent/ForkJoinPool",
           "java/util/concurrent/Exchanger");
 
+  /** The classes that get a hook in particular methods, and no others. */
+  private static final Set<String> SINGLE_HOOKS =
+      Set.of(
+          "java/lang/System",
+          "java/lang/Throwable",
+          "java/lang/ClassLoader",
+          "java/lang/invoke/MethodHandleNatives",
+          "sun/instrument/TransformerManager");
+
+  /** The packages in which any class that reads a clock gets the virtual one. */
+  private static final Prefixes MAY_READ_CLOCKS =
+      Prefixes.of(
+          "java/util/", "java/text/", "java/time/", "java/sql/", "java/net/", "java/security/", "javax/",
+          "sun/util/", "sun/net/", "sun/security/ssl/", "sun/security/provider/certpath/", "com/sun/net/");
+
+  private static final Prefixes COLLECTIONS =
+      Prefixes.of("java/util/concurrent/ConcurrentLinked", "java/util/concurrent/ConcurrentSkipList", "java/util/concurrent/LinkedTransferQueue");
+
   private JdkEvents() {}
 
   static boolean concerns(String name) {
+    return controlsWaits(name) || SINGLE_HOOKS.contains(name) || HashOrders.concernsJdk(name);
+  }
+
+  static boolean readsClock(String name, byte[] bytes) {
+    if (!MAY_READ_CLOCKS.match(name) || name.startsWith("java/util/zip/") || name.startsWith("java/util/concurrent/")) {
+      return false;
+    }
+    String text = new String(bytes, StandardCharsets.ISO_8859_1);
+    return text.contains("currentTimeMillis") || text.contains("nanoTime");
+  }
+
+  /** Returns true if the scheduler sees the monitors, waits and clocks of a class. */
+  static boolean controlsWaits(String name) {
     // Class loading itself loads the map's nested classes, so their pass could be circular.
     return CLASSES.contains(name)
         || (PREFIXES.match(name) && !name.startsWith("java/util/concurrent/ConcurrentHashMap$"));
   }
 
-  static void weave(MethodCode code) {
+  static void weave(MethodCode code, Sites sites) {
     String method = code.owner.name + '.' + code.method.name;
     weaveEntry(code, method);
+    for (int i = 0; COLLECTIONS.match(method) && i < code.original.length; i++) {
+      if (sites.isBackwardJump(i)) {
+        code.before(code.original[i], call("element", "()V"));
+      }
+    }
     for (AbstractInsnNode insn : code.original) {
       if (ExploreHooks.returns(insn)) {
         weaveReturn(code, method, insn);
@@ -91,6 +132,16 @@ final class JdkEvents {
   private static void weaveEntry(MethodCode code, String method) {
     switch (method) {
       case "java/lang/Thread.exit" -> ExploreHooks.atEntry(code, call("ending", "()V"));
+      case "java/util/concurrent/ConcurrentHashMap.tabAt" ->
+          ExploreHooks.atEntry(code, new VarInsnNode(Opcodes.ALOAD, 0), new VarInsnNode(Opcodes.ILOAD, 1), call("bin", "([" + OBJECT + "I)V"));
+      case "java/lang/Throwable.fillInStackTrace" ->
+          ExploreHooks.atEntry(code, self(), call("created", "(" + THROWABLE + ")V"));
+      case "java/lang/ClassLoader.loadClass",
+          "java/lang/invoke/MethodHandleNatives.linkCallSite",
+          "java/lang/invoke/MethodHandleNatives.linkMethod",
+          "java/lang/invoke/MethodHandleNatives.linkDynamicConstant",
+          "sun/instrument/TransformerManager.transform" ->
+          MonitorEvents.pin(code);
       case "java/lang/Thread.interrupt" ->
           ExploreHooks.atEntry(code, self(), call("interrupting", "(" + THREAD + ")V"));
       case "java/lang/ThreadGroup.uncaughtException" ->
@@ -108,6 +159,7 @@ final class JdkEvents {
   private static void weaveReturn(MethodCode code, String method, AbstractInsnNode insn) {
     switch (method) {
       case "java/lang/Thread.exit" -> code.before(insn, call("ended", "()V"));
+      case "java/lang/System.gc" -> code.before(insn, call("collected", "()V"));
       case "java/lang/Thread.isInterrupted" ->
           code.before(insn, self(), call("isInterrupted", "(Z" + THREAD + ")Z"));
       case "java/lang/Thread.getState" ->

@@ -20,16 +20,23 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class MethodReferences {
   private static final Prefixes OWNERS = Prefixes.of("java/util/concurrent/", "java/lang/Thread");
+  private static final Prefixes COLLECTIONS = Prefixes.of("java/util/", "java/lang/StringBuffer");
+  private static final String SINCE_VERSION_2 = "$ref$";
   private static final Set<String> MONITOR_METHODS = Set.of("wait", "notify", "notifyAll");
   private static final int LAMBDA =
       Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
 
   private MethodReferences() {}
 
-  /** Expands the references to instance methods that synchronize, unless they are serializable. */
-  static void expand(ClassNode owner) {
+  /**
+   * Expands the references to methods that may synchronize, unless they are serializable.
+   *
+   * @param project whether references to the methods of collections are expanded too
+   */
+  static void expand(ClassNode owner, boolean project) {
     boolean inInterface = (owner.access & Opcodes.ACC_INTERFACE) != 0;
     List<MethodNode> lambdas = new ArrayList<>();
+    int[] numbers = new int[2]; // Schedule files of version 1 contain the first kind's names.
     for (MethodNode method : owner.methods) {
       int line = 0;
       for (AbstractInsnNode insn : method.instructions) {
@@ -39,8 +46,12 @@ final class MethodReferences {
             && dynamic.bsm.getName().equals("metafactory")
             && dynamic.bsmArgs.length > 1
             && dynamic.bsmArgs[1] instanceof Handle target
-            && synchronizes(target)) {
-          MethodNode lambda = lambda("lambda$" + target.getName() + "$r" + lambdas.size(), dynamic);
+            && (synchronizes(target) || (project && mayUseSharedObject(target)))) {
+          String name =
+              synchronizes(target)
+                  ? target.getName() + "$r" + numbers[0]++
+                  : method.name.replace("<", "").replace(">", "").replace("lambda$", "") + SINCE_VERSION_2 + numbers[1]++;
+          MethodNode lambda = lambda("lambda$" + name, dynamic);
           writeCall(lambda, target, line);
           lambdas.add(lambda);
           dynamic.bsmArgs[1] =
@@ -49,6 +60,17 @@ final class MethodReferences {
       }
     }
     owner.methods.addAll(lambdas);
+  }
+
+  /** Returns true for a generated method whose points schedule files of version 1 do not know. */
+  static boolean isSinceVersion2(MethodNode method) {
+    return method.name.contains(SINCE_VERSION_2);
+  }
+
+  /** The call of any interface method may reach a JDK collection or a library. */
+  private static boolean mayUseSharedObject(Handle target) {
+    return target.getTag() == Opcodes.H_INVOKEINTERFACE
+        || (target.getTag() == Opcodes.H_INVOKEVIRTUAL && COLLECTIONS.match(target.getOwner()));
   }
 
   private static boolean synchronizes(Handle target) {

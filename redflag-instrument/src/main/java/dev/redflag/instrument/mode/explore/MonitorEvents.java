@@ -3,6 +3,9 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
@@ -18,26 +21,45 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 final class MonitorEvents {
   private MonitorEvents() {}
 
-  static void weave(MethodCode code, Role role) {
+  /** The JDK classes before whose monitors a thread may stop. Class loading uses none of them. */
+  private static final Prefixes STREAMS = Prefixes.of("java/io/Print", "java/util/logging/");
+
+  static void weave(MethodCode code, Sites sites, Role role) {
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       if (insn.getOpcode() == Opcodes.MONITORENTER) {
-        code.before(
-            insn,
-            new InsnNode(Opcodes.DUP),
-            role == Role.APPLICATION
-                ? ExploreHooks.point(code, i, Operation.LOCK, "")
-                : new InsnNode(Opcodes.ACONST_NULL),
-            ExploreHooks.call("monitorEnter", "(" + OBJECT + STRING + ")V"));
+        weaveEntry(code, i, sites, role);
       } else if (insn.getOpcode() == Opcodes.MONITOREXIT) {
         weaveExit(code, insn);
       }
     }
     String name = code.method.name;
     if ((code.method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-      pin(code, SynchronizedMethods.pushMonitor(code.owner, code.method));
-    } else if (role != Role.JDK && (name.equals("<clinit>") || name.equals("loadClass"))) {
-      pin(code, new InsnNode(Opcodes.ACONST_NULL));
+      pin(code, SynchronizedMethods.pushMonitor(code.owner, code.method), null);
+    } else if (role.hasPoints() && name.equals("<clinit>")) {
+      pin(code, new InsnNode(Opcodes.ACONST_NULL), code.className());
+      ExploreHooks.atEntry(code, ClassUses.beginInitializer(code, sites));
+    } else if (name.equals("<clinit>") || name.equals("loadClass")) {
+      pin(code);
+    }
+  }
+
+  private static void weaveEntry(MethodCode code, int index, Sites sites, Role role) {
+    AbstractInsnNode insn = code.original[index];
+    boolean stream = role == Role.JDK && STREAMS.match(code.owner.name);
+    code.before(insn, new InsnNode(Opcodes.DUP));
+    if (stream || role == Role.FRAMEWORK) {
+      code.before(
+          insn,
+          new InsnNode(stream ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
+          ExploreHooks.call("foreignMonitorEnter", "(" + OBJECT + "Z)V"));
+    } else {
+      code.before(
+          insn,
+          role.hasPoints()
+              ? sites.point(index, Operation.LOCK, "")
+              : new InsnNode(Opcodes.ACONST_NULL),
+          ExploreHooks.call("monitorEnter", "(" + OBJECT + STRING + ")V"));
     }
   }
 
@@ -57,12 +79,22 @@ final class MonitorEvents {
     code.after(exit, released, ExploreHooks.call("exit", "()V"));
   }
 
-  /** Brackets the whole method with the hooks {@code pin} and {@code exit}. */
-  private static void pin(MethodCode code, AbstractInsnNode pushMonitor) {
+  /** Keeps a thread from being preempted in a method. */
+  static void pin(MethodCode code) {
+    pin(code, new InsnNode(Opcodes.ACONST_NULL), null);
+  }
+
+  /**
+   * Brackets the whole method with the hooks {@code pin} and {@code exit}.
+   *
+   * @param initialized the class whose initialization ends with the method, if there is one
+   */
+  private static void pin(
+      MethodCode code, AbstractInsnNode pushMonitor, @Nullable String initialized) {
     MethodNode method = code.method;
     for (AbstractInsnNode insn : code.original) {
       if (ExploreHooks.returns(insn)) {
-        code.before(insn, ExploreHooks.call("exit", "()V"));
+        method.instructions.insertBefore(insn, unpin(initialized));
       }
     }
     LabelNode from = new LabelNode();
@@ -70,9 +102,18 @@ final class MonitorEvents {
     LabelNode handler = new LabelNode();
     InsnList end = MethodCode.list(handler);
     ExploreHooks.addHandlerFrame(code.owner, end);
-    end.add(ExploreHooks.call("exit", "()V"));
+    end.add(unpin(initialized));
     end.add(new InsnNode(Opcodes.ATHROW));
     method.instructions.add(end);
     method.tryCatchBlocks.add(new TryCatchBlockNode(from, handler, handler, null));
+  }
+
+  private static InsnList unpin(@Nullable String initialized) {
+    InsnList hooks = MethodCode.list(ExploreHooks.call("exit", "()V"));
+    if (initialized != null) {
+      hooks.add(new LdcInsnNode(initialized));
+      hooks.add(ExploreHooks.call("initialized", "(" + STRING + ")V"));
+    }
+    return hooks;
   }
 }

@@ -1,5 +1,7 @@
 package dev.redflag.agent.mode.explore.program;
 
+import dev.redflag.agent.mode.explore.search.CapturedOutput;
+import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.agent.mode.explore.search.Subject;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
@@ -22,17 +24,20 @@ final class Program implements Subject {
   private final String[] arguments;
   private final ScheduleLoader.ClassPath classPath;
   private final JdkState jdk = new JdkState();
-  private final ProgramOutput output = new ProgramOutput();
+  private final CapturedOutput output = new CapturedOutput();
+  private final ProgramInput input;
+  private boolean hasRun;
 
   /** Contains only the program's threads, so that it counts and lists what it would otherwise. */
   private final ThreadGroup group =
       new ThreadGroup(Thread.currentThread().getThreadGroup().getParent(), "main");
 
-  Program(Class<?> mainClass, String[] arguments) {
+  Program(Class<?> mainClass, String[] arguments, ProgramInput input) {
+    this.input = input;
     this.name = mainClass.getName();
     this.arguments = arguments;
     this.classPath = new ScheduleLoader.ClassPath(mainClass);
-    FailureHooks.takeUncaught();
+    FailureHooks.noteDefaultHandler();
     reset();
   }
 
@@ -73,7 +78,12 @@ final class Program implements Subject {
     ScheduleLoader loader = new ScheduleLoader(classPath);
     Thread main = new Thread(group, () -> launch(loader), "main");
     main.setContextClassLoader(loader);
-    output.beginSchedule();
+    System.setIn(input.open());
+    output.clear();
+    if (hasRun) {
+      output.install(); // The previous schedule may have closed or replaced the streams.
+    }
+    hasRun = true;
     try {
       return Schedules.runProgram(settings, strategy, main);
     } finally {
@@ -86,6 +96,7 @@ final class Program implements Subject {
     boolean outer = state.enterRuntime();
     try {
       jdk.reset();
+      IoHooks.forgetPeers();
     } finally {
       state.inRuntime = outer;
     }

@@ -1,5 +1,20 @@
 package dev.redflag.agent.mode.explore.program;
 
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.runtime.mode.explore.model.Dice;
+import dev.redflag.analysis.explore.Exploration;
+import java.io.FileInputStream;
+import dev.redflag.agent.mode.explore.search.Forcing;
+import dev.redflag.agent.mode.explore.search.Limits;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.mode.explore.search.SearchResult;
+import java.util.Set;
+import dev.redflag.agent.mode.explore.worker.Worker;
+import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
@@ -19,7 +34,8 @@ public final class ProgramExplorer {
   private static final int SCHEDULES = 1_000;
   private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final Explorer explorer;
+  private final ControlledJvm jvm;
+  private final Results results;
   private final ExploreOptions options;
   private final @Nullable Path shared;
   private @Nullable Class<?> mainClass;
@@ -31,9 +47,10 @@ public final class ProgramExplorer {
    *
    * @param shared the directory of the launch, through which the jobs communicate
    */
-  public ProgramExplorer(Explorer explorer, @Nullable Path shared) {
-    this.explorer = explorer;
-    this.options = explorer.options();
+  public ProgramExplorer(ControlledJvm jvm, @Nullable Path shared) {
+    this.jvm = jvm;
+    this.results = jvm.results();
+    this.options = results.options();
     this.shared = shared;
   }
 
@@ -44,43 +61,68 @@ public final class ProgramExplorer {
         || mainClass != null
         || candidate.getModule().isNamed()
         || Frames.isTool(name)
+        || OwnPackages.contains(name)
         || Program.mainMethod(candidate) == null) {
       return false;
     }
+    if (jvm.replay() != null && jvm.replay().subject().contains("#")) {
+      return false; // The class launches the test that is replayed.
+    }
     mainClass = candidate;
+    jvm.project().setSubject(name);
     return true;
+  }
+
+  public boolean hasClaimed() {
+    return mainClass != null;
   }
 
   /** Explores the claimed class, and ends the JVM. The launcher sets the exit status. */
   public void run(String[] arguments) {
-    if (mainClass == null) {
-      throw new IllegalStateException("no main class was claimed");
-    }
-    String replayed = explorer.replayedSubject();
-    if (replayed == null || replayed.equals(mainClass.getName())) {
-      ThreadHooks.track();
-      explore(new Program(mainClass, arguments));
-    }
-    System.exit(0);
+    Class<?> claimed = Objects.requireNonNull(mainClass);
+    WorkerChannel channel = jvm.channel();
+    ProgramInput input =
+        new ProgramInput(channel == null ? System.in : ControlledJvm.unobserved(() -> new FileInputStream(channel.directory().input().toFile())));
+    Program program = new Program(claimed, arguments, input);
+    System.exit(ControlledJvm.unobserved(() -> run(program, List.of(arguments), input)));
   }
 
-  private void explore(Program program) {
+  private int run(Program program, List<String> arguments, ProgramInput input) throws IOException {
+    if (jvm.channel() != null) {
+      jvm.channel().serve(jvm.channel().next(), program);
+    } else if (jvm.steering() != null) {
+      new Forcing(jvm.steering(), program).run();
+    } else if (jvm.replay() == null) {
+      explore(program, arguments, input);
+    } else if (jvm.replay().subject().equals(program.name())) {
+      results.replay(program, jvm.replay());
+    }
+    return 0;
+  }
+
+  private void explore(Program program, List<String> arguments, ProgramInput input) {
     int job = claimJob();
     int total = options.schedules() == 0 ? SCHEDULES : options.schedules();
     int share = (total + options.jobs() - 1 - job) / options.jobs();
     showsProgress = job == 0 && Colors.isTerminal(2);
-    Explorer.Limits limits =
-        new Explorer.Limits(
-            share,
-            options.millis(),
-            explorer.seed() + job,
-            done -> goOn(done * options.jobs(), total));
-    if (explorer.explore(program, limits).failure() != null && options.jobs() > 1) {
-      tryCreate("stop");
-    }
+    long seed = job == 0 ? results.seed() : Dice.mix(Dice.mix(results.seed()) + job);
+    results.investigate(
+        program.name(),
+        null,
+        new Limits(share, options.schedules() > 0, 0, options.millis(), seed, false, Set.of(), Set.of()),
+        limits -> jvm.explorer().search(program, limits, result -> onProgress(result, total)),
+        () -> Worker.start(results.command(MainCommand.words(program.name(), arguments), Map.of(), input.consumed()), run -> {}));
     if (showsProgress) {
       StandardError.write("\r" + " ".repeat(60) + "\r");
     }
+  }
+
+  private boolean onProgress(SearchResult result, int total) {
+    results.log().update(Exploration.of(result.test(), results.seed(), result.settled(), result.raceSchedules()));
+    if (result.suspect() != null && options.jobs() > 1) {
+      tryCreate("stop");
+    }
+    return goOn((int) result.test().schedules() * options.jobs(), total);
   }
 
   private boolean goOn(int done, int total) {

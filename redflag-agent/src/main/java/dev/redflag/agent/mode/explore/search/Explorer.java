@@ -1,117 +1,76 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.agent.options.ExploreOptions;
+import java.util.ArrayList;
+import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.agent.output.RunNotices;
-import dev.redflag.agent.schedule.ScheduleAnalyses;
-import dev.redflag.agent.schedule.Steering;
+import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.analysis.run.Notice;
-import dev.redflag.analysis.suppress.Suppressions;
-import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
-import java.io.IOException;
+import dev.redflag.analysis.finding.Finding;
 import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.Set;
+import dev.redflag.analysis.suppress.Suppressions;
 
-/** Explores the subjects of one JVM, one at a time. */
+/** Runs schedules in this JVM, for one subject at a time. Callers have the detector's hooks off. */
 public final class Explorer {
-  /**
-   * How long to search.
-   *
-   * @param millis the time budget, or 0 for none
-   * @param goesOn receives the number of schedules so far, and returns false to stop
-   */
-  public record Limits(int schedules, long millis, long seed, IntPredicate goesOn) {}
-
-  /**
-   * The result for one subject.
-   *
-   * @param failure the failure that no suppression covers
-   * @param error the exception of that failure
-   */
-  public record Result(@Nullable Failure failure, @Nullable Throwable error) {
-    static final Result PASSED = new Result(null, null);
-  }
+  /** The reason that the report gives for a test that is not worth exploring. */
+  public static final String NO_SECOND_THREAD = "it uses no second thread";
 
   final ExploreOptions options;
-  final Suppressions suppressions;
-  final ExplorationLog log;
   final ScheduleStore store;
   final RacyVariables racy = new RacyVariables();
 
+  final Suppressions suppressions;
+  private final ExplorationLog log;
+
   /** The ids of the findings that have a schedule, or that occurred outside of one. */
-  final Set<String> knownFindings = new HashSet<>();
+  private final Set<String> knownFindings = new HashSet<>();
 
-  private final @Nullable ScheduleFile replay;
-  private final long seed;
-  private volatile boolean explored;
+  private final Set<String> subjects = new HashSet<>();
 
-  /**
-   * Creates the explorer.
-   *
-   * @param replay the only schedule to run
-   */
-  public Explorer(
-      ExploreOptions options,
-      @Nullable ScheduleFile replay,
-      Suppressions suppressions,
-      ExplorationLog log) {
+  public Explorer(ExploreOptions options, Suppressions suppressions, ExplorationLog log) {
     this.options = options;
-    this.replay = replay;
-    this.seed = Objects.requireNonNullElse(options.seed(), System.nanoTime() % 1_000_000);
     this.suppressions = suppressions;
     this.log = log;
     this.store = new ScheduleStore(options.directory());
   }
 
-  public ExploreOptions options() {
-    return options;
+  /**
+   * Searches the schedules of a subject.
+   *
+   * @param listener receives the result so far, and returns false to stop the search
+   */
+  public SearchResult search(Subject subject, Limits limits, Predicate<SearchResult> listener) {
+    subjects.add(subject.name());
+    return new Search(this, subject, limits, listener).run();
   }
 
-  /** Returns the seed of this JVM's searches. */
-  public long seed() {
-    return seed;
+  /** Returns true if this JVM has explored another subject. */
+  boolean hasRunOthers(Subject subject) {
+    return subjects.size() > (subjects.contains(subject.name()) ? 1 : 0);
   }
 
-  /** Returns the name of the program or test whose schedule is replayed, if one is. */
-  public @Nullable String replayedSubject() {
-    return replay == null ? null : replay.subject();
+  /** Returns the id of the suppression that covers a failure of a subject, if there is one. */
+  public static @Nullable String suppressionOf(Failure failure, String subject, Suppressions suppressions) {
+    String id = suppressions.coveringId(failure.id());
+    boolean hang = failure.kind() == Failure.Kind.HANG;
+    return (id == null && hang) ? suppressions.coveringId(Diagnosis.formerHangId(subject)) : id;
   }
 
-  /** Searches the schedules of a subject, replays a schedule file, or forces a finding. */
-  public synchronized Result explore(Subject subject, Limits limits) {
-    ThreadState state = Threads.current();
-    boolean outer = state.enterRuntime();
-    try {
-      Steering steering = ScheduleAnalyses.scheduledSteering();
-      if (steering != null) {
-        new Forcing(steering, subject).run();
-        return Result.PASSED;
+  
+
+  /** Returns the ids of the open findings since the last call, whose accesses are now points. */
+  List<String> takeNewFindings() {
+    List<String> ids = new ArrayList<>();
+    if (racy.update()) {
+      for (Finding finding : log.findings()) {
+        if (!finding.suppressed() && knownFindings.add(finding.id())) {
+          ids.add(finding.id());
+        }
       }
-      return replay == null
-          ? new Search(this, subject, limits).run()
-          : new FileReplay(this, subject, replay).run();
-    } catch (IOException | RuntimeException | LinkageError e) {
-      RunNotices.add(
-          Notice.Kind.INCOMPLETE, "the exploration of " + subject.name() + " failed: " + e + ".");
-      return Result.PASSED;
-    } finally {
-      log.commit();
-      state.inRuntime = outer;
     }
-  }
-
-  void setExplored(boolean value) {
-    explored = value;
-  }
-
-  /** Returns true if a subject was explored, or the schedule was replayed. */
-  public boolean hasExplored() {
-    return explored;
+    return ids;
   }
 }

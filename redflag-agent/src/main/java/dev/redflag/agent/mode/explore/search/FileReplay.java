@@ -1,70 +1,78 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.agent.mode.explore.search.Explorer.Result;
-import dev.redflag.agent.output.RunNotices;
-import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.analysis.run.Notice;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Settings.Outsiders;
-import dev.redflag.runtime.mode.explore.strategy.Replay;
+import dev.redflag.agent.mode.explore.story.Failures;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.strategy.Replay;
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.agent.mode.explore.story.Story;
+import dev.redflag.agent.mode.explore.story.ThreadNames;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the schedule of a file, and names the first step that differs if the code has changed. */
-record FileReplay(Explorer explorer, Subject subject, ScheduleFile file) {
-  private static final long LIMIT_MILLIS = TimeUnit.MINUTES.toMillis(10);
+public record FileReplay(Subject subject, ScheduleFile file) {
+  /**
+   * The result of a replay.
+   *
+   * @param error the exception of the failure
+   * @param difference a sentence about the first step that the subject did not take
+   */
+  public record Result(
+      ExploredTest test,
+      @Nullable Failure failure,
+      @Nullable Throwable error,
+      @Nullable String difference) {}
 
-  Result run() {
-    List<Step> steps = ScheduleStore.stepsOf(file);
-    Plan plan =
-        new Plan(
-            subject,
-            file.seed(),
-            file.startNanos(),
-            file.startMillis(),
-            Set.copyOf(file.racy()),
-            Outsiders.ASSUME_QUIET,
-            LIMIT_MILLIS);
-    Replay replay = new Replay(steps);
-    Outcome outcome = plan.run(replay);
-    if (replay.repeated() < steps.size() && !subject.isProgram()) {
-      // The recorded run found initialized what the first run of a test initializes lazily.
-      replay = new Replay(steps);
-      outcome = plan.run(replay);
+  /**
+   * Replays the schedule. The caller has the detector's hooks off.
+   *
+   * @param mayRunTwice whether a second run may follow one that has passed. The recorded run found
+   *     initialized what the first run of a test initializes lazily.
+   */
+  public Result run(boolean mayRunTwice, long limitMillis) {
+    long start = System.nanoTime();
+    List<Step> steps = Plan.stepsOf(file);
+    Plan plan = Plan.of(subject, file);
+    boolean version1 = file.rules().equals(ScheduleFile.VERSION_1);
+    Replay replay = new Replay(steps, version1);
+    Outcome outcome = plan.run(replay, limitMillis);
+    // A second run with the same random numbers may collide with what the first one has stored.
+    boolean mayDiffer = replay.difference() != null || !outcome.drewRandomNumbers();
+    if (mayRunTwice && mayDiffer && outcome.ending() instanceof Ending.Passed) {
+      replay = new Replay(steps, version1);
+      outcome = plan.run(replay, limitMillis);
     }
-    boolean followed = replay.repeated() == steps.size();
-    explorer.setExplored(followed || outcome.ending().isFailure() || explorer.hasExplored());
-    if (!followed) {
-      RunNotices.add(Notice.Kind.WARNING, difference(steps, replay, outcome));
+    boolean failed = outcome.ending().isFailure();
+    Replay.Difference difference = replay.difference();
+    String outside = outcome.outsideCause();
+    ExploredTest test =
+        new ExploredTest(
+            subject.name(), 1, 1, outside == null ? 0 : 1,
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start),
+            failed ? ExploredTest.Stopped.FAILURE : ExploredTest.Stopped.SCHEDULES, null, outside);
+    if (failed) {
+      Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
+      return new Result(test, Failures.describe(subject.name(), outcome, subject.output()), error, null);
     }
-    if (!outcome.ending().isFailure()) {
-      publish(outcome, List.of());
-      return Result.PASSED;
+    String text = difference == null ? null : describe(difference, steps.size(), outcome);
+    if (outcome.ending() instanceof Ending.Abandoned given) {
+      text = "the replay did not end, because it has " + given.reason() + ".";
     }
-    String path = String.valueOf(explorer.options.replay());
-    Failure failure = Search.describe(subject, outcome, path, followed, List.of());
-    failure = failure.withSuppression(explorer.suppressions.coveringId(failure.id()));
-    publish(outcome, List.of(failure));
-    return Search.resultOf(failure, outcome);
+    return new Result(test, null, null, text);
   }
 
-  private void publish(Outcome outcome, List<Failure> failures) {
-    int uncontrolled = outcome.outsideCause() == null ? 0 : 1;
-    explorer.log.update(new Exploration(1, 1, uncontrolled, file.seed(), failures, Map.of()));
-  }
-
-  private static String difference(List<Step> steps, Replay replay, Outcome outcome) {
-    Step expected = steps.get(replay.repeated());
-    Step actual = replay.actual();
+  private static String describe(Replay.Difference difference, int length, Outcome outcome) {
+    Step expected = difference.expected();
+    Step actual = difference.actual();
     return "the replay differs at step "
-        + (replay.repeated() + 1)
+        + (difference.index() + 1)
         + " of "
-        + steps.size()
+        + length
         + ". In the schedule, "
         + new ThreadNames(outcome.threads()).quoted(expected.thread())
         + " "
@@ -75,7 +83,7 @@ record FileReplay(Explorer explorer, Subject subject, ScheduleFile file) {
   }
 
   private static String describe(Step step) {
-    String location = step.point().location;
+    String location = step.location();
     return Story.action(step) + (location.isEmpty() ? "" : " at " + location);
   }
 }

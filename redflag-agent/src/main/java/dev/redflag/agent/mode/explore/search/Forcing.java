@@ -1,10 +1,11 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.agent.mode.explore.story.Diagnosis;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.agent.schedule.Steering;
 import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Settings.Outsiders;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
@@ -20,22 +21,26 @@ import org.jspecify.annotations.Nullable;
  * Searches for a schedule in which the threads of one finding meet, for {@code redflag confirm}.
  * The same strategy then runs without holding a thread back, which shows what the meeting changed.
  */
-record Forcing(Steering steering, Subject subject) {
+public record Forcing(Steering steering, Subject subject) {
   private static final int SCHEDULES = 40;
   private static final long MILLIS = 20_000;
 
   /** Every second schedule holds threads this much longer, for a partner that sleeps first. */
   private static final int PATIENCE = 100;
 
-  void run() throws IOException {
-    if (subject.hasPassedUncontrolled() && !steering.takeReached()) {
+  private static final Rules RULES =
+      new Rules(Rules.Granularity.FINE, Long.MAX_VALUE, Set.of(), Set.of());
+
+  /** Forces the finding, unless the subject is a test that does not reach it. */
+  public void run() throws IOException {
+    if (!subject.isProgram() && !isReached()) {
       return;
     }
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MILLIS);
     for (int i = 0; i < SCHEDULES; i++) {
-      Plan plan = Plan.of(subject, i, Set.of(), Outsiders.AWAIT, MILLIS);
+      Plan plan = planOf(i);
       steering.start(i % 2 == 0 ? 1 : PATIENCE);
-      Outcome steered = plan.run(strategy(i));
+      Outcome steered = plan.run(strategy(i), MILLIS);
       List<Thread> met = steering.stop();
       boolean deadlock = steering.plan().forcesDeadlock();
       if (deadlock && waitForEachOther(met, steered)) {
@@ -44,7 +49,7 @@ record Forcing(Steering steering, Subject subject) {
       } else if (!isControlled(steered)) {
         return;
       } else if (!deadlock && !met.isEmpty()) {
-        steering.report(new SteeringResult(true, difference(steered, plan.run(strategy(i)))));
+        steering.report(new SteeringResult(true, difference(steered, plan.run(strategy(i), MILLIS))));
         return;
       } else if (steered.ending().isFailure() || System.nanoTime() - end > 0) {
         return;
@@ -55,10 +60,18 @@ record Forcing(Steering steering, Subject subject) {
     }
   }
 
+  private boolean isReached() {
+    return !planOf(-1).run(strategy(0), MILLIS).ending().isFailure() && steering.takeReached();
+  }
+
+  private Plan planOf(long seed) {
+    return Plan.of(subject, seed, RULES, Set.of(), true, Set.of());
+  }
+
   /** The first schedules switch threads only when they must, so that they expose no other bug. */
   private static Strategy strategy(int schedule) {
     return schedule < 2
-        ? new Guided(List.of(), List.of(), false)
+        ? Guided.withoutPreemptions()
         : new PartialOrderSampling(schedule);
   }
 
@@ -70,7 +83,7 @@ record Forcing(Steering steering, Subject subject) {
   private static boolean waitForEachOther(List<Thread> threads, Outcome outcome) {
     Map<@Nullable Thread, @Nullable Thread> awaited = new HashMap<>();
     if (outcome.ending() instanceof Ending.Hang hang) {
-      hang.threads().forEach(t -> awaited.put(outcome.threads().get(t.threadId()), t.owner()));
+      hang.threads().forEach(t -> awaited.put(outcome.threads().get(t.step().thread()), t.owner()));
     }
     for (Thread start : threads) {
       Thread next = start;

@@ -1,57 +1,84 @@
 package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.runtime.mode.explore.model.Dice;
-import dev.redflag.runtime.mode.explore.model.Points;
+import java.util.List;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.Points;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.analysis.explore.ScheduleFile;
+import java.util.Set;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
-import dev.redflag.runtime.mode.explore.schedule.Settings.Outsiders;
-import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
+import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import java.util.Set;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
 
 /**
  * The inputs that a schedule shares with its replays. The clock's start applies only to programs,
  * because the state that a test leaves behind must not see time run backwards.
  *
  * @param racy the triggers of the plain accesses that are scheduling points
- * @param limitMillis the real time after which a schedule is abandoned
+ * @param patient whether time must not advance faster than in reality while something may happen
+ * @param leaks the ids of the threads that a test leaves behind in every schedule
  */
 record Plan(
     Subject subject,
     long seed,
     long startNanos,
     long startMillis,
+    Rules rules,
     Set<String> racy,
-    Outsiders outsiders,
-    long limitMillis) {
+    boolean patient,
+    Set<String> leaks) {
 
   private static final long NANOS_ORIGIN = 1_000_000_000_000L;
 
-  static Plan of(Subject subject, long seed, Set<String> racy, Outsiders outsiders, long limit) {
+  static Plan of(
+      Subject subject, long seed, Rules rules, Set<String> racy, boolean patient, Set<String> leaks) {
     long nanos = NANOS_ORIGIN + (Dice.mix(seed) >>> 34);
-    return new Plan(subject, seed, nanos, System.currentTimeMillis(), racy, outsiders, limit);
+    return new Plan(subject, seed, nanos, System.currentTimeMillis(), rules, racy, patient, leaks);
   }
 
-  Plan with(Outsiders others, long limit) {
-    return new Plan(subject, seed, startNanos, startMillis, racy, others, limit);
+  static Plan of(Subject subject, ScheduleFile file) {
+    Set<String> racy = Set.copyOf(file.racy());
+    return new Plan(subject, file.seed(), file.startNanos(), file.startMillis(), file.rules(), racy, false, Set.of());
   }
 
-  /** Runs the subject. The caller has the detector's hooks off, and gets them back so. */
-  Outcome run(Strategy strategy) {
+  Plan withPatience() {
+    return new Plan(subject, seed, startNanos, startMillis, rules, racy, true, leaks);
+  }
+
+  Plan coarse() {
+    Rules other = new Rules(Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
+    return new Plan(subject, seed, startNanos, startMillis, other, racy, patient, leaks);
+  }
+
+  Plan withSeed(long other) {
+    return new Plan(subject, other, startNanos, startMillis, rules, racy, patient, leaks);
+  }
+
+  /**
+   * Runs the subject. The caller has the detector's hooks off, and gets them back so.
+   *
+   * @param limitMillis the real time after which the schedule is abandoned
+   */
+  Outcome run(Strategy strategy, long limitMillis) {
     Points.setRacy(racy);
     boolean program = subject.isProgram();
-    long milli = VirtualClock.NANOS_PER_MILLI;
+    long nanos = program ? startNanos : VirtualClock.nextStart();
     Settings settings =
         new Settings(
-            program,
+            program ? Settings.Kind.PROGRAM : Settings.Kind.TEST,
             seed,
-            program ? startNanos : (VirtualClock.freeNanos() / milli + 1) * milli,
-            program ? startMillis : VirtualClock.freeMillis() + 1,
-            outsiders,
+            nanos,
+            program ? startMillis : VirtualClock.toMillis(nanos),
+            rules,
+            patient,
             limitMillis,
-            subject.toleratedExceptions());
+            leaks);
     ThreadState state = Threads.current();
     state.inRuntime = false;
     try {
@@ -59,5 +86,31 @@ record Plan(
     } finally {
       state.inRuntime = true;
     }
+  }
+
+  /** Returns the file of a schedule that has run under this plan. */
+  ScheduleFile fileOf(Trace trace) {
+    List<ScheduleFile.Entry> entries = trace.steps().stream().map(Plan::entryOf).toList();
+    List<String> sorted = racy.stream().sorted().toList();
+    return new ScheduleFile(subject.name(), seed, startNanos, startMillis, rules, sorted, entries);
+  }
+
+  private static ScheduleFile.Entry entryOf(Step step) {
+    boolean inCall = step.call() != Point.NONE;
+    return new ScheduleFile.Entry(
+        step.thread(), step.operation(), step.point().text, inCall ? step.call().text : "", inCall && step.entersCall());
+  }
+
+  static List<Step> stepsOf(ScheduleFile file) {
+    return file.steps().stream()
+        .map(
+            entry ->
+                new Step(
+                    entry.thread(),
+                    entry.operation(),
+                    Points.of(entry.point()),
+                    entry.call().isEmpty() ? Point.NONE : Points.of(entry.call()),
+                    entry.entersCall()))
+        .toList();
   }
 }

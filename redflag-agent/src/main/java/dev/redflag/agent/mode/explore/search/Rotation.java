@@ -1,5 +1,7 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
@@ -9,6 +11,7 @@ import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Postponing;
 import dev.redflag.runtime.mode.explore.strategy.PriorityChanges;
 import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
+import dev.redflag.runtime.mode.explore.strategy.Postponing.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,19 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Alternates the strategies, and aims them with what earlier schedules have shown. */
+/** Alternates the strategies and the granularity, and aims them with what earlier schedules showed. */
 final class Rotation {
   private static final int MAX_DEPTH = 3;
 
+  /** One schedule in this many has spurious wake-ups. It shares no factor with the other periods. */
+  private static final int SPURIOUS_PERIOD = 7;
+
+  /** The kind of one schedule. */
+  record Choice(Rules.Granularity granularity, PriorityStrategy strategy) {}
+
   private final Dice dice;
-  private final Set<Point> seen = new HashSet<>();
-  private final Deck<Point> points = new Deck<>();
-  private final Deck<String> threads = new Deck<>();
-
-  /** The most steps that each thread has taken in one schedule. */
-  private final Map<String, Integer> lengths = new HashMap<>();
-
-  private int decisions = 1;
+  private final Aims fine = new Aims();
+  private final Aims coarse = new Aims();
   private int count;
 
   Rotation(long seed) {
@@ -40,45 +43,103 @@ final class Rotation {
   /** Deals its items in random order, and each once before any is dealt again. */
   private final class Deck<T> {
     private final List<T> items = new ArrayList<>();
+
+    /** The most occurrences of each item in one schedule. */
+    private final Map<T, Integer> counts = new HashMap<>();
+
     private int dealt;
+
+    void addAll(Map<T, Integer> ofSchedule) {
+      ofSchedule.forEach(
+          (item, occurrences) -> {
+            if (!counts.containsKey(item)) {
+              items.add(item);
+            }
+            counts.merge(item, occurrences, Math::max);
+          });
+    }
 
     T deal() {
       dealt %= items.size();
       Collections.swap(items, dealt, dealt + dice.nextInt(items.size() - dealt));
       return items.get(dealt++);
     }
-  }
 
-  PriorityStrategy next(long seed) {
-    int turn = count++ % 4;
-    if (turn == 1 && !points.items.isEmpty()) {
-      return Postponing.ofPoint(seed, points.deal());
-    } else if (turn == 2) {
-      return new PriorityChanges(seed, 1 + dice.nextInt(MAX_DEPTH), decisions);
-    } else if (turn == 3 && !threads.items.isEmpty()) {
-      String thread = threads.deal();
-      int step = dice.nextInt(2) == 0 ? 0 : dice.nextInt(lengths.getOrDefault(thread, 1));
-      return Postponing.ofThread(seed, thread, step);
+    /** Returns how many occurrences of an item to pass over: none in half of the cases. */
+    int occurrence(T item) {
+      return dice.nextInt(2) == 0 ? 0 : dice.nextInt(counts.getOrDefault(item, 1));
     }
-    return new PartialOrderSampling(seed);
   }
 
-  void learn(Trace trace) {
-    decisions = Math.max(decisions, trace.decisions());
-    Map<String, Integer> steps = new LinkedHashMap<>();
-    for (Step step : trace.steps()) {
-      steps.merge(step.thread(), 1, Integer::sum);
-      boolean atPoint = step.operation() != Operation.START && step.operation() != Operation.END;
-      if (atPoint && seen.add(step.point())) {
-        points.items.add(step.point());
+  /** The places and threads to hold in the schedules of one granularity. */
+  private final class Aims {
+    private final Deck<Place> places = new Deck<>();
+    private final Deck<String> threads = new Deck<>();
+    private int decisions = 1;
+
+    PriorityStrategy holdPlace(long seed) {
+      if (places.items.isEmpty()) {
+        return new PartialOrderSampling(seed);
       }
+      Place place = places.deal();
+      return Postponing.ofPlace(seed, place, places.occurrence(place));
     }
-    steps.forEach(
-        (thread, length) -> {
-          if (!lengths.containsKey(thread)) {
-            threads.items.add(thread);
+
+    PriorityStrategy holdThread(long seed) {
+      if (threads.items.isEmpty()) {
+        return new PartialOrderSampling(seed);
+      }
+      String thread = threads.deal();
+      return Postponing.ofThread(seed, thread, threads.occurrence(thread));
+    }
+
+    PriorityStrategy changePriorities(long seed) {
+      return new PriorityChanges(seed, 1 + dice.nextInt(MAX_DEPTH), decisions);
+    }
+
+    void learn(Trace trace) {
+      decisions = Math.max(decisions, trace.decisions());
+      Map<Place, Integer> arrivals = new LinkedHashMap<>();
+      Map<String, Integer> lengths = new LinkedHashMap<>();
+      Set<Place> shared = new HashSet<>();
+      for (int i = 0; i < trace.steps().size(); i++) {
+        Step step = trace.steps().get(i);
+        lengths.merge(step.thread(), 1, Integer::sum);
+        if (step.operation() != Operation.START && step.operation() != Operation.END) {
+          Place place = new Place(step.point(), step.call());
+          arrivals.merge(place, 1, Integer::sum);
+          // Holding the first thread changes nothing while no other one can run.
+          if (trace.isDecision(i) || !step.thread().equals(Roster.ROOT)) {
+            shared.add(place);
           }
-          lengths.merge(thread, length, Math::max);
-        });
+        }
+      }
+      arrivals.keySet().retainAll(shared);
+      places.addAll(arrivals);
+      threads.addAll(lengths);
+    }
+  }
+
+  /** Returns the kind of the next schedule. Every second one is coarse. */
+  Choice next(long seed, boolean spurious) {
+    boolean isCoarse = count % 2 == 0;
+    Aims aims = isCoarse ? coarse : fine;
+    int turn = count / 2 % 4;
+    PriorityStrategy strategy;
+    if (turn == 1 || (turn == 3 && isCoarse)) {
+      strategy = aims.holdPlace(seed);
+    } else if (turn == 3 || (turn == 2 && isCoarse && dice.nextInt(2) == 0)) {
+      strategy = aims.holdThread(seed);
+    } else {
+      strategy = turn == 2 ? aims.changePriorities(seed) : new PartialOrderSampling(seed);
+    }
+    if (++count % SPURIOUS_PERIOD == 0 && spurious) {
+      strategy.allowSpuriousWakeUps();
+    }
+    return new Choice(isCoarse ? Rules.Granularity.COARSE : Rules.Granularity.FINE, strategy);
+  }
+
+  void learn(Rules.Granularity granularity, Trace trace) {
+    (granularity == Rules.Granularity.COARSE ? coarse : fine).learn(trace);
   }
 }

@@ -1,211 +1,232 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.agent.mode.explore.search.Explorer.Limits;
-import dev.redflag.agent.mode.explore.search.Explorer.Result;
-import dev.redflag.agent.output.RunNotices;
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.run.Notice;
+import java.util.ArrayList;
+import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Settings.Outsiders;
-import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
-import java.util.ArrayList;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.agent.mode.explore.story.Failures;
+import dev.redflag.runtime.mode.explore.strategy.Guided;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import dev.redflag.analysis.run.Notice;
 import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import java.util.function.Predicate;
+import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import java.util.concurrent.TimeUnit;
+import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
 
 /** Runs schedules of one subject until one fails or a limit is reached. */
 final class Search {
-  /** The real time after which one schedule is abandoned, unless the budget says otherwise. */
-  private static final long SCHEDULE_MILLIS = 60_000;
+  /** The time that the last schedule may take beyond the search's limit. */
+  private static final long GRACE_MILLIS = 1_000;
+
+  /** A test first runs this often without preemptions, which shows whether it can be repeated. */
+  private static final int PLAIN_RUNS = 2;
 
   private static final int MAX_ABANDONED = 3;
+
+  /** With more threads that earlier schedules have left, a test continues in a new JVM. */
+  private static final int MAX_OLDER_THREADS = 200;
 
   private final Explorer explorer;
   private final Subject subject;
   private final Limits limits;
+  private final Predicate<SearchResult> listener;
   private final Dice seeds;
   private final Rotation rotation;
+  private final Experience experience;
+  private final Novelty novelty = new Novelty();
   private final Verifier verifier;
   private final long start = System.nanoTime();
-  private final Set<Long> distinct = new HashSet<>();
-  private final List<Failure> failures = new ArrayList<>();
+  private final List<Failure> settled = new ArrayList<>();
   private final Map<String, String> raceSchedules = new HashMap<>();
-  private Outsiders outsiders = Outsiders.ASSUME_QUIET;
+
   private int schedules;
+  private int completed;
   private int uncontrolled;
   private int abandoned;
+  private @Nullable String outside;
+  private @Nullable Suspect suspect;
+  private boolean patient;
+  private boolean spurious = true;
+  private boolean damaged;
+  private boolean unfinished;
 
-  Search(Explorer explorer, Subject subject, Limits limits) {
+  /**
+   * Creates a search.
+   *
+   * @param listener receives the result so far, and returns false to stop the search
+   */
+  Search(Explorer explorer, Subject subject, Limits limits, Predicate<SearchResult> listener) {
     this.explorer = explorer;
     this.subject = subject;
     this.limits = limits;
-    this.seeds = new Dice(Dice.mix(limits.seed()));
+    this.listener = listener;
+    this.seeds = new Dice(Dice.mix(limits.seed()) + subject.name().hashCode());
     this.rotation = new Rotation(seeds.nextLong());
-    this.verifier = new Verifier(subject, explorer.options.earlyTimeouts());
+    this.experience = new Experience(subject, limits);
+    this.verifier = new Verifier(subject);
   }
 
-  Result run() {
-    boolean exploredBefore = explorer.hasExplored();
-    if (explorer.racy.update()) {
-      explorer.log.findings().forEach(finding -> explorer.knownFindings.add(finding.id()));
+  SearchResult run() {
+    explorer.takeNewFindings(); // They occurred outside of a schedule.
+    ExploredTest end = null;
+    while (end == null) {
+      end = runSchedule();
+      end = end == null ? checkLimits() : end;
     }
-    while (hasBudget()) {
-      Plan plan = nextPlan();
-      Outcome outcome = runSchedule(plan);
-      explorer.setExplored(exploredBefore || abandoned < schedules);
-      if (!outcome.ending().isFailure()) {
-        verifier.onPassed(plan, outcome);
-        continue;
-      }
-      Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
-      if (failures.stream().anyMatch(known -> known.id().equals(diagnosis.id()))) {
-        continue;
-      }
-      Verifier.Verdict verdict = verifier.judge(plan, outcome, diagnosis);
-      if (verdict == Verifier.Verdict.CAUSED_BY_VIRTUAL_TIME) {
-        outsiders = Outsiders.AWAIT;
-      } else if (verdict != Verifier.Verdict.REAL) {
-        notExplored(verdict.reason + " (" + diagnosis.message() + ")");
-        explorer.setExplored(exploredBefore);
-        break;
-      } else {
-        Result result = report(plan, outcome, diagnosis);
-        if (result.failure() != null) {
-          return result;
-        }
-      }
+    return resultOf(end, false);
+  }
+
+  private @Nullable ExploredTest checkLimits() {
+    boolean extended = schedules < limits.schedules() + limits.extraSchedules() && novelty.showsNewOrders();
+    if (schedules >= limits.schedules() && !extended) {
+      return entry(Stopped.SCHEDULES, null);
+    } else if (!limits.exact() && novelty.isExhausted()) {
+      return entry(Stopped.NOTHING_NEW, null);
     }
-    return Result.PASSED;
+    ExploredTest now = entry(Stopped.TIME, null);
+    boolean late = limits.millis() > 0 && now.millis() >= limits.millis();
+    return (late || !listener.test(resultOf(now, false))) ? now : null;
   }
 
-  private boolean hasBudget() {
-    long elapsed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    boolean inTime = schedules == 0 || limits.millis() == 0 || elapsed < limits.millis();
-    return schedules < limits.schedules()
-        && inTime
-        && abandoned < MAX_ABANDONED
-        && limits.goesOn().test(schedules);
+  /** Runs one schedule, and returns the final entry if the search ends with it. */
+  private @Nullable ExploredTest runSchedule() {
+    long seed = seeds.nextLong();
+    Granularity granularity = schedules == 0 ? Granularity.COARSE : Granularity.FINE;
+    Strategy strategy = Guided.withoutPreemptions();
+    if (subject.isProgram() || schedules >= PLAIN_RUNS) {
+      Rotation.Choice choice = rotation.next(~seed, spurious);
+      granularity = choice.granularity();
+      strategy = configure(choice.strategy());
+    }
+    Rules rules = experience.rules(granularity);
+    Plan plan = Plan.of(subject, seed, rules, explorer.racy.triggers(), patient, experience.leaks());
+    long limit = limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
+    Outcome outcome = plan.run(strategy, limit);
+    saveNewRaces(plan, outcome);
+    if (subject.isSkipped()) {
+      return ExploredTest.notExplored(subject.name(), "it skips itself");
+    } else if (outcome.ending() instanceof Ending.Abandoned given) {
+      return onAbandoned(given.reason(), outcome);
+    }
+    count(outcome.outsideCause());
+    if (experience.tryExcuse(outcome)) {
+      damaged = true;
+      return null;
+    }
+    completed++;
+    novelty.add(outcome);
+    rotation.learn(granularity, outcome.trace());
+    return outcome.ending().isFailure() ? onFailed(plan, outcome) : onPassed(plan, outcome);
   }
 
-  private Plan nextPlan() {
-    long limit = limits.millis() == 0 ? SCHEDULE_MILLIS : Math.max(limits.millis(), 5_000);
-    return Plan.of(subject, seeds.nextLong(), explorer.racy.triggers(), outsiders, limit);
-  }
-
-  private Outcome runSchedule(Plan plan) {
-    PriorityStrategy strategy = rotation.next(~plan.seed());
+  private Strategy configure(PriorityStrategy strategy) {
     if (explorer.options.earlyTimeouts()) {
       strategy.allowEarlyTimeouts();
     }
-    Outcome outcome = plan.run(strategy);
+    if (patient) {
+      strategy.forbidHaste();
+    }
+    return strategy;
+  }
+
+  private void count(@Nullable String outsideCause) {
     schedules++;
-    distinct.add(outcome.trace().hash());
-    rotation.learn(outcome.trace());
-    String cause = outcome.outsideCause();
-    if (outcome.ending() instanceof Ending.Abandoned given) {
-      abandoned++;
-      cause = given.reason();
-    }
-    if (cause != null) {
+    if (outsideCause != null) {
       uncontrolled++;
-      outsiders = Outsiders.AWAIT;
-      RunNotices.add(Notice.Kind.WARNING, "outside the scheduler's control: " + cause + ".");
+      outside = outside == null ? outsideCause : outside;
+      RunNotices.add(Notice.Kind.WARNING, "outside the scheduler's control: " + outsideCause + ".");
     }
-    if (explorer.racy.update()) {
-      saveNewRaces(plan, outcome);
+  }
+
+  private @Nullable ExploredTest onAbandoned(String reason, Outcome outcome) {
+    damaged = true;
+    if (limits.millis() > 0 && reason.equals(Ending.Abandoned.TIME_LIMIT)) {
+      boolean endless = millis() / (schedules + 1) < GRACE_MILLIS / 10; // The others were much shorter.
+      if (outcome.outsideCause() != null || completed == 0) {
+        count(outcome.outsideCause());
+      }
+      return entry(Stopped.TIME, endless ? "its last schedule did not end" : null);
     }
-    publish();
-    return outcome;
+    count(reason);
+    return ++abandoned < MAX_ABANDONED ? null : entry(Stopped.TIME, "it has " + reason);
+  }
+
+  private @Nullable ExploredTest onPassed(Plan plan, Outcome outcome) {
+    experience.onPassed(outcome);
+    verifier.onPassed(plan, outcome);
+    boolean alone = outcome.trace().steps().stream().allMatch(step -> step.thread().equals(Roster.ROOT));
+    if (limits.inSuite() && schedules == 1 && alone) {
+      return ExploredTest.notExplored(subject.name(), Explorer.NO_SECOND_THREAD);
+    }
+    unfinished = outcome.threads().keySet().stream().filter(id -> id.startsWith(Roster.OLDER)).count() > MAX_OLDER_THREADS;
+    return unfinished ? entry(Stopped.TIME, "it leaves too many threads behind") : null;
+  }
+
+  private @Nullable ExploredTest onFailed(Plan plan, Outcome outcome) {
+    Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
+    Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+    boolean contaminated = !subject.isProgram() && (damaged || explorer.hasRunOthers(subject));
+    damaged = true;
+    boolean known =
+        limits.known().contains(failure.id()) || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
+    String suppression = Explorer.suppressionOf(failure, subject.name(), explorer.suppressions);
+    listener.test(resultOf(entry(Stopped.TIME, null), true));
+    if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis)) {
+      patient = true;
+    } else if (!known && suppression != null) {
+      settled.add(failure.withSuppression(suppression));
+    } else if (!known) {
+      suspect = verifier.firstEvidence(plan, outcome, failure, experience.passes(), contaminated);
+      listener.test(resultOf(entry(Stopped.FAILURE, null), true));
+      Verifier.Analysis analysis = verifier.analyze(plan, outcome, diagnosis, suspect, limits.inSuite());
+      saveNewRaces(analysis.shown().plan(), analysis.shown().outcome());
+      suspect = analysis.suspect();
+      if (!limits.inSuite() || !Failures.wakesTestCodeSpuriously(analysis.shown().outcome().trace())) {
+        return entry(Stopped.FAILURE, null);
+      }
+      settled.add(explorer.store.save(subject.name(), suspect.schedules().get(0), false).asSuspected("The wait is in test code, so this does not fail the run."));
+      suspect = null;
+      spurious = false;
+    }
+    unfinished = !verifier.mayGoOn();
+    return unfinished ? entry(Stopped.TIME, "a failure has damaged its state") : null;
   }
 
   private void saveNewRaces(Plan plan, Outcome outcome) {
     String file = null;
-    for (Finding finding : explorer.log.findings()) {
-      if (!finding.suppressed() && explorer.knownFindings.add(finding.id())) {
-        file = file == null ? explorer.store.save(plan, outcome.trace(), finding.id()) : file;
-        if (file != null) {
-          raceSchedules.put(finding.id(), file);
-        }
+    for (String id : explorer.takeNewFindings()) {
+      if (file == null && !outcome.trace().isTruncated()) {
+        file = explorer.store.save(subject.name(), id, plan.fileOf(outcome.trace()).text());
+      }
+      if (file != null) {
+        raceSchedules.put(id, file);
       }
     }
   }
 
-  private void publish() {
-    explorer.log.update(
-        new Exploration(
-            schedules, distinct.size(), uncontrolled, limits.seed(), failures, raceSchedules));
+  private long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) - verifier.millis();
   }
 
-  private void notExplored(String reason) {
-    RunNotices.add(Notice.Kind.WARNING, subject.name() + " was not explored: " + reason + ".");
+  private ExploredTest entry(Stopped stopped, @Nullable String reason) {
+    ExploredTest test =
+        new ExploredTest(subject.name(), schedules, novelty.distinct(), uncontrolled, millis(), stopped, reason, outside);
+    return completed > 0 ? test : test.stoppedBy(Stopped.NOT_EXPLORED, "no schedule ended within its limits");
   }
 
-  private Result report(Plan found, Outcome outcome, Diagnosis diagnosis) {
-    String suppression = explorer.suppressions.coveringId(diagnosis.id());
-    Plan plan = found.with(Outsiders.IGNORE, found.limitMillis());
-    List<String> output = verifier.outputOfFailure();
-    Outcome shown = outcome;
-    boolean replayable = false;
-    if (outcome.outsideCause() == null && verifier.replays(plan, outcome, diagnosis)) {
-      Shrinker shrinker =
-          new Shrinker(
-              plan,
-              explorer.options.earlyTimeouts(),
-              other -> verifier.failsAlike(other, diagnosis));
-      Outcome shrunk = suppression == null ? shrinker.shrink(outcome) : outcome;
-      if (verifier.replays(plan, shrunk, diagnosis)) {
-        shown = shrunk;
-        output = subject.output();
-      }
-      replayable = true;
-      Diagnosis last = Diagnosis.of(subject.name(), shown);
-      for (String trigger : shrinker.harmfulRaces(shown, last.threadId())) {
-        explorer.log.addHarm(trigger, last.message());
-      }
-    }
-    String file =
-        suppression == null ? explorer.store.save(plan, shown.trace(), diagnosis.id()) : null;
-    if (explorer.racy.update()) {
-      saveNewRaces(plan, shown);
-    }
-    Failure failure =
-        describe(subject, shown, file, replayable, output).withSuppression(suppression);
-    failures.add(failure);
-    publish();
-    return resultOf(failure, shown);
-  }
-
-  static Failure describe(
-      Subject subject,
-      Outcome outcome,
-      @Nullable String file,
-      boolean replayable,
-      List<String> output) {
-    Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
-    return new Failure(
-        diagnosis.id(),
-        diagnosis.kind(),
-        subject.isProgram() ? null : subject.name(),
-        diagnosis.message(),
-        diagnosis.location(),
-        diagnosis.details(),
-        file,
-        replayable && file != null,
-        Story.of(outcome),
-        output,
-        null);
-  }
-
-  static Result resultOf(Failure failure, Outcome outcome) {
-    Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
-    return failure.suppressed() ? Result.PASSED : new Result(failure, error);
+  private SearchResult resultOf(ExploredTest test, boolean analyzing) {
+    return new SearchResult(
+        test, List.copyOf(settled), suspect, Map.copyOf(raceSchedules), unfinished, damaged || unfinished, analyzing);
   }
 }

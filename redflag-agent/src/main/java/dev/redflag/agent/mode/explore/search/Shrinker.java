@@ -1,5 +1,10 @@
 package dev.redflag.agent.mode.explore.search;
 
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
@@ -21,39 +26,48 @@ final class Shrinker {
   private static final int MAX_RUNS = 300;
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Plan plan;
-  private final boolean timers;
-  private final Predicate<Outcome> failsAlike;
+  private final Function<Strategy, @Nullable Outcome> runner;
+  private final Predicate<@Nullable Outcome> failsAlike;
   private final long start = System.nanoTime();
   private int runs;
 
   /**
    * Creates a shrinker for one failure.
    *
-   * @param timers whether sleeps and timeouts may end early
+   * @param runner runs a schedule, and returns null if no time is left
    */
-  Shrinker(Plan plan, boolean timers, Predicate<Outcome> failsAlike) {
-    this.plan = plan;
-    this.timers = timers;
+  Shrinker(Function<Strategy, @Nullable Outcome> runner, Predicate<@Nullable Outcome> failsAlike) {
+    this.runner = runner;
     this.failsAlike = failsAlike;
   }
 
-  /** Returns a strategy that follows a trace as far as the program allows. */
-  static Guided following(Trace trace, boolean timers) {
-    return new Guided(turnsOf(trace, Set.of()), notifiedIn(trace), timers).waitingForTurns();
+  /** Returns a strategy that follows a trace as far as the program allows, but not its haste. */
+  static Guided following(Trace trace) {
+    Map<String, WakeUp.Kind> early = earlyIn(trace);
+    early.values().removeIf(kind -> kind == WakeUp.Kind.HASTY);
+    return new Guided(turnsOf(trace, Set.of()), notifiedIn(trace), early).waitingForTurns();
   }
 
-  /** Removes ever smaller groups of turns while the failure remains, as in delta debugging. */
+  /**
+   * Removes the early wake-ups, and then ever smaller groups of turns while the failure remains, as
+   * in delta debugging.
+   */
   Outcome shrink(Outcome failed) {
     Outcome best = failed;
     List<Turn> turns = turnsOf(failed.trace(), Set.of());
+    Map<String, WakeUp.Kind> early = earlyIn(failed.trace());
+    for (WakeUp.Kind kind : WakeUp.Kind.values()) {
+      Map<String, WakeUp.Kind> fewer = new HashMap<>(early);
+      Outcome outcome = fewer.values().removeIf(kind::equals) ? tryFail(turns, best, fewer) : null;
+      early = outcome == null ? early : fewer;
+      best = outcome == null ? best : outcome;
+    }
     for (int size = turns.size(); size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
       for (int end = turns.size(); end > 0 && hasBudget(); end -= size) {
         List<Turn> fewer = new ArrayList<>(turns);
         fewer.subList(Math.max(0, end - size), end).clear();
-        runs++;
-        Outcome outcome = plan.run(new Guided(fewer, notifiedIn(best.trace()), timers));
-        if (failsAlike.test(outcome) && outcome.outsideCause() == null) {
+        Outcome outcome = tryFail(fewer, best, early);
+        if (outcome != null) {
           turns = fewer;
           best = cost(outcome.trace()) <= cost(best.trace()) ? outcome : best;
         }
@@ -62,36 +76,48 @@ final class Shrinker {
     return best;
   }
 
+  /** Runs some turns, and returns the outcome if it is the same failure. */
+  private @Nullable Outcome tryFail(List<Turn> turns, Outcome model, Map<String, WakeUp.Kind> early) {
+    runs++;
+    Outcome outcome = runner.apply(new Guided(turns, notifiedIn(model.trace()), early));
+    return failsAlike.test(outcome) ? outcome : null;
+  }
+
   private boolean hasBudget() {
     return runs < MAX_RUNS && System.nanoTime() - start < MAX_NANOS;
   }
 
   private static long cost(Trace trace) {
-    return ((long) trace.preemptions() << 32) + turnsOf(trace, Set.of()).size();
+    return ((long) (trace.preemptions() + trace.earlyWakeUps().size()) << 32) + turnsOf(trace, Set.of()).size();
   }
 
   /**
    * Returns the racy variables that a failure depends on. The failure either disappears if no
    * thread is preempted before an access to the variable, or directly follows a read of it.
    */
-  Set<String> harmfulRaces(Outcome failed, String failingThread) {
+  Set<String> harmfulRaces(Outcome failed, Set<String> racy, String failingThread) {
     Set<String> harmful = new HashSet<>();
     List<Step> steps = failed.trace().steps();
     List<Turn> turns = turnsOf(failed.trace(), Set.of());
-    for (String trigger : plan.racy()) {
+    for (String trigger : racy) {
       List<Turn> later = turnsOf(failed.trace(), Set.of(trigger));
       if (!later.equals(turns)
-          && !failsAlike.test(plan.run(new Guided(later, notifiedIn(failed.trace()), timers)))) {
+          && isAvoided(later, failed)) {
         harmful.add(trigger);
       }
     }
     Step last = steps.isEmpty() ? null : steps.get(steps.size() - 1);
     if (harmful.isEmpty() && last != null && last.thread().equals(failingThread)) {
-      if (last.operation() == Operation.READ && plan.racy().contains(last.point().trigger)) {
+      if (last.operation() == Operation.READ && racy.contains(last.point().trigger)) {
         harmful.add(last.point().trigger);
       }
     }
     return harmful;
+  }
+
+  private boolean isAvoided(List<Turn> turns, Outcome failed) {
+    Outcome outcome = runner.apply(new Guided(turns, notifiedIn(failed.trace()), earlyIn(failed.trace())));
+    return outcome != null && !failsAlike.test(outcome);
   }
 
   /**
@@ -101,7 +127,7 @@ final class Shrinker {
    */
   private static List<Turn> turnsOf(Trace trace, Set<String> atomic) {
     List<Turn> turns = new ArrayList<>();
-    Map<String, Integer> taken = new HashMap<>(Map.of(Scheduler.ROOT, 1));
+    Map<String, Integer> taken = new HashMap<>(Map.of(Roster.ROOT, 1));
     Map<String, Integer> preempted = new HashMap<>();
     for (int i = 0; i < trace.steps().size(); i++) {
       Step step = trace.steps().get(i);
@@ -126,6 +152,22 @@ final class Shrinker {
       }
     }
     return turns;
+  }
+
+  /** Returns the early wake-ups of a trace, in the form that {@link Guided} takes. */
+  private static Map<String, WakeUp.Kind> earlyIn(Trace trace) {
+    Map<String, WakeUp.Kind> early = new HashMap<>();
+    Map<String, Integer> taken = new HashMap<>(Map.of(Roster.ROOT, 1));
+    int next = 0;
+    for (Trace.EarlyWakeUp wakeUp : trace.earlyWakeUps()) {
+      for (; next < wakeUp.step(); next++) {
+        Step step = trace.steps().get(next);
+        taken.merge(step.thread(), step.operation() == Operation.NOTIFIED ? 0 : 1, Integer::sum);
+      }
+      String thread = trace.steps().get(next).thread();
+      early.put(Guided.keyOf(thread, taken.getOrDefault(thread, 0)), wakeUp.kind());
+    }
+    return early;
   }
 
   private static List<String> notifiedIn(Trace trace) {

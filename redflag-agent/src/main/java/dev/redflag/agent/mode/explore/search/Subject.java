@@ -1,10 +1,9 @@
 package dev.redflag.agent.mode.explore.search;
 
+import java.util.List;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
-import java.util.List;
-import java.util.Set;
 
 /** A program or a test that can run many times. */
 public interface Subject {
@@ -18,22 +17,10 @@ public interface Subject {
   Outcome run(Settings settings, Strategy strategy);
 
   /** Returns the last lines that the latest schedule printed, if they were captured. */
-  default List<String> output() {
-    return List.of();
-  }
+  List<String> output();
 
-  /** Returns the classes of the exceptions that the subject leaves uncaught when it passes. */
-  default Set<String> toleratedExceptions() {
-    return Set.of();
-  }
-
-  /** Returns true if the subject has passed without the scheduler, and nobody has marked it. */
-  default boolean hasPassedUncontrolled() {
-    return false;
-  }
-
-  /** Runs a subject that {@link #hasPassedUncontrolled} so again, and returns true if it passes. */
-  default boolean passesUncontrolled() {
+  /** Returns true if the subject has skipped itself, for example by a failed assumption. */
+  default boolean isSkipped() {
     return false;
   }
 }

@@ -1,149 +1,155 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.runtime.mode.explore.model.Step;
+import java.util.ArrayList;
+import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Settings.Outsiders;
-import dev.redflag.runtime.mode.explore.strategy.Guided;
-import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
-import dev.redflag.runtime.mode.explore.strategy.Replay;
-import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.agent.mode.explore.story.Failures;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
+import dev.redflag.runtime.mode.explore.strategy.Replay;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import java.util.Set;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import java.util.concurrent.TimeUnit;
+import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
 
-/** Makes sure that a failure is caused by the schedule, and not by exploration itself. */
+/**
+ * Collects the evidence about a failure that its own JVM can give, within {@link
+ * Limits#ANALYSIS_MILLIS} for a whole search.
+ */
 final class Verifier {
   /** The real time after which threads that only yield are known to be waiting. */
   private static final long YIELDING_MILLIS = 2_000;
 
-  private static final int ATTEMPTS = 3;
+  private static final long RUN_MILLIS = Limits.ANALYSIS_MILLIS / 2;
   private static final int SCHEDULES_TO_PASS = 20;
+  private static final int COARSE_SCHEDULES = 30;
+  private static final long COARSE_MILLIS = 2_000;
 
-  /** What caused a failure. */
-  enum Verdict {
-    REAL(""),
-    CAUSED_BY_VIRTUAL_TIME(""),
-    CAUSED_BY_REPETITION("it cannot be repeated in one JVM"),
-    CAUSED_BY_CONTROL("it passes only without the scheduler"),
-    NOT_REPRODUCED("it failed once, but not again under the same schedule");
+  /** A failure with its evidence, and the simplest schedule that shows it. */
+  record Analysis(Suspect suspect, Run shown) {}
 
-    final String reason;
-
-    Verdict(String reason) {
-      this.reason = reason;
-    }
-  }
-
-  private record Passed(Plan plan, Outcome outcome) {}
+  /** One schedule, and the plan under which it ran. */
+  record Run(Plan plan, Outcome outcome) {}
 
   private final Subject subject;
-  private final boolean timers;
-  private @Nullable Passed passed;
-  private List<String> outputOfFailure = List.of();
+  private @Nullable Run passed;
+  private long nanos;
 
-  Verifier(Subject subject, boolean timers) {
+  Verifier(Subject subject) {
     this.subject = subject;
-    this.timers = timers;
+  }
+
+  /** Returns the time that the schedules of this class have taken. */
+  long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
   }
 
   void onPassed(Plan plan, Outcome outcome) {
-    passed = outcome.ending() instanceof Ending.Passed ? new Passed(plan, outcome) : passed;
+    passed = new Run(plan, outcome);
   }
 
-  /** Returns what the subject printed in the schedule that was judged last. */
-  List<String> outputOfFailure() {
-    return outputOfFailure;
-  }
-
-  /** Judges the failure of the latest schedule, by running more schedules. */
-  Verdict judge(Plan plan, Outcome failed, Diagnosis diagnosis) {
-    outputOfFailure = subject.output();
-    if (isLockHang(failed)) {
-      return Verdict.REAL; // It may have left a shared lock unusable, so no other run is evidence.
-    } else if (!isRepeatable()) {
-      return Verdict.CAUSED_BY_REPETITION;
-    } else if (failed.haste() != Outcome.Haste.NONE && !failsInRealTime(plan, failed, diagnosis)) {
-      return Verdict.CAUSED_BY_VIRTUAL_TIME;
-    } else if (!subject.hasPassedUncontrolled()) {
-      return Verdict.REAL;
-    } else if (!canPass(plan)) {
-      return Verdict.CAUSED_BY_CONTROL;
+  /** Returns true if a failure needed time to advance faster than it really does. */
+  boolean isCausedByVirtualTime(Plan plan, Outcome failed, Diagnosis diagnosis) {
+    boolean timeless = failed.ending() instanceof Ending.Hang hang && hang.cause() != Ending.Cause.BLOCKED;
+    if (failed.haste() == Outcome.Haste.NONE || timeless) {
+      return false;
     }
-    return failsAgain(plan, failed, diagnosis) ? Verdict.REAL : Verdict.NOT_REPRODUCED;
-  }
-
-  /** Returns true if a thread waits for a lock that another thread of the same schedule holds. */
-  private static boolean isLockHang(Outcome outcome) {
-    return outcome.ending() instanceof Ending.Hang hang
-        && hang.threads().stream().anyMatch(t -> outcome.threads().containsValue(t.owner()));
-  }
-
-  /** Returns true if a run that has passed before still passes. */
-  private boolean isRepeatable() {
-    Passed reference = passed;
-    for (int i = 0; i < ATTEMPTS; i++) {
-      if (reference != null) {
-        Replay again = new Replay(reference.outcome.trace().steps());
-        if (!reference.plan.run(again).ending().isFailure()) {
-          return true;
-        }
-      } else if (!subject.hasPassedUncontrolled() || passesUncontrolled()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean passesUncontrolled() {
-    ThreadState state = Threads.current();
-    state.inRuntime = false;
-    try {
-      return subject.passesUncontrolled();
-    } finally {
-      state.inRuntime = true;
-    }
-  }
-
-  private boolean failsInRealTime(Plan plan, Outcome failed, Diagnosis diagnosis) {
     boolean yielding = failed.haste() == Outcome.Haste.WHILE_YIELDING;
-    Outcome again =
-        plan.with(Outsiders.AWAIT, yielding ? YIELDING_MILLIS : plan.limitMillis())
-            .run(Shrinker.following(failed.trace(), timers));
-    return (yielding && again.ending() instanceof Ending.Abandoned) || failsAlike(again, diagnosis);
+    Outcome again = run(plan.withPatience(), Shrinker.following(failed.trace()), yielding ? YIELDING_MILLIS : RUN_MILLIS);
+    return !(yielding && again != null && again.ending() instanceof Ending.Abandoned) && !failsAlike(again, diagnosis);
   }
 
-  private boolean canPass(Plan plan) {
-    for (int i = 0; passed == null && i < SCHEDULES_TO_PASS; i++) {
-      onPassed(
-          plan,
-          plan.run(
-              i == 0
-                  ? new Guided(List.of(), List.of(), false)
-                  : new PartialOrderSampling(plan.seed() + i)));
+  /** Returns false if a failure has left the subject unable to pass. */
+  boolean mayGoOn() {
+    return passed == null || millis() >= Limits.ANALYSIS_MILLIS || passesAgain(passed.plan.seed() + nanos);
+  }
+
+  /** Returns what is known about a failure without running anything. */
+  Suspect firstEvidence(Plan plan, Outcome failed, Failure failure, int passes, boolean contaminated) {
+    return new Suspect(List.of(scheduleOf(plan, failed, failure)), passes, false, false, contaminated, Set.of());
+  }
+
+  /**
+   * Repeats and shrinks a failure, unless it has damaged the subject's state.
+   *
+   * @param mustPass whether a passing schedule is searched for if none is known
+   */
+  Analysis analyze(Plan plan, Outcome failed, Diagnosis diagnosis, Suspect first, boolean mustPass) {
+    for (int i = 1; mustPass && passed == null && i <= SCHEDULES_TO_PASS; i++) {
+      Plan other = plan.withSeed(plan.seed() + i);
+      Outcome outcome = run(other, new PartialOrderSampling(other.seed()), RUN_MILLIS);
+      passed = (outcome != null && outcome.ending() instanceof Ending.Passed) ? new Run(other, outcome) : null;
     }
-    return passed != null;
+    int passes = Math.max(first.passes(), passed == null ? 0 : 1);
+    // The failure's own seed also reveals state that only its random numbers collide with.
+    boolean intact = passed != null && passesAgain(plan.seed());
+    boolean shrinks = intact || passed == null || (subject.isProgram() && passesAgain(passed.plan.seed()));
+    Outcome again = shrinks ? replay(plan, failed) : null;
+    if (again == null || !failsAlike(again, diagnosis)) {
+      return new Analysis(new Suspect(first.schedules(), passes, intact, false, first.contaminated(), Set.of()), new Run(plan, failed));
+    }
+    Run simplest = intact ? coarsen(new Run(plan, again), diagnosis) : new Run(plan, again);
+    Plan simple = simplest.plan;
+    Shrinker shrinker = new Shrinker(strategy -> run(simple, strategy, RUN_MILLIS), other -> failsAlike(other, diagnosis));
+    Outcome shown = shrinker.shrink(simplest.outcome);
+    List<FailedSchedule> schedules = new ArrayList<>(first.schedules());
+    if (failsAlike(replay(simple, shown), diagnosis)) {
+      schedules.add(0, scheduleOf(simple, shown, Failures.describe(subject.name(), shown, subject.output())));
+    }
+    Set<String> harmful = shrinker.harmfulRaces(shown, plan.racy(), Diagnosis.of(subject.name(), shown).threadId());
+    boolean alone = shown.trace().steps().stream().noneMatch(step -> step.thread().startsWith(Roster.OLDER));
+    return new Analysis(new Suspect(schedules, passes, intact, alone, first.contaminated(), harmful), new Run(simple, shown));
   }
 
-  private boolean failsAgain(Plan plan, Outcome failed, Diagnosis diagnosis) {
-    for (int i = 0; i < ATTEMPTS; i++) {
-      if (failsAlike(plan.run(Shrinker.following(failed.trace(), timers)), diagnosis)) {
-        return true;
+  /**
+   * Looks for the same failure in a schedule that switches only in project code. Its story is
+   * clearer, and its replay does not depend on the state of a library.
+   */
+  private Run coarsen(Run fine, Diagnosis diagnosis) {
+    List<Step> steps = fine.outcome.trace().steps();
+    boolean inLibrary = steps.stream().anyMatch(step -> step.isAtPoint() && !step.isDecisive());
+    Plan coarse = fine.plan.coarse();
+    long end = millis() + COARSE_MILLIS;
+    for (int i = 0; inLibrary && !coarse.equals(fine.plan) && i < COARSE_SCHEDULES && millis() < end; i++) {
+      Strategy strategy = i == 0 ? new Replay(steps, false) : new PartialOrderSampling(coarse.seed() + i);
+      Outcome outcome = run(coarse, strategy, RUN_MILLIS);
+      if (outcome != null && failsAlike(outcome, diagnosis)) {
+        return new Run(coarse, outcome);
+      } else if (outcome == null || !(outcome.ending() instanceof Ending.Passed)) {
+        break;
       }
     }
-    return false;
+    return fine;
   }
 
-  /** Returns true if a replay takes exactly the same steps to the same failure. */
-  boolean replays(Plan plan, Outcome failed, Diagnosis diagnosis) {
-    Replay replay = new Replay(failed.trace().steps());
-    Outcome again = plan.run(replay);
-    return failsAlike(again, diagnosis)
-        && again.outsideCause() == null
-        && replay.repeated() == failed.trace().steps().size();
+  private static FailedSchedule scheduleOf(Plan plan, Outcome outcome, Failure failure) {
+    return new FailedSchedule(failure, outcome.trace().isTruncated() ? null : plan.fileOf(outcome.trace()).text());
   }
 
-  boolean failsAlike(Outcome outcome, Diagnosis diagnosis) {
-    return outcome.ending().isFailure()
-        && Diagnosis.of(subject.name(), outcome).id().equals(diagnosis.id());
+  private boolean passesAgain(long seed) {
+    Outcome again = passed == null ? null : replay(passed.plan.withSeed(seed), passed.outcome);
+    return again != null && again.ending() instanceof Ending.Passed;
+  }
+
+  private @Nullable Outcome replay(Plan plan, Outcome outcome) {
+    return run(plan, new Replay(outcome.trace().steps(), false), RUN_MILLIS);
+  }
+
+  /** Runs a schedule, and returns null if no time is left. */
+  private @Nullable Outcome run(Plan plan, Strategy strategy, long limitMillis) {
+    long left = Limits.ANALYSIS_MILLIS - millis();
+    long start = System.nanoTime();
+    Outcome outcome = left <= 0 ? null : plan.run(strategy, Math.min(limitMillis, left));
+    nanos += System.nanoTime() - start;
+    return outcome;
+  }
+
+  private boolean failsAlike(@Nullable Outcome outcome, Diagnosis diagnosis) {
+    return outcome != null && outcome.ending().isFailure() && Diagnosis.of(subject.name(), outcome).isLike(diagnosis);
   }
 }

@@ -1,4 +1,4 @@
-/** Runs many schedules of one subject, and verifies, shrinks, describes and replays a failure. */
+/** Runs many schedules of one subject in this JVM, and checks, shrinks and replays a failure. */
 @NullMarked
 package dev.redflag.agent.mode.explore.search;
 

@@ -1,173 +1,172 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.search.Explorer;
-import dev.redflag.agent.mode.explore.search.Subject;
+import java.util.Collections;
+import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.agent.tests.RaceFailure;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.report.text.FailureText;
-import dev.redflag.runtime.mode.explore.hook.FailureHooks;
-import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
-import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
-import dev.redflag.runtime.mode.explore.schedule.Settings;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
-import java.lang.annotation.Annotation;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import java.util.IdentityHashMap;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.explore.search.Limits;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Map;
+import dev.redflag.analysis.run.Notice;
 import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.output.RunNotices;
+import java.util.Set;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.agent.mode.explore.frameworks.TestFinder;
 
-/** Decides whether a test is explored, and turns a failed schedule into the test's failure. */
-public final class TestExplorer {
-  static final String ANNOTATION = "dev.redflag.junit.Explore";
-
-  private static final String PACKAGE = TestExplorer.class.getPackageName();
+/**
+ * Has worker JVMs explore the tests of this one, which itself has no scheduling points. A marked
+ * Jupiter test is explored before its ordinary run, which is left out if it might fail or hang. Any
+ * other test is explored after its ordinary run has passed.
+ */
+public final class TestExplorer implements TestExtension {
   private static final int SCHEDULES_OF_MARKED_TEST = 1_000;
   private static final int SCHEDULES_IN_SUITE = 100;
   private static final long MILLIS_IN_SUITE = 10_000;
 
-  /** The exceptions by which a test skips itself. */
-  private static final List<String> SKIPS =
-      List.of("TestAbortedException", "AssumptionViolatedException", "SkipException");
+  /** How many of the schedules that other tests have saved one test may use. */
+  private static final int MAX_EXTRA_SCHEDULES = 400;
 
-  private final Explorer explorer;
+  private final Results results;
   private final ExploreOptions options;
+  private final TestFinder finder = new TestFinder();
+  private final ClassWorkers workers;
 
-  public TestExplorer(Explorer explorer) {
-    this.explorer = explorer;
-    this.options = explorer.options();
+  /** Guards the workers and the saved schedules. Tests that only run need not wait for it. */
+  private final ReentrantLock exploring = new ReentrantLock();
+
+  private final Map<Object, ThreadUse> running = Collections.synchronizedMap(new IdentityHashMap<>());
+  private final Map<Object, Explored> exploredEarly = Collections.synchronizedMap(new IdentityHashMap<>());
+  private volatile @Nullable ThreadUse ofRunner;
+  private long savedSchedules;
+
+  private record Explored(List<Failure> failures, List<Finding> findings) {
+    static final Explored NOTHING = new Explored(List.of(), List.of());
   }
 
-  /** Returns true if {@link #run} may do more than run a test once. */
-  boolean concerns(String name, List<?> annotations) {
-    String replayed = explorer.replayedSubject();
-    return replayed != null
-        ? replayed.equals(name)
-        : (options.all() || Reflective.find(annotations, ANNOTATION) != null);
+  public TestExplorer(Results results) {
+    this.results = results;
+    this.options = results.options();
+    this.workers = new ClassWorkers(results);
+    
   }
 
-  /**
-   * Runs a test in place of its framework. A marked test runs only under the scheduler, because it
-   * may hang otherwise. Any other test first runs as usual, and is explored only if it passes and
-   * uses a second thread.
-   *
-   * @param annotations those of the test's method, followed by those of its class
-   * @param first the run that the framework has prepared
-   * @param again a further run, with its own set-up and tear-down
-   */
-  void run(String name, List<?> annotations, Test first, Test again) throws Throwable {
-    if (!concerns(name, annotations) || ThreadHooks.isControlled()) {
-      first.run();
-      return;
-    }
-    Annotation mark = Reflective.find(annotations, ANNOTATION);
-    boolean inSuite = mark == null && explorer.replayedSubject() == null;
-    long activity = ThreadHooks.activity();
-    FailureHooks.takeUncaught();
-    if (inSuite) {
-      first.run();
-      if (ThreadHooks.activity() == activity) {
-        return;
-      }
-      Schedules.awaitQuiet();
-    }
-    TestSubject subject = new TestSubject(name, again, inSuite, FailureHooks.takeUncaught());
-    Explorer.Result result = explorer.explore(subject, limits(mark, subject));
-    Failure failure = result.failure();
-    if (failure != null && options.failsTests()) {
-      AssertionError error = new RaceFailure(FailureText.ofTest(failure));
-      error.setStackTrace(new StackTraceElement[0]); // The text and the cause say where it failed.
-      throw error.initCause(withoutExplorerFrames(result.error()));
-    } else if (subject.skip != null && !inSuite) {
-      throw subject.skip;
-    }
-  }
-
-  private static @Nullable Throwable withoutExplorerFrames(@Nullable Throwable error) {
-    if (error != null) {
-      error.setStackTrace(
-          Stream.of(error.getStackTrace())
-              .takeWhile(frame -> !frame.getClassName().startsWith(PACKAGE))
-              .toArray(StackTraceElement[]::new));
-    }
-    return error;
-  }
-
-  private Explorer.Limits limits(@Nullable Annotation mark, TestSubject subject) {
-    int schedules = mark == null ? SCHEDULES_IN_SUITE : SCHEDULES_OF_MARKED_TEST;
-    if (mark != null && Reflective.get(mark, "schedules") instanceof Integer wanted) {
-      schedules = Math.max(1, wanted);
-    }
-    long millis = (options.millis() == 0 && mark == null) ? MILLIS_IN_SUITE : options.millis();
-    return new Explorer.Limits(
-        options.schedules() == 0 ? schedules : options.schedules(),
-        millis,
-        explorer.seed(),
-        done -> subject.skip == null);
-  }
-
-  private static final class TestSubject implements Subject {
-    private final String name;
-    private final Test test;
-    private final boolean passedUncontrolled;
-    private final Set<String> tolerated;
-    private @Nullable Throwable skip;
-
-    TestSubject(String name, Test test, boolean passedUncontrolled, Set<String> tolerated) {
-      this.name = name;
-      this.test = test;
-      this.passedUncontrolled = passedUncontrolled;
-      this.tolerated = tolerated;
-    }
-
-    @Override
-    public String name() {
-      return name;
-    }
-
-    @Override
-    public boolean isProgram() {
+  @Override
+  public boolean replaces(Object descriptor) {
+    noteRunner();
+    if (!TestFinder.isMarkedJupiterTest(descriptor)) {
       return false;
     }
+    Explored explored = explore(finder.find(descriptor, ""), Set.of());
+    exploredEarly.put(descriptor, explored);
+    return explored.failures().stream().anyMatch(failure -> !failure.suspected());
+  }
 
-    @Override
-    public Outcome run(Settings settings, Strategy strategy) {
-      return Schedules.runTest(settings, strategy, this::runUnlessSkipped);
+  @Override
+  public void onStart(Object test, TestCase execution) {
+    noteRunner();
+    if (options.all()) {
+      running.put(test, new ThreadUse());
     }
-
-    private void runUnlessSkipped() throws Throwable {
+    if (exploring.tryLock()) {
       try {
-        test.run();
-      } catch (RuntimeException e) {
-        if (!SKIPS.contains(e.getClass().getSimpleName())) {
-          throw e;
-        }
-        skip = e;
-      }
-    }
-
-    @Override
-    public Set<String> toleratedExceptions() {
-      return tolerated;
-    }
-
-    @Override
-    public boolean hasPassedUncontrolled() {
-      return passedUncontrolled;
-    }
-
-    @Override
-    public boolean passesUncontrolled() {
-      try {
-        test.run();
-        return true;
-      } catch (Throwable failure) {
-        return false;
+        workers.closeUnlessOf(execution.name().replaceFirst("#.*", ""));
       } finally {
-        Schedules.awaitQuiet();
+        exploring.unlock();
       }
     }
+  }
+
+  private synchronized void noteRunner() {
+    if (ofRunner == null) {
+      ofRunner = new ThreadUse();
+      workers.noteProperties();
+      JvmEnd.beforeReport(workers::close);
+    }
+  }
+
+  @Override
+  public Addition onFinish(Object test, TestCase execution, boolean passed) {
+    ThreadUse use = running.remove(test);
+    Explored explored = exploredEarly.remove(test);
+    if (explored == null) {
+      explored = TestFinder.isTest(test) ? exploreLate(test, execution, passed, use) : Explored.NOTHING;
+    }
+    if (TestFinder.isOutermostClass(test) && exploring.tryLock()) {
+      try {
+        workers.close();
+      } finally {
+        exploring.unlock();
+      }
+    }
+    Failure failure = explored.failures().stream().filter(Failure::fails).findFirst().orElse(null);
+    return new Addition(
+        (failure != null && options.failsTests()) ? TestSubject.errorOf(failure) : null, results.report(explored.findings()));
+  }
+
+  private Explored exploreLate(Object source, TestCase execution, boolean passed, @Nullable ThreadUse use) {
+    if (use == null && TestFinder.isJupiterTest(source)) {
+      return Explored.NOTHING; // Its mark has been looked for.
+    }
+    FoundTest test = finder.find(source, execution.name());
+    String name = test.id().name();
+    if (use == null && !test.isMarked()) {
+      return Explored.NOTHING;
+    } else if (!passed) {
+      results.addQuietly(ExploredTest.notExplored(name, "its ordinary run did not pass"));
+      return Explored.NOTHING;
+    } else if (use != null && !test.isMarked() && !use.isConcurrent(execution, Objects.requireNonNull(ofRunner))) {
+      results.addQuietly(ExploredTest.notExplored(name, Explorer.NO_SECOND_THREAD));
+      return Explored.NOTHING;
+    }
+    return explore(test, use == null ? Set.of() : use.stillAlive());
+  }
+
+  private Explored explore(FoundTest test, Set<String> stillAlive) {
+    if (!options.supported() || test.unsupported() != null) {
+      String reason = options.supported() ? String.valueOf(test.unsupported()) : "exploration needs the default detector in precise mode";
+      String who = options.supported() ? "the tests of " + test.id().className() : "tests with @Explore";
+      RunNotices.add(Notice.Kind.WARNING, who + " run only once, because " + reason + ".");
+      results.addQuietly(ExploredTest.notExplored(test.id().name(), reason));
+      return Explored.NOTHING;
+    }
+    exploring.lock();
+    try {
+      Limits limits = limitsOf(test, stillAlive);
+      Exploration exploration = workers.explore(test, limits);
+      if (limits.inSuite()) {
+        boolean exhausted = exploration.tests().get(0).stopped() == ExploredTest.Stopped.NOTHING_NEW;
+        long saved = limits.schedules() - exploration.schedules();
+        savedSchedules += (exhausted || saved < 0) ? saved : 0;
+      }
+      return new Explored(exploration.failures(), workers.takeFindings());
+    } finally {
+      exploring.unlock();
+    }
+  }
+
+  private Limits limitsOf(FoundTest test, Set<String> stillAlive) {
+    boolean inSuite = !test.isMarked();
+    int schedules = inSuite ? SCHEDULES_IN_SUITE : test.markedSchedules();
+    boolean exact = options.schedules() > 0 || (!inSuite && schedules != SCHEDULES_OF_MARKED_TEST);
+    return new Limits(
+        options.schedules() > 0 ? options.schedules() : schedules,
+        exact,
+        (inSuite && !exact) ? (int) Math.max(0, Math.min(savedSchedules, MAX_EXTRA_SCHEDULES)) : 0,
+        (inSuite && options.millis() == 0) ? MILLIS_IN_SUITE : options.millis(),
+        results.seed(),
+        inSuite,
+        Set.of(),
+        stillAlive);
   }
 }

@@ -1,4 +1,4 @@
-/** Runs a test of JUnit or TestNG many times, with its set-up and tear-down. */
+/** Decides which tests are explored, and runs them under the scheduler in a worker or a replay. */
 @NullMarked
 package dev.redflag.agent.mode.explore.tests;
 

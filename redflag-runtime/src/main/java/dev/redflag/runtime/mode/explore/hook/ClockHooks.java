@@ -1,5 +1,9 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
+import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
@@ -15,33 +19,47 @@ public final class ClockHooks {
 
   /** Replaces {@code System.nanoTime}. */
   public static long nanoTime(boolean byJdk) {
-    Scheduler scheduler = Turns.schedulerOf(PointHooks.controlled());
-    return scheduler == null ? VirtualClock.freeNanos() : scheduler.clock().read(byJdk);
+    VirtualClock clock = clock();
+    if (clock != null) {
+      return read(clock, byJdk);
+    }
+    return Threads.current().inRuntime ? System.nanoTime() : VirtualClock.freeNanos();
   }
 
   /** Replaces {@code System.currentTimeMillis}. */
   public static long currentTimeMillis(boolean byJdk) {
-    Scheduler scheduler = Turns.schedulerOf(PointHooks.controlled());
-    if (scheduler == null) {
-      return VirtualClock.freeMillis();
-    }
-    VirtualClock clock = scheduler.clock();
-    return clock.toEpochNanos(clock.read(byJdk)) / VirtualClock.NANOS_PER_MILLI;
-  }
-
-  /** Returns the nanoseconds since 1970, rounded down to whole milliseconds. */
-  static long epochNanos() {
-    return currentTimeMillis(true) * VirtualClock.NANOS_PER_MILLI;
+    return epochNanos(byJdk) / VirtualClock.NANOS_PER_MILLI;
   }
 
   /** Replaces {@code VM.getNanoTimeAdjustment}, the source of {@code Instant.now}. */
   public static long nanosSince(long epochSecond) {
-    Scheduler scheduler = Turns.schedulerOf(PointHooks.controlled());
-    if (scheduler == null) {
-      return VM.getNanoTimeAdjustment(epochSecond) + VirtualClock.offsetNanos();
+    return epochNanos(false) - epochSecond * NANOS_PER_SECOND;
+  }
+
+  private static long epochNanos(boolean byJdk) {
+    VirtualClock clock = clock();
+    if (clock != null) {
+      return clock.toEpochNanos(read(clock, byJdk));
+    } else if (Threads.current().inRuntime || Turns.active() == null) {
+      long second = System.currentTimeMillis() / 1_000;
+      return second * NANOS_PER_SECOND + VM.getNanoTimeAdjustment(second);
     }
-    VirtualClock clock = scheduler.clock();
-    return clock.toEpochNanos(clock.read(false)) - epochSecond * NANOS_PER_SECOND;
+    return VirtualClock.freeEpochNanos();
+  }
+
+  /** Returns the clock of the current thread if it has a model, even while it is being aborted. */
+  private static @Nullable VirtualClock clock() {
+    ProgramThread me = ProgramThreads.current();
+    boolean modelled = me != null && (PointHooks.isControlled(me) || !me.isInRuntime());
+    Scheduler scheduler = modelled ? Turns.active() : null;
+    return scheduler == null ? null : scheduler.clock();
+  }
+
+  private static long read(VirtualClock clock, boolean byJdk) {
+    if (!byJdk) {
+      Progress.count();
+    }
+    return clock.read(byJdk);
   }
 
   /** Replaces the seed of a {@code Random} that the program has not seeded. */
@@ -60,6 +78,15 @@ public final class ClockHooks {
   public static long threadId(long real) {
     ProgramThread me = PointHooks.controlled();
     return me == null ? real : me.index + 1;
+  }
+
+  /** Runs before the program draws a number from a generator that the schedule has seeded. */
+  public static void onRandomNumber() {
+    Scheduler scheduler = Turns.schedulerOf(PointHooks.controlled());
+    if (scheduler != null) {
+      Progress.count();
+      scheduler.referee().onRandomNumber();
+    }
   }
 
   private static long next(ProgramThread me) {

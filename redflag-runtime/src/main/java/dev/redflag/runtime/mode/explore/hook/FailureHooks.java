@@ -1,70 +1,66 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
-import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import java.lang.Thread.UncaughtExceptionHandler;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Uncaught exceptions, and requests to end the JVM. */
+/** Exceptions, and requests to end the JVM. */
 public final class FailureHooks {
-  /** The classes of the uncaught exceptions of free threads. Guarded by the scheduler's lock. */
-  private static final List<String> UNCAUGHT_WHILE_FREE = new ArrayList<>();
-
   /** The default handler that belongs to the test runner, and not to the code under test. */
   private static volatile @Nullable UncaughtExceptionHandler runnersHandler;
 
   private FailureHooks() {}
 
-  /**
-   * Returns the classes of the exceptions that free threads have not caught since the last call,
-   * and notes the current default handler as one that does not handle exceptions.
-   */
-  public static Set<String> takeUncaught() {
+  /** Notes the current default handler as one that does not handle exceptions. */
+  public static void noteDefaultHandler() {
     runnersHandler = Thread.getDefaultUncaughtExceptionHandler();
-    SchedulerLock.lock();
-    try {
-      Set<String> taken = Set.copyOf(UNCAUGHT_WHILE_FREE);
-      UNCAUGHT_WHILE_FREE.clear();
-      return taken;
-    } finally {
-      SchedulerLock.unlock();
+  }
+
+  /** Runs when an exception records its stack trace. */
+  public static void onCreated(Throwable error) {
+    ProgramThread me = ProgramThreads.current();
+    Scheduler scheduler = Turns.schedulerOf(me);
+    if (me != null && scheduler != null && me.status == ProgramThread.Status.RUNNING) {
+      scheduler.referee().onCreated(error);
     }
   }
 
   /** Replaces the JVM's call of a handler, which must not see a thread that is being aborted. */
   public static void dispatch(UncaughtExceptionHandler handler, Thread thread, Throwable error) {
     ProgramThread me = ProgramThreads.current();
-    if (me == null || me.exit == ProgramThread.Exit.NONE) {
-      try {
+    Scheduler scheduler = Turns.schedulerOf(me);
+    try {
+      if (me != null && scheduler != null && scheduler.settings().isProgram() && me.index == 0) {
+        report(me, error); // The launcher exits with status 1, whatever the handler does.
+      } else if (me == null || me.exit == ProgramThread.Exit.NONE) {
         handler.uncaughtException(thread, error);
-      } catch (ScheduleAborted aborted) {
-        // The exception has ended the schedule.
       }
+    } catch (ScheduleAborted aborted) {
+      // The exception has ended the schedule.
     }
   }
 
   /** Runs when an exception reaches a thread group, so the thread has no handler of its own. */
   public static void onUncaught(Throwable error) {
     ProgramThread me = ProgramThreads.current();
-    if (me == null || Thread.getDefaultUncaughtExceptionHandler() != runnersHandler) {
-      return;
+    if (me != null && Thread.getDefaultUncaughtExceptionHandler() == runnersHandler) {
+      report(me, error);
     }
-    String type = error.getClass().getName();
+  }
+
+  private static void report(ProgramThread me, Throwable error) {
     SchedulerLock.lock();
     try {
       Scheduler scheduler = Turns.schedulerOf(me);
-      if (scheduler == null && !UNCAUGHT_WHILE_FREE.contains(type)) {
-        UNCAUGHT_WHILE_FREE.add(type);
-      } else if (scheduler != null && !scheduler.settings().toleratedExceptions().contains(type)) {
-        scheduler.fail(new Ending.Thrown(me.id, error));
+      if (scheduler != null) {
+        scheduler.referee().onUncaught(me, error);
       }
     } finally {
       SchedulerLock.unlock();
@@ -73,7 +69,7 @@ public final class FailureHooks {
     Turns.checkExit(me, false);
   }
 
-  /** Runs before the JVM exits or halts. For a controlled thread, only the schedule ends. */
+  /** Runs before the JVM exits or halts. In a program or a test, only the schedule ends. */
   public static void onExit(int status) {
     ProgramThread me = ProgramThreads.current();
     if (me == null || me.detectorState().inRuntime) {
@@ -83,8 +79,9 @@ public final class FailureHooks {
     try {
       Scheduler scheduler = Turns.schedulerOf(me);
       if (scheduler != null) {
-        boolean passes = status == 0 && scheduler.settings().program();
-        scheduler.end(passes ? new Ending.Passed() : new Ending.Exited(me.id, status, me.point));
+        boolean passes = status == 0 && scheduler.settings().isProgram();
+        Point at = me.call == Point.NONE ? me.point : me.call;
+        scheduler.referee().end(passes ? new Ending.Passed() : new Ending.Exited(me.id, status, at));
       }
     } finally {
       SchedulerLock.unlock();

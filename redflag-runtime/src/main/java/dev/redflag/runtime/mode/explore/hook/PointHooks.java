@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Points;
@@ -16,7 +17,19 @@ public final class PointHooks {
   /** The iterations without another step after which a loop is a scheduling point. */
   private static final int LOOP_ITERATIONS = 10_000;
 
+  /** The most steps inside one bulk operation of a JDK collection. */
+  private static final int INNER_STEPS = 40;
+
+  /** The point of a step in code that has no points of its own. */
+  private static final Point INNER_READ = innerPoint(Operation.READ);
+
+  private static final Point INNER_LOCK = innerPoint(Operation.LOCK);
+
   private PointHooks() {}
+
+  private static Point innerPoint(Operation operation) {
+    return Points.of(Point.text(operation, "", "()") + ';' + Point.SINCE_VERSION_2);
+  }
 
   /** Returns the current thread if it is controlled and executes the program's code. */
   static @Nullable ProgramThread controlled() {
@@ -33,7 +46,7 @@ public final class PointHooks {
   }
 
   /** Returns the current thread if it is controlled, and throws if it must leave. */
-  private static @Nullable ProgramThread atPoint() {
+  static @Nullable ProgramThread atPoint() {
     ProgramThread me = ProgramThreads.current();
     if (me == null) {
       return null;
@@ -43,13 +56,29 @@ public final class PointHooks {
     return controlled ? me : null;
   }
 
-  private static void step(
+  /** Stops the current thread at a point, unless the schedule passes over it. */
+  static void step(
       ProgramThread me, Point point, @Nullable Object target, @Nullable Object monitor) {
-    me.point = point;
-    if (!me.held.isPinned() || (monitor != null && isHeldByOther(me, monitor))) {
+    boolean stops = !me.held.isPinned() && stopsAt(me, point);
+    if (stops || !point.sinceVersion2) {
+      me.point = point;
+    }
+    if (stops || (monitor != null && isHeldByOther(me, monitor))) {
       Turns.step(me, point.operation, target, monitor);
       Turns.checkExit(me, monitor != null);
     }
+  }
+
+  private static boolean stopsAt(ProgramThread me, Point point) {
+    Scheduler scheduler = Turns.active();
+    if (scheduler == null || scheduler.settings().isSetUp()) {
+      return false;
+    }
+    return switch (scheduler.settings().rules().granularity()) {
+      case FINE -> true;
+      case COARSE -> point.project || me.freshCall;
+      case VERSION_1 -> !point.sinceVersion2;
+    };
   }
 
   private static boolean isHeldByOther(ProgramThread me, Object monitor) {
@@ -88,13 +117,50 @@ public final class PointHooks {
       return;
     }
     Point point = Points.of(text);
+    if (point.advances) {
+      Progress.count();
+    }
     Receivers.Kind kind = Receivers.kindOf(receiver.getClass());
     if (kind != Receivers.Kind.PLAIN || point.racy) {
       boolean locks = Receivers.takesMonitor(kind, point.subject);
       step(me, point, receiver, locks ? receiver : null);
       if (kind == Receivers.Kind.THREAD) {
         Deaths.await();
+      } else if (kind == Receivers.Kind.CONCURRENT && point.project && Receivers.isBulk(point)) {
+        me.innerSteps = INNER_STEPS;
+        me.target = receiver;
       }
+    }
+  }
+
+  /** Runs before project code makes a call, and returns the argument for {@link #onReturn}. */
+  public static @Nullable Object onEnter(String text) {
+    ProgramThread me = ProgramThreads.current();
+    if (me == null) {
+      return null;
+    }
+    me.outerCall = me.call;
+    me.call = Points.of(text);
+    me.freshCall = true;
+    return me.outerCall;
+  }
+
+  /** Runs after a call that project code has made, unless it throws. */
+  public static void onReturn(@Nullable Object outerCall) {
+    ProgramThread me = outerCall == null ? null : ProgramThreads.current();
+    if (me != null && outerCall != null) {
+      me.call = (Point) outerCall;
+      me.freshCall = false;
+      me.innerSteps = 0;
+    }
+  }
+
+  /** Runs before a concurrent collection of the JDK goes on to its next element. */
+  public static void onElement() {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null && me.innerSteps > 0 && isControlled(me)) {
+      me.innerSteps--;
+      step(me, INNER_READ, me.target, null);
     }
   }
 
@@ -146,6 +212,7 @@ public final class PointHooks {
       Turns.checkExit(me, false);
     }
     if (controlled && text != null) {
+      IdentityHashes.assign(monitor); // The detector is about to hash it.
       step(me, Points.of(text), monitor, monitor);
     } else if (controlled && isHeldByOther(me, monitor)) {
       Turns.step(me, Operation.LOCK, monitor, monitor);
@@ -154,7 +221,21 @@ public final class PointHooks {
     me.held.push(monitor, false);
   }
 
-  /** Runs at the start of a class initializer, or of a method that the JVM has synchronized. */
+  /**
+   * Runs before {@code monitorenter} in a test framework or a stream of the JDK. The thread stops if
+   * project code has just called it, or if the thread holds another monitor and so risks a deadlock.
+   */
+  public static void onForeignMonitorEnter(@Nullable Object monitor, boolean stopsIfNested) {
+    ProgramThread me = monitor == null ? null : controlled();
+    if (me != null && monitor != null && !me.held.contains(monitor)) {
+      if (me.freshCall || (stopsIfNested && !me.held.isEmpty())) {
+        step(me, INNER_LOCK, monitor, monitor);
+      }
+    }
+    onMonitorEnter(monitor, null);
+  }
+
+  /** Runs at the start of a method that loads or initializes a class, or that the JVM has synchronized. */
   public static void onPin(@Nullable Object monitor) {
     ProgramThread me = ProgramThreads.current();
     if (me != null) {

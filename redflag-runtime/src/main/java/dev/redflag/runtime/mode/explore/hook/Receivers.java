@@ -1,5 +1,7 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.mode.explore.model.Point;
+import java.util.Set;
 import dev.redflag.runtime.thread.Prefixes;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,12 @@ final class Receivers {
       Prefixes.of(
           "java.util.Vector", "java.util.Hashtable", "java.lang.StringBuffer", "java.io.Piped");
 
+  /** The methods of concurrent collections that are not atomic, because they visit many elements. */
+  private static final Set<String> BULK_METHODS =
+      Set.of(
+          "containsValue", "containsAll", "putAll", "addAll", "removeAll", "retainAll", "removeIf",
+          "replaceAll", "forEach", "clear", "toArray", "drainTo");
+
   private record Entry(WeakReference<Class<?>> type, Kind kind) {}
 
   /** A cache by identity hash. Entries are immutable, so it needs no synchronization. */
@@ -55,6 +63,10 @@ final class Receivers {
   static boolean takesMonitor(Kind kind, String method) {
     return kind == Kind.SYNCHRONIZED
         || (kind == Kind.THREAD && (method.endsWith(".start") || method.endsWith(".join")));
+  }
+
+  static boolean isBulk(Point call) {
+    return BULK_METHODS.contains(call.method);
   }
 
   private static Kind classify(Class<?> type) {

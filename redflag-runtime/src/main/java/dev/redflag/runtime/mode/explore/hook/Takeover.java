@@ -1,6 +1,5 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the agent run a program or a test many times, where a launcher would run it once. */
@@ -8,8 +7,11 @@ public interface Takeover {
   /** Returns true if the class that a launcher is about to run will be explored instead. */
   boolean claimsMainClass(Class<?> mainClass);
 
-  /** Explores the claimed main class. */
+  /** Explores the claimed main class, or runs the tests of a worker JVM. */
   void runMain(String[] arguments);
+
+  /** Reports that a test framework is about to run classes, with their set-up. */
+  void onTestsBegin();
 
   /** Reports that JUnit Jupiter prepares a test within a context. */
   void onJupiterPrepare(Object descriptor, Object parentContext);
@@ -18,12 +20,16 @@ public interface Takeover {
   boolean tryRunJupiter(Object descriptor, Object context, Object executor) throws Throwable;
 
   /** Runs the statement of a JUnit 4 test. */
-  void runJunit4(Object statement, Object description) throws Throwable;
+  void runJunit4(Object statement, Object runner, Object description) throws Throwable;
 
   /** Runs a JUnit 3 test. */
   void runJunit3(Object testCase) throws Throwable;
 
-  /** Invokes a method for TestNG, and returns its result. */
-  @Nullable Object runTestNg(Method method, @Nullable Object instance, @Nullable Object[] arguments)
-      throws ReflectiveOperationException;
+  /**
+   * Runs a TestNG test with its configuration methods.
+   *
+   * @param arguments those of the invoker's method {@code invokeMethod}
+   * @return the test's result, or null if the caller must run it
+   */
+  @Nullable Object tryRunTestNg(Object invoker, @Nullable Object[] arguments) throws Throwable;
 }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
@@ -24,36 +25,15 @@ public final class ThreadHooks {
       Prefixes.of(
           "jdk.internal.misc.InnocuousThread", "jdk.internal.misc.CarrierThread", "java.awt.");
 
-  private static volatile boolean tracking;
-
-  /** Guarded by the scheduler's lock. */
-  private static long activity;
-
   private ThreadHooks() {}
 
-  /** Models every thread that starts from now on. Older ones belong to the test runner. */
-  public static void track() {
-    tracking = true;
-  }
-
-  /** Returns a number that changes whenever a thread starts or a free thread is woken. */
-  public static long activity() {
-    SchedulerLock.lock();
-    try {
-      return activity;
-    } finally {
-      SchedulerLock.unlock();
-    }
-  }
-
-  /** Counts the start or the wake-up of a thread. The caller holds the lock. */
-  static void countActivity() {
-    activity++;
-  }
-
-  /** Runs before a thread is started natively. */
+  /**
+   * Runs before a thread is started natively. It comes under control if a controlled thread or a
+   * service of the JVM starts it. The threads of a build tool do not.
+   */
   public static void onStart(Thread thread) {
-    if (!tracking || Threads.current().inRuntime || ProgramThreads.find(thread) != null) {
+    Scheduler scheduler = Turns.active();
+    if (scheduler == null || Threads.current().inRuntime || ProgramThreads.find(thread) != null) {
       return;
     }
     ProgramThread me = ProgramThreads.current();
@@ -61,15 +41,28 @@ public final class ThreadHooks {
       throw new ScheduleAborted(); // A pool is replacing its worker.
     }
     boolean service = isService(thread);
+    boolean byService = me == null && isService(Thread.currentThread());
     SchedulerLock.lock();
     try {
-      ProgramThread child = ProgramThreads.add(thread, service);
-      Scheduler scheduler = Turns.schedulerOf(me);
-      activity += service ? 0 : 1;
+      scheduler = byService ? Turns.active() : Turns.schedulerOf(me);
       if (scheduler != null && service) {
-        scheduler.addHelper(child);
-      } else if (scheduler != null && me != null) {
-        scheduler.addChild(me, child);
+        scheduler.outside().onService(thread);
+      } else if (scheduler != null && !(scheduler.isOver() && scheduler.settings().isProgram())) {
+        scheduler.addChild(me, ProgramThreads.add(thread));
+      }
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  /** Runs after the program has asked for a garbage collection. */
+  public static void onCollection() {
+    ProgramThread me = PointHooks.controlled();
+    SchedulerLock.lock();
+    try {
+      Scheduler scheduler = Turns.schedulerOf(me);
+      if (scheduler != null) {
+        scheduler.outside().onCollection();
       }
     } finally {
       SchedulerLock.unlock();
@@ -109,8 +102,6 @@ public final class ThreadHooks {
       WakeHooks.tryNotify(thread, true, me);
       Scheduler scheduler = Turns.schedulerOf(me);
       if (me != null) {
-        me.status = Status.ENDED;
-        me.controlled = false;
         ProgramThreads.remove(me);
         if (scheduler != null) {
           scheduler.remove(me);
@@ -139,6 +130,7 @@ public final class ThreadHooks {
       throw new ScheduleAborted();
     }
     me.point = Point.NONE; // It does not wait at the last point of its previous task.
+    me.call = Point.NONE;
     if (queue == null) {
       me.awaitedTask = Task.FORKED;
     } else {
@@ -172,8 +164,8 @@ public final class ThreadHooks {
       Object monitor = model.monitor;
       if (scheduler == null || model.status == Status.STALLED) {
         return real;
-      } else if (model.status.isBlocked()) {
-        boolean timed = model.deadline != ProgramThread.NEVER || model.status == Status.SLEEPING;
+      } else if (model.isBlocked() && !model.awaits(Wait.Kind.RESOURCE)) {
+        boolean timed = model.deadline() != Wait.NEVER || model.awaits(Wait.Kind.TIME);
         return timed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
       }
       boolean blocked = monitor != null && scheduler.isHeldByOther(monitor, model);

@@ -1,50 +1,36 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.mode.explore.schedule.Deaths;
 import dev.redflag.runtime.mode.explore.schedule.Handover;
+import jdk.internal.vm.annotation.Hidden;
+import dev.redflag.runtime.memory.Memory;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
-import jdk.internal.vm.annotation.Hidden;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Wait;
 
 /**
  * The operations that block: {@code park}, {@code wait} and {@code sleep}. A controlled thread
- * blocks in the model. A free thread blocks for real, and waits for its turn afterwards if a
- * schedule has adopted it meanwhile. Whatever must throw is left to the real method.
+ * blocks in the model, and any other thread for real. Whatever must throw is left to the real method.
  */
 public final class WaitHooks {
   private static final int MAX_NANOS = 999_999;
 
-  /** How a call of {@link #begin} has left the thread. */
-  private enum Began {
-    /** The operation returns or throws at once. */
-    NOT_BLOCKED,
-    /** The monitor is a thread that has sent its last notification, but is still alive. */
-    JOINS_DYING_THREAD,
-    CONTROLLED,
-    FREE
-  }
-
   private WaitHooks() {}
 
-  /** Returns the current thread if it has a model and executes the program's code. */
-  private static @Nullable ProgramThread blocking() {
+  /** Returns the current thread if it is controlled, and throws if it must leave. */
+  static @Nullable ProgramThread blocking() {
     ProgramThread me = ProgramThreads.current();
     if (me == null || me.detectorState().inRuntime) {
       return null;
     }
-    if (me.unstarted) {
-      ThreadHooks.awaitFirstTurn(me);
-    }
+    boolean controlled = PointHooks.isControlled(me);
     Turns.checkExit(me, true);
-    return me;
+    return controlled ? me : null;
   }
 
   /** Replaces {@code Unsafe.park}. */
@@ -53,17 +39,33 @@ public final class WaitHooks {
     ProgramThread me = blocking();
     long nanos = time == 0 ? Long.MAX_VALUE : time;
     if (absolute) {
-      nanos = VirtualClock.toNanos(time) - ClockHooks.epochNanos();
+      nanos = VirtualClock.toNanos(time) - VirtualClock.toNanos(ClockHooks.currentTimeMillis(true));
     }
-    if (nanos <= 0) {
-      return;
-    }
-    Began began = me == null ? Began.FREE : begin(me, Status.PARKED, null, nanos);
-    if (began == Began.FREE) {
+    if (nanos > 0 && me == null) {
       Memory.U.park(false, nanos == Long.MAX_VALUE ? 0 : nanos);
+    } else if (nanos > 0 && me != null && tryBlock(me, Wait.Kind.PERMIT, null, nanos)) {
+      finish(me);
+      if (me.wokeSpuriously && me.call.subject.startsWith("Condition.")) {
+        Handover.setInterrupted(); // Only this ends the condition's loop; see endSpuriously.
+        me.interruptedSpuriously = true;
+      }
     }
-    if (me != null && began != Began.NOT_BLOCKED) {
-      finish(me, began);
+  }
+
+  /**
+   * Runs after {@code Condition.await} in project code. An interrupt that stands for a spurious
+   * wake-up is consumed, and any other exception is thrown again.
+   *
+   * @param thrown the exception of the call, or null if it has returned
+   */
+  public static void endSpuriously(@Nullable InterruptedException thrown)
+      throws InterruptedException {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null && me.interruptedSpuriously) {
+      me.interruptedSpuriously = false;
+      Thread.interrupted();
+    } else if (thrown != null) {
+      throw thrown;
     }
   }
 
@@ -71,27 +73,13 @@ public final class WaitHooks {
   @Hidden
   public static void sleep(long millis, int nanos) throws InterruptedException {
     ProgramThread me = isValid(millis, nanos) ? blocking() : null;
-    Began began =
-        me == null ? Began.NOT_BLOCKED : begin(me, Status.SLEEPING, null, toNanos(millis, nanos));
-    if (me == null || began == Began.NOT_BLOCKED) {
+    if (me == null || !tryBlock(me, Wait.Kind.TIME, null, toNanos(millis, nanos))) {
       Thread.sleep(millis, nanos);
-    } else if (began == Began.FREE) {
-      try {
-        Thread.sleep(millis, nanos);
-      } catch (InterruptedException e) {
-        throw finishInterrupted(me, e);
-      }
-      finish(me, began);
-    } else {
-      long deadline = me.deadline;
-      finish(me, began);
-      // A thread that has outlived its schedule sleeps for the rest of its time.
-      long left = me.controlled ? 0 : Math.max(0, deadline - VirtualClock.freeNanos());
-      if (Handover.isInterrupted()) {
-        Thread.sleep(1);
-      } else if (left > 0) {
-        sleep(left / VirtualClock.NANOS_PER_MILLI, (int) (left % VirtualClock.NANOS_PER_MILLI));
-      }
+      return;
+    }
+    finish(me);
+    if (Handover.isInterrupted()) {
+      Thread.sleep(1);
     }
   }
 
@@ -101,20 +89,12 @@ public final class WaitHooks {
   public static void waitOn(Object monitor, long millis, int nanos) throws InterruptedException {
     ProgramThread me = (isValid(millis, nanos) && Thread.holdsLock(monitor)) ? blocking() : null;
     long duration = (millis == 0 && nanos == 0) ? Long.MAX_VALUE : toNanos(millis, nanos);
-    Began began = me == null ? Began.NOT_BLOCKED : begin(me, Status.WAITING, monitor, duration);
-    if (me == null || began == Began.NOT_BLOCKED) {
+    if (me != null && monitor instanceof Thread thread && Deaths.hasEnded(thread)) {
+      Deaths.await(); // The thread has sent its last notification, but may still be alive.
+    } else if (me == null || !tryBlock(me, Wait.Kind.NOTIFICATION, monitor, duration)) {
       monitor.wait(millis, nanos);
-    } else if (began == Began.JOINS_DYING_THREAD) {
-      Deaths.await();
-    } else if (began == Began.FREE) {
-      try {
-        monitor.wait(millis, nanos);
-      } catch (InterruptedException e) {
-        throw finishInterrupted(me, e);
-      }
-      finish(me, began);
     } else {
-      finish(me, began);
+      finish(me);
       if (monitor instanceof Thread) {
         Deaths.await();
       }
@@ -132,53 +112,29 @@ public final class WaitHooks {
     return Math.min(VirtualClock.toNanos(millis), Long.MAX_VALUE - nanos) + nanos;
   }
 
-  private static Began begin(
-      ProgramThread me, Status status, @Nullable Object monitor, long nanos) {
+  /** Blocks the current thread in the model, and returns false if the operation ends at once. */
+  static boolean tryBlock(ProgramThread me, Wait.Kind kind, @Nullable Object object, long nanos) {
     SchedulerLock.lock();
     try {
-      if (me.controlled && monitor instanceof Thread thread && Deaths.isDying(thread)) {
-        return Began.JOINS_DYING_THREAD;
-      }
-      boolean permitted = status == Status.PARKED && me.permit;
+      boolean permitted = kind == Wait.Kind.PERMIT && me.permit;
       me.permit &= !permitted;
-      if (permitted || Handover.isInterrupted()) {
-        return Began.NOT_BLOCKED;
-      }
       Scheduler scheduler = Turns.schedulerOf(me);
-      long now = scheduler == null ? VirtualClock.freeNanos() : scheduler.clock().now();
-      me.deadline = VirtualClock.deadline(now, nanos);
-      me.monitor = monitor;
-      me.inWait = monitor != null;
-      me.notified = false;
-      me.woken = false;
-      if (scheduler == null) {
-        me.status = status;
-        return Began.FREE;
+      if (scheduler == null || permitted || (kind != Wait.Kind.RESOURCE && Handover.isInterrupted())) {
+        return false;
       }
-      scheduler.arrive(me, status, Operation.RESUME, monitor);
-      return Began.CONTROLLED;
+      long deadline = VirtualClock.deadline(scheduler.clock().now(), nanos);
+      scheduler.block(me, new Wait(kind, object, deadline));
+      return true;
     } finally {
       SchedulerLock.unlock();
     }
   }
 
-  /** Ends a real wait that has consumed the interrupt, which the model must not deliver again. */
-  private static InterruptedException finishInterrupted(ProgramThread me, InterruptedException e) {
-    me.interruptPending = false;
-    finish(me, Began.FREE);
-    return e;
-  }
-
-  /** Waits for the thread's turn if it is controlled, and leaves the blocked state. */
-  private static void finish(ProgramThread me, Began began) {
-    if (began == Began.CONTROLLED) {
-      Turns.pass(me);
-    } else if (!Handover.tryResumeFree(me)) {
-      Handover.await(me);
-    }
+  /** Waits for the turn of a blocked thread, and leaves the blocking operation. */
+  static void finish(ProgramThread me) {
+    Turns.pass(me);
     me.monitor = null;
-    me.inWait = false;
-    me.deadline = ProgramThread.NEVER;
+    me.wait = null;
     Turns.checkExit(me, true);
   }
 }

@@ -1,48 +1,63 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
-import dev.redflag.runtime.mode.explore.schedule.Scheduler;
-import dev.redflag.runtime.mode.explore.schedule.Turns;
 import java.util.ArrayList;
 import java.util.List;
+import dev.redflag.runtime.memory.Memory;
 import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 
 /**
  * The operations that wake a thread: {@code unpark}, {@code notify} and {@code interrupt}. If a
- * controlled thread wakes a free one, its schedule adopts that thread. If a free thread wakes a
- * controlled one, the watchdog gives it the turn when no other thread has it.
+ * thread outside control wakes a controlled one, the watchdog gives it the turn when no other thread
+ * has it.
  */
 public final class WakeHooks {
-  private static final String WOKEN_FROM_OUTSIDE = "wake-ups by threads outside control";
+  private static final String WOKEN_FROM_OUTSIDE = "wake-ups by threads of the JVM";
 
   private WakeHooks() {}
 
   /** Replaces {@code Unsafe.unpark}. */
   public static void unpark(@Nullable Object thread) {
-    ProgramThread target = thread instanceof Thread t ? ProgramThreads.find(t) : null;
-    if (target == null || !tryUnpark(target, PointHooks.controlled())) {
+    boolean explores = Turns.active() != null;
+    if (!explores || !(thread instanceof Thread target) || !tryUnpark(target, PointHooks.controlled())) {
       Memory.U.unpark(thread);
     }
   }
 
   /** Returns true if the model has woken the thread, and no real wake-up is needed. */
-  private static boolean tryUnpark(ProgramThread target, @Nullable ProgramThread me) {
+  private static boolean tryUnpark(Thread thread, @Nullable ProgramThread me) {
+    ProgramThread target = ProgramThreads.find(thread);
+    boolean parkedOutside = target == null && me != null && isWaiting(thread);
+    if (target == null && !parkedOutside) {
+      return false;
+    }
     SchedulerLock.lock();
     try {
-      if (target.status != Status.PARKED) {
-        target.permit = true;
-        return target.controlled
-            && target.status != Status.RUNNING
-            && target.status != Status.STALLED;
+      Scheduler mine = Turns.schedulerOf(me);
+      if (target == null) {
+        if (mine != null) {
+          mine.outside().onService(thread);
+        }
+        return false;
+      } else if (target.awaits(Wait.Kind.PERMIT)) {
+        return tryWake(target, me);
       }
-      return tryWake(target, me);
+      target.permit = true;
+      return target.controlled && (target.status == Status.READY || target.isBlocked());
     } finally {
       SchedulerLock.unlock();
     }
+  }
+
+  private static boolean isWaiting(Thread thread) {
+    Thread.State state = thread.getState();
+    return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
   }
 
   /** Runs at the start of {@code Thread.interrupt}. */
@@ -54,37 +69,28 @@ public final class WakeHooks {
     ProgramThread me = PointHooks.controlled();
     SchedulerLock.lock();
     try {
-      boolean woken = target.status.isBlocked() && tryWake(target, me);
-      if (woken || (target.controlled && target.status == Status.READY)) {
+      target.interruptedSpuriously = false;
+      if (target.controlled && (target.isBlocked() || target.status == Status.READY)) {
         target.interruptPending = true;
+        if (target.isBlocked() && !target.awaits(Wait.Kind.RESOURCE)) {
+          tryWake(target, me);
+        }
       }
     } finally {
       SchedulerLock.unlock();
     }
   }
 
-  /**
-   * Makes a blocked thread ready, and returns false if it stays free. The caller holds the lock.
-   */
+  /** Makes a blocked thread ready, unless it is being aborted. The caller holds the lock. */
   private static boolean tryWake(ProgramThread target, @Nullable ProgramThread me) {
-    Scheduler mine = Turns.schedulerOf(me);
-    if (mine != null && !target.controlled && target.exit == ProgramThread.Exit.NONE) {
-      if (target.service) {
-        mine.addHelper(target);
-      } else {
-        mine.adopt(target);
-      }
-    }
     Scheduler scheduler = Turns.schedulerOf(target);
     if (scheduler == null) {
-      ThreadHooks.countActivity();
-      target.woken = true;
       return false;
     }
-    if (mine == null) {
-      scheduler.markUncontrolled(WOKEN_FROM_OUTSIDE);
+    if (Turns.schedulerOf(me) == null && !target.older) {
+      scheduler.referee().markUncontrolled(WOKEN_FROM_OUTSIDE);
     }
-    target.status = Status.READY;
+    scheduler.wake(target);
     return true;
   }
 
@@ -116,26 +122,15 @@ public final class WakeHooks {
    */
   static boolean tryNotify(Object monitor, boolean all, @Nullable ProgramThread me) {
     Scheduler scheduler = Turns.active();
-    if (scheduler == null || scheduler.isOver()) {
+    if (scheduler == null) {
       return false;
-    }
-    if (Turns.schedulerOf(me) != null) {
-      for (ProgramThread free : ProgramThreads.free()) {
-        if (free.status == Status.WAITING && free.monitor == monitor) {
-          if (free.service) {
-            tryWake(free, me);
-          } else {
-            scheduler.adopt(free);
-          }
-        }
-      }
     }
     boolean anyInWait = false;
     List<ProgramThread> waiters = new ArrayList<>();
     for (ProgramThread thread : scheduler.living()) {
-      if (thread.inWait && thread.monitor == monitor) {
+      if (thread.controlled && thread.releasedMonitor() == monitor) {
         anyInWait = true;
-        if (thread.status == Status.WAITING) {
+        if (thread.isBlocked()) {
           waiters.add(thread);
         }
       }

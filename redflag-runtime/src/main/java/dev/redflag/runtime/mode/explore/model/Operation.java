@@ -21,5 +21,11 @@ public enum Operation {
   /** Continues after a wait, a park, a sleep or blocking I/O. */
   RESUME,
   /** Is the one of several waiting threads that {@code notify} wakes. */
-  NOTIFIED
+  NOTIFIED,
+  /** Continues because a sleep or a timed wait has reached its deadline. */
+  TIMEOUT,
+  /** Returns from a wait although nothing has woken it. */
+  SPURIOUS,
+  /** Begins a class initializer. */
+  INITIALIZE
 }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.mode.explore.model;
 
+import dev.redflag.runtime.thread.Prefixes;
+
 /**
  * An instruction before which the scheduler may switch threads. Instrumented code names a point by
  * a string constant, so a class has the same points however often it is loaded.
@@ -7,6 +9,25 @@ package dev.redflag.runtime.mode.explore.model;
 public final class Point {
   /** Stands for the position of a thread that has not reached any point yet. */
   public static final Point NONE = new Point(0, text(Operation.START, "", ""));
+
+  /** The flag of a point in the project's code. */
+  public static final char PROJECT = 'p';
+
+  /** The flag of a point in the project's test code. */
+  public static final char TEST = 't';
+
+  /** The flag of a point inside a loop that waits for a condition. */
+  public static final char IN_LOOP = 'l';
+
+  /** The flag of a point that schedule files of version 1 do not know. */
+  public static final char SINCE_VERSION_2 = 'n';
+
+  /** Calls that a thread can repeat forever without getting closer to the end of its loop. */
+  private static final Prefixes IDLE_METHODS =
+      Prefixes.of(
+          "lock", "unlock", "try", "acquire", "release", "set", "lazySet", "getAndSet", "compareAnd",
+          "weakCompareAnd", "wait", "await", "signal", "sleep", "park", "unpark", "join",
+          "interrupted");
 
   private static final String[] READING_METHODS = {
     "get", "is", "has", "contains", "size", "peek", "sum", "available", "activeCount"
@@ -23,6 +44,9 @@ public final class Point {
   /** The field, array type or method. It is interned, and may be empty. */
   public final String subject;
 
+  /** The subject without its class. */
+  public final String method;
+
   /** The source line, in the form of a stack frame. */
   public final String location;
 
@@ -35,6 +59,14 @@ public final class Point {
    */
   public final String trigger;
 
+  /** Whether this is a call that may bring a loop closer to its end. */
+  public final boolean advances;
+
+  public final boolean project;
+  public final boolean test;
+  public final boolean inLoop;
+  public final boolean sinceVersion2;
+
   /** Whether {@link #trigger} is racy. It changes only between schedules. */
   public volatile boolean racy;
 
@@ -45,13 +77,31 @@ public final class Point {
     this.text = text;
     this.operation = Operation.valueOf(text.substring(0, first));
     this.subject = text.substring(first + 1, second).intern();
-    this.location = text.substring(second + 1);
+    int end = Math.max(second, text.lastIndexOf(')')) + 1;
+    this.location = text.substring(second + 1, end);
+    this.project = text.indexOf(PROJECT, end) >= 0;
+    this.test = text.indexOf(TEST, end) >= 0;
+    this.inLoop = text.indexOf(IN_LOOP, end) >= 0;
+    this.sinceVersion2 = text.indexOf(SINCE_VERSION_2, end) >= 0;
+    this.method = subject.substring(subject.lastIndexOf('.') + 1);
     this.reads = operation == Operation.READ || (operation == Operation.CALL && isGetter(subject));
+    this.advances = operation == Operation.CALL && !reads && !IDLE_METHODS.match(method);
     boolean field = operation != Operation.CALL && !subject.endsWith("[]");
     this.trigger = field ? subject : methodOf(location);
   }
 
-  /** Returns the constant that names a point. The JVM allows no semicolon in a name. */
+  /** Returns true if two points differ at most in their line numbers and flags. */
+  public boolean matches(Point other) {
+    return this == other
+        || (subject.equals(other.subject) && methodOf(location).equals(methodOf(other.location)));
+  }
+
+  
+
+  /**
+   * Returns the constant that names a point. The JVM allows no semicolon in a name. A semicolon and
+   * flags may be appended to the result.
+   */
   public static String text(Operation operation, String subject, String location) {
     return operation.name() + ';' + subject + ';' + location;
   }

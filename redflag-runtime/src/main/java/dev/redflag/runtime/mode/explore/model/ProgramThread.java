@@ -5,34 +5,23 @@ import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduler's model of one thread. A thread is <em>controlled</em> while it belongs to a
- * schedule, and <em>free</em> otherwise. A free thread still records where it blocks, so that the
- * schedule that wakes it can adopt it.
+ * The scheduler's model of one thread. A thread is <em>controlled</em> from its start until it ends
+ * or is aborted. Between two schedules, it stays where it has stopped.
  *
  * <p>Fields are guarded by the {@link SchedulerLock}, unless they say otherwise.
  */
 public final class ProgramThread {
-  /** The {@link #deadline} of a wait without a timeout. */
-  public static final long NEVER = Long.MAX_VALUE;
-
-  /** What a thread is doing. */
+  /** What a thread is doing. Only the scheduler changes it. */
   public enum Status {
     /** It executes the program. */
     RUNNING,
     /** It is stopped before an operation, and may need a {@link #monitor} for it. */
     READY,
-    /** It is in the wait set of its {@link #monitor}. */
-    WAITING,
-    PARKED,
-    SLEEPING,
-    /** It lost its turn because it blocked in a way that is not modelled, such as I/O. */
+    /** It cannot continue before its {@link #wait} ends. */
+    BLOCKED,
+    /** It lost its turn because it blocked in a way that is not modelled, such as a native call. */
     STALLED,
-    ENDED;
-
-    /** Returns true if only a wake-up or a deadline lets the thread continue. */
-    public boolean isBlocked() {
-      return this == WAITING || this == PARKED || this == SLEEPING;
-    }
+    ENDED
   }
 
   /** How a thread must leave the program's code, because its schedule is over. */
@@ -61,8 +50,7 @@ public final class ProgramThread {
 
   public final Thread thread;
 
-  /** Whether the thread serves the JVM itself, and must stay free. */
-  public final boolean service;
+  
 
   /** Written by the thread itself. */
   public final HeldMonitors held = new HeldMonitors();
@@ -92,10 +80,16 @@ public final class ProgramThread {
   /** The position among the threads of the schedule. */
   public int index;
 
+  /** Whether the thread was started before this schedule. */
+  public boolean older;
+
   public int children;
 
   /** The number of steps in this schedule. */
   public int steps;
+
+  /** The number of steps that all threads had taken when this one last ran. */
+  public long lastStep;
 
   /** The pending operation. */
   public Operation operation = Operation.START;
@@ -103,22 +97,38 @@ public final class ProgramThread {
   /** The last point that the thread has reached. Written by the thread itself. */
   public Point point = Point.NONE;
 
+  /** The innermost call that project code has made and that has not returned. Written by the thread itself. */
+  public Point call = Point.NONE;
+
+  /** The {@link #call} that was in progress when the current one began. Written by the thread itself. */
+  public Point outerCall = Point.NONE;
+
+  /** Whether the thread has not stopped since its {@link #call} began. Written by the thread itself. */
+  public boolean freshCall;
+
+  /** Whether the pending operation is the first one of the {@link #call}. */
+  public boolean entersCall;
+
+  /** How many more steps the thread may take inside a JDK collection. Written by the thread itself. */
+  public int innerSteps;
+
   /** The object that the pending operation uses. Operations on different ones do not conflict. */
   public @Nullable Object target;
 
   /** The monitor that must be free before the thread can continue. */
   public @Nullable Object monitor;
 
-  /** Whether the thread is inside {@code Object.wait}, and has released its {@link #monitor}. */
-  public boolean inWait;
+  /** The blocking operation that the thread is in. It remains until the thread runs again. */
+  public @Nullable Wait wait;
 
   /** Whether a notification has ended the current wait. */
   public boolean notified;
 
-  /** Whether a free thread was woken, although its status may not show it yet. */
-  public boolean woken;
+  /** Whether the latest wait has ended spuriously. */
+  public boolean wokeSpuriously;
 
-  public long deadline = NEVER;
+  /** Whether the interrupt status stands for a spurious wake-up. Written by the thread itself. */
+  public boolean interruptedSpuriously;
 
   /** The permit of {@code LockSupport}. The real one belongs to the scheduler. */
   public boolean permit;
@@ -135,6 +145,12 @@ public final class ProgramThread {
   /** The state of the thread's random numbers. Written by the thread itself once it runs. */
   public long random;
 
+  /** The first value of {@link #random}. */
+  public long seed;
+
+  /** Counts by class the objects that the thread has given a hash code. Written by the thread itself. */
+  public int @Nullable [] hashedObjects;
+
   /** How often the thread was aborted. Written by the thread itself. */
   public int aborts;
 
@@ -143,9 +159,33 @@ public final class ProgramThread {
 
   private @Nullable ThreadState detectorState;
 
-  ProgramThread(Thread thread, boolean service) {
+  public ProgramThread(Thread thread) {
     this.thread = thread;
-    this.service = service;
+  }
+
+  public boolean isBlocked() {
+    return status == Status.BLOCKED;
+  }
+
+  /** Returns true if the thread is blocked in a wait of this kind. */
+  public boolean awaits(Wait.Kind kind) {
+    return isBlocked() && wait != null && wait.kind() == kind;
+  }
+
+  /** Returns the deadline of a blocked thread, and {@link Wait#NEVER} for any other. */
+  public long deadline() {
+    return (isBlocked() && wait != null) ? wait.deadline() : Wait.NEVER;
+  }
+
+  /** Returns the monitor that the thread has released inside {@code Object.wait}, if any. */
+  public @Nullable Object releasedMonitor() {
+    Wait current = wait;
+    return (current != null && current.kind() == Wait.Kind.NOTIFICATION) ? current.object() : null;
+  }
+
+  /** Returns the resource that the thread is blocked on, if any. */
+  public Wait.@Nullable Resource awaitedResource() {
+    return (isBlocked() && wait != null) ? wait.resource() : null;
   }
 
   /** Returns the detector's state of the thread. Only the thread itself may call this. */
@@ -168,9 +208,9 @@ public final class ProgramThread {
   public boolean isIdleWorker() {
     boolean timer = thread.getClass().getName().equals("java.util.TimerThread");
     if (timer || awaitedTask == Task.DELAYED) {
-      return status.isBlocked() && deadline == NEVER && (!timer || inWait);
+      return isBlocked() && deadline() == Wait.NEVER && (!timer || releasedMonitor() != null);
     }
-    return status == Status.PARKED && awaitedTask != Task.NONE;
+    return awaits(Wait.Kind.PERMIT) && awaitedTask != Task.NONE;
   }
 
   /** Returns true if the pending operations of two threads do not commute. */
@@ -185,6 +225,6 @@ public final class ProgramThread {
 
   /** Returns true if the thread holds a monitor, and has not released it to wait. */
   public boolean owns(Object wanted) {
-    return held.contains(wanted) && !(inWait && monitor == wanted);
+    return held.contains(wanted) && releasedMonitor() != wanted;
   }
 }

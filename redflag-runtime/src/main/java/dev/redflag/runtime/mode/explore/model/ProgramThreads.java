@@ -36,12 +36,12 @@ public final class ProgramThreads {
   }
 
   /** Returns the model of a thread, and creates it if necessary. */
-  public static ProgramThread add(Thread thread, boolean service) {
+  public static ProgramThread add(Thread thread) {
     ProgramThread known = find(thread);
     if (known != null) {
       return known;
     }
-    ProgramThread added = new ProgramThread(thread, service);
+    ProgramThread added = new ProgramThread(thread);
     BUCKETS[bucket(thread)] = new Node(added, BUCKETS[bucket(thread)]);
     return added;
   }
@@ -53,19 +53,6 @@ public final class ProgramThreads {
       others = node.thread == ended ? others : new Node(node.thread, others);
     }
     BUCKETS[bucket] = others;
-  }
-
-  /** Returns the threads that belong to no schedule. */
-  public static List<ProgramThread> free() {
-    List<ProgramThread> free = new ArrayList<>();
-    for (Node first : BUCKETS) {
-      for (Node node = first; node != null; node = node.next) {
-        if (!node.thread.controlled && node.thread.exit == ProgramThread.Exit.NONE) {
-          free.add(node.thread);
-        }
-      }
-    }
-    return free;
   }
 
   private static int bucket(Thread thread) {

@@ -43,11 +43,11 @@ public final class Deaths {
     return false;
   }
 
-  /** Returns true if the current thread has ended in the model. The caller holds no lock. */
-  static boolean isCurrentThreadDying() {
+  /** Returns true if a thread has ended in the model and may be alive. The caller holds no lock. */
+  public static boolean hasEnded(Thread thread) {
     SchedulerLock.lock();
     try {
-      return isDying(Thread.currentThread());
+      return isDying(thread);
     } finally {
       SchedulerLock.unlock();
     }

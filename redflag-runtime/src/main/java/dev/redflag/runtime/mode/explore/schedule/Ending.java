@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Point;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,10 @@ public sealed interface Ending {
   record Passed() implements Ending {}
 
   /** The schedule was given up, which is not a failure. */
-  record Abandoned(String reason) implements Ending {}
+  record Abandoned(String reason) implements Ending {
+    /** The reason if the schedule has reached {@link Settings#limitMillis}. */
+    public static final String TIME_LIMIT = "schedules that exceeded their time limit";
+  }
 
   /** An exception was not caught, or the test failed. */
   record Thrown(String threadId, Throwable error) implements Ending {}
@@ -18,29 +22,42 @@ public sealed interface Ending {
   /** A thread called {@code System.exit} or {@code Runtime.halt} with a status other than 0. */
   record Exited(String threadId, int status, Point point) implements Ending {}
 
-  /** No thread could run, and no deadline was pending. */
-  record Hang(List<Blocked> threads) implements Ending {}
+  /** Some threads would never have finished. */
+  record Hang(Cause cause, List<Stuck> threads) implements Ending {}
+
+  /** How the scheduler knows that a schedule hangs. */
+  enum Cause {
+    /** The threads wait for each other's locks. */
+    CYCLE,
+    /** No thread can run, and no deadline is pending. */
+    BLOCKED,
+    /** The threads repeat steps that count nothing. */
+    SPIN,
+    /** The threads have repeated steps for longer than {@link Rules#endlessAfter}. */
+    OVERRUN,
+    /** The test has returned, and nothing can wake threads that end in other schedules. */
+    LEFT_BEHIND
+  }
 
   /**
    * One thread of a hang.
    *
-   * @param point the last point that the thread reached
-   * @param awaited the monitor, the thread to join, or the blocker of a park
+   * @param step the step that the thread would take next
+   * @param awaited the monitor, the thread to join, the blocker of a park, or a {@link
+   *     Wait.Resource}
    * @param owner the thread that holds the awaited lock
    * @param ownerEnded whether that thread has ended
    */
-  record Blocked(
-      String threadId,
-      Point point,
-      Kind kind,
-      @Nullable Object awaited,
-      @Nullable Thread owner,
-      boolean ownerEnded) {
-    /** How a thread is blocked. */
+  record Stuck(
+      Step step, Kind kind, @Nullable Object awaited, @Nullable Thread owner, boolean ownerEnded) {
+    /** What a thread does instead of finishing. */
     public enum Kind {
       MONITOR,
       WAIT,
-      PARK
+      PARK,
+      RESOURCE,
+      /** It keeps running. */
+      LOOP
     }
   }
 

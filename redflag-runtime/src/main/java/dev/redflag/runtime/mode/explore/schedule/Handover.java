@@ -24,11 +24,11 @@ public final class Handover {
     if (thread == null) {
       return;
     }
-    Object monitor = thread.inWait ? thread.monitor : null;
+    Object monitor = thread.releasedMonitor();
     if (monitor == null) {
       thread.granted = true;
       Memory.U.unpark(thread.thread);
-    } else if (monitor == Thread.currentThread() && Deaths.isCurrentThreadDying()) {
+    } else if (monitor == Thread.currentThread() && Deaths.hasEnded(Thread.currentThread())) {
       thread.granted = true; // The JVM notifies the joiners when this thread has ended.
     } else {
       synchronized (monitor) {
@@ -40,7 +40,7 @@ public final class Handover {
 
   /** Blocks the current thread until it has the turn, or is woken after its schedule has ended. */
   public static void await(ProgramThread me) {
-    Object monitor = me.inWait ? me.monitor : null;
+    Object monitor = me.releasedMonitor();
     ThreadState state = me.detectorState();
     boolean outer = state.enterRuntime();
     try {
@@ -52,9 +52,7 @@ public final class Handover {
         if (blockOnce(monitor)) {
           me.interruptPending = true;
         }
-        if (!me.controlled && tryResumeFree(me)) {
-          break;
-        }
+        
       }
       me.granted = false;
       if (me.interruptPending) {
@@ -63,24 +61,6 @@ public final class Handover {
       }
     } finally {
       state.inRuntime = outer;
-    }
-  }
-
-  /**
-   * Lets a free thread continue after its real wait has ended.
-   *
-   * @return false if a schedule has adopted the thread, or a grant is under way
-   */
-  public static boolean tryResumeFree(ProgramThread me) {
-    SchedulerLock.lock();
-    try {
-      if (me.controlled || me.status == ProgramThread.Status.RUNNING) {
-        return false;
-      }
-      me.status = ProgramThread.Status.RUNNING;
-      return true;
-    } finally {
-      SchedulerLock.unlock();
     }
   }
 

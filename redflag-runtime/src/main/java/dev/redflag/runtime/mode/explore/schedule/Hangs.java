@@ -1,53 +1,134 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.schedule.Ending.Blocked;
 import java.util.ArrayList;
 import java.util.List;
+import dev.redflag.runtime.memory.Memory;
 import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import java.util.Set;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
+import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
 
-/** Finds out who waits for what. */
+/** Finds out who waits for what. Callers hold the scheduler's lock. */
 final class Hangs {
   private static final long PARK_BLOCKER = Memory.offset(Thread.class, "parkBlocker");
-  private static final Class<?> OWNABLE =
-      Memory.jdkClass("java.util.concurrent.locks.AbstractOwnableSynchronizer");
+  private static final String LOCKS = "java.util.concurrent.locks.";
+  private static final Class<?> OWNABLE = Memory.jdkClass(LOCKS + "AbstractOwnableSynchronizer");
   private static final long OWNER = Memory.offset(OWNABLE, "exclusiveOwnerThread");
 
   private Hangs() {}
 
-  /** Describes the threads of a schedule in which none can run. Idle workers are left out. */
-  static Ending.Hang describe(List<ProgramThread> threads) {
-    List<Blocked> blocked = new ArrayList<>();
+  /** Returns the deadlock that a thread completes by starting to wait, if it does. */
+  static Ending.@Nullable Hang cycleThrough(ProgramThread start, List<ProgramThread> threads) {
+    ProgramThread next = awaitedOwner(start, threads);
+    if (next == null) {
+      return null;
+    }
+    List<ProgramThread> cycle = new ArrayList<>();
+    for (; next != null && !cycle.contains(next); next = awaitedOwner(next, threads)) {
+      cycle.add(next);
+    }
+    if (next == null || !cycle.contains(start)) {
+      return null;
+    }
+    List<Stuck> stuck = new ArrayList<>();
     for (ProgramThread thread : threads) {
-      if (!thread.isIdleWorker()) {
-        blocked.add(describe(thread, threads));
+      if (cycle.contains(thread)) {
+        stuck.add(describe(thread, threads));
       }
     }
-    return new Ending.Hang(blocked);
+    return new Ending.Hang(Cause.CYCLE, stuck);
   }
 
-  private static Blocked describe(ProgramThread thread, List<ProgramThread> threads) {
+  /** Returns the thread whose lock a thread needs, if no timeout or interrupt can end its wait. */
+  private static @Nullable ProgramThread awaitedOwner(
+      ProgramThread thread, List<ProgramThread> threads) {
     Object monitor = thread.monitor;
-    if (monitor == null) {
-      Object blocker = Memory.U.getReference(thread.thread, PARK_BLOCKER);
-      Thread owner =
-          OWNABLE.isInstance(blocker) ? (Thread) Memory.U.getReference(blocker, OWNER) : null;
-      boolean ended = owner != null && ProgramThreads.find(owner) == null;
-      return new Blocked(thread.id, thread.point, Blocked.Kind.PARK, blocker, owner, ended);
-    } else if (thread.status == Status.WAITING) {
-      return new Blocked(thread.id, thread.point, Blocked.Kind.WAIT, monitor, null, false);
+    Wait.Resource resource = thread.awaitedResource();
+    if (thread.status == Status.READY && monitor != null) {
+      return ownerOf(monitor, thread, threads);
+    } else if (resource != null) {
+      return resource.owner();
+    } else if (!thread.awaits(Wait.Kind.PERMIT)
+        || thread.deadline() != Wait.NEVER
+        || thread.point.subject.endsWith("Interruptibly")) {
+      return null;
     }
-    ProgramThread owner = ownerOf(monitor, thread, threads);
-    return new Blocked(
-        thread.id,
-        thread.point,
-        Blocked.Kind.MONITOR,
-        monitor,
-        owner == null ? null : owner.thread,
-        false);
+    Object blocker = blockerOf(thread);
+    Thread owner = lockOwner(blocker);
+    // Any thread may release a synchronizer that the program has defined.
+    boolean reentrant = blocker != null && blocker.getClass().getName().startsWith(LOCKS);
+    return (owner != null && reentrant) ? ProgramThreads.find(owner) : null;
+  }
+
+  /**
+   * Describes the threads of a schedule that cannot finish, without the bystanders.
+   *
+   * @param runningSince the step after which a thread must have run to count as looping
+   */
+  static Ending.Hang describe(Cause cause, List<ProgramThread> threads, long runningSince) {
+    List<Stuck> stuck = new ArrayList<>();
+    for (ProgramThread thread : threads) {
+      Stuck state = describe(thread, threads);
+      boolean periodic = thread.awaitedTask != ProgramThread.Task.NONE;
+      boolean bystander = thread.older && thread.steps == 0 && state.owner() == null;
+      if (!thread.isIdleWorker() && !periodic && !bystander) {
+        boolean loops = thread.lastStep > runningSince;
+        stuck.add(loops ? new Stuck(state.step(), Stuck.Kind.LOOP, null, null, false) : state);
+      }
+    }
+    return new Ending.Hang(cause, stuck);
+  }
+
+  /** Returns the failure of a test that has returned and has left threads blocked, if it has. */
+  static Ending.@Nullable Hang leftBehind(List<ProgramThread> threads, Set<String> mustEnd) {
+    List<Stuck> stuck = new ArrayList<>();
+    for (ProgramThread thread : threads) {
+      if (thread.isIdleWorker() || (thread.older && thread.steps == 0)) {
+        continue;
+      } else if (thread.deadline() != Wait.NEVER || thread.status == Status.STALLED) {
+        return null; // This thread will run again, and may wake the others.
+      }
+      Stuck state = describe(thread, threads);
+      if (state.step().site().project && mustEnd.contains(Rules.keyOf(thread.id, thread.thread))) {
+        stuck.add(state);
+      }
+    }
+    return stuck.isEmpty() ? null : new Ending.Hang(Cause.LEFT_BEHIND, stuck);
+  }
+
+  private static Stuck describe(ProgramThread thread, List<ProgramThread> threads) {
+    Step step = Step.pendingIn(thread);
+    Object monitor = thread.monitor;
+    Wait.Resource resource = thread.awaitedResource();
+    if (resource != null) {
+      return new Stuck(step, Stuck.Kind.RESOURCE, resource, threadOf(resource.owner()), false);
+    } else if (monitor == null) {
+      Object blocker = blockerOf(thread);
+      Thread owner = lockOwner(blocker);
+      boolean ended = owner != null && ProgramThreads.find(owner) == null;
+      return new Stuck(step, Stuck.Kind.PARK, blocker, owner, ended);
+    } else if (thread.isBlocked()) {
+      return new Stuck(step, Stuck.Kind.WAIT, monitor, null, false);
+    }
+    Thread owner = threadOf(ownerOf(monitor, thread, threads));
+    return new Stuck(step, Stuck.Kind.MONITOR, monitor, owner, false);
+  }
+
+  private static @Nullable Thread threadOf(@Nullable ProgramThread model) {
+    return model == null ? null : model.thread;
+  }
+
+  private static @Nullable Object blockerOf(ProgramThread thread) {
+    return Memory.U.getReference(thread.thread, PARK_BLOCKER);
+  }
+
+  private static @Nullable Thread lockOwner(@Nullable Object blocker) {
+    return OWNABLE.isInstance(blocker) ? (Thread) Memory.U.getReference(blocker, OWNER) : null;
   }
 
   /** Returns the thread, other than the one that asks, that holds a monitor. */

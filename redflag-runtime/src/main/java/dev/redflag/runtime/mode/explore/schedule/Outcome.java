@@ -2,20 +2,26 @@ package dev.redflag.runtime.mode.explore.schedule;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * The result of one schedule.
  *
  * @param threads the threads by id, oldest first
  * @param outsideCause what happened outside the scheduler's control, if anything did
+ * @param survivors the ids of the threads that the schedule has started, and that have not ended
+ * @param uncaught the classes of the tolerated exceptions that ended a thread
+ * @param drewRandomNumbers whether another seed may give another result for the same steps
  */
 public record Outcome(
     Ending ending,
     Trace trace,
     Map<String, Thread> threads,
     @Nullable String outsideCause,
-    Haste haste) {
-
+    Haste haste,
+    Set<String> survivors,
+    Set<String> uncaught,
+    boolean drewRandomNumbers) {
   /**
    * Whether time advanced although something might have happened first. A timeout may then have
    * expired that would not expire in a real run.
@@ -24,7 +30,7 @@ public record Outcome(
     NONE,
     /** Threads only read and yielded, so they were almost certainly waiting. */
     WHILE_YIELDING,
-    /** Threads repeated other operations, or a free thread was active. */
+    /** Threads repeated other operations, or a thread outside control may have been working. */
     WHILE_WORKING
   }
 }

@@ -1,51 +1,52 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import java.util.ArrayList;
 import dev.redflag.runtime.mode.explore.model.Dice;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.strategy.Pollers;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 
 /**
  * The model of one schedule: which threads can run, and which one has the turn. It never blocks or
  * wakes a thread. Every method needs the scheduler's lock.
+ *
+ * <p>After its end, a scheduler still records the threads that arrive or are woken, until the next
+ * one inherits them.
  */
 public final class Scheduler {
-  /** The id of the thread that runs {@code main} or the test. */
-  public static final String ROOT = "main";
-
   /** How often a thread may repeat an operation before others run. The seed selects one. */
   private static final int[] SPIN_LIMITS = {8, 64, 512};
 
-  /** The steps that other threads may take after a test has returned. */
-  private static final int STEPS_AFTER_TEST = 10_000;
+  /** After this many steps without a new point, threads are demoted randomly, which is fair. */
+  private static final int UNFAIR_STEPS = 5_000;
 
-  /** How often time may jump after {@code main} has returned. */
-  private static final int JUMPS_AFTER_MAIN = 1_000;
+  private static final int DEMOTION_PERIOD = 32;
 
   private final Settings settings;
   private final Strategy strategy;
-  private final VirtualClock clock;
-  private final Timekeeper timekeeper;
-  private final Trace trace = new Trace();
+  private final Dice dice;
   private final int spinLimit;
-
-  /** Every thread of the schedule, oldest first. */
-  private final List<ProgramThread> all = new ArrayList<>();
-
-  /** The threads that have not ended, oldest first. */
-  private final List<ProgramThread> living = new ArrayList<>();
+  private final Roster roster;
+  private final List<ProgramThread> living;
+  private final VirtualClock clock;
+  private final Outside outside = new Outside();
+  private final Timekeeper timekeeper;
+  private final Referee referee;
+  private final Trace trace = new Trace();
+  private final Progress progress = new Progress();
 
   /** Scratch lists of {@link #dispatch}. */
-  private final List<ProgramThread> candidates = new ArrayList<>();
+  private final List<ProgramThread> ready = new ArrayList<>();
 
+  private final List<ProgramThread> waiting = new ArrayList<>();
   private final List<ProgramThread> owners = new ArrayList<>();
 
   private @Nullable ProgramThread running;
@@ -53,103 +54,132 @@ public final class Scheduler {
   /** The thread of the last step, unless it has yielded. */
   private @Nullable ProgramThread previous;
 
-  private @Nullable Ending ending;
-  private @Nullable String outsideCause;
-  private boolean over;
-  private boolean rootReturned;
-  private int adopted;
-  private int sinceReturn;
   private long steps;
 
   Scheduler(Settings settings, Strategy strategy) {
     this.settings = settings;
     this.strategy = strategy;
+    this.dice = new Dice(settings.seed());
+    this.spinLimit = SPIN_LIMITS[dice.nextInt(SPIN_LIMITS.length)];
+    this.roster = new Roster(settings.seed());
+    this.living = roster.living;
     this.clock = new VirtualClock(settings.startNanos(), settings.startMillis());
-    this.timekeeper = new Timekeeper(clock, settings.outsiders());
-    this.spinLimit = SPIN_LIMITS[new Dice(settings.seed()).nextInt(SPIN_LIMITS.length)];
+    this.timekeeper = new Timekeeper(clock, settings, outside);
+    this.referee = new Referee(settings, roster, trace, progress);
   }
 
   // ---- threads ----------------------------------------------------------------------------------
 
   /** Adds the thread that runs {@code main} or the test. It has the turn. */
   void addRoot(ProgramThread root) {
-    add(root, ROOT);
+    roster.addNew(null, root);
+    root.status = Status.RUNNING;
     strategy.onArrival(root);
     root.steps = 1;
     running = root;
     previous = root;
   }
 
-  /** Adds a thread that is about to be started. */
-  public void addChild(ProgramThread parent, ProgramThread child) {
-    add(child, parent.id + '.' + ++parent.children);
+  /** Takes over the threads that the previous schedule has left behind. */
+  void inherit(Scheduler earlier) {
+    for (ProgramThread thread : earlier.living) {
+      if (thread.controlled && !living.contains(thread)) {
+        roster.addOlder(thread, earlier.settings.isSetUp());
+        strategy.onArrival(thread);
+      }
+    }
+  }
+
+  /**
+   * Adds a thread that is about to be started.
+   *
+   * @param parent the thread that starts it, or null for a service of the JVM
+   */
+  public void addChild(@Nullable ProgramThread parent, ProgramThread child) {
+    roster.addNew(parent, child);
     child.unstarted = true;
-    arrive(child, Status.READY, Operation.START, null);
-  }
-
-  /** Adds a free thread that is blocked, because a thread of this schedule is about to wake it. */
-  public void adopt(ProgramThread thread) {
-    add(thread, "older." + ++adopted);
-    thread.operation = Operation.RESUME;
-    strategy.onArrival(thread);
-  }
-
-  private void add(ProgramThread thread, String id) {
-    thread.id = id;
-    thread.index = all.size();
-    thread.children = 0;
-    thread.steps = 0;
-    thread.iterations = 0;
-    thread.point = Point.NONE;
-    thread.target = null;
-    thread.repetitions.clear();
-    thread.random = Dice.mix(settings.seed() + id.hashCode());
-    LocalRandom.seed(thread);
-    thread.controlled = true;
-    all.add(thread);
-    living.add(thread);
+    arrive(child, Operation.START, null, null);
   }
 
   /** Removes a thread that has ended. */
   public void remove(ProgramThread thread) {
+    thread.status = Status.ENDED;
+    thread.controlled = false;
     living.remove(thread);
-    rootReturned |= thread.index == 0;
+    vacate(thread);
+    if (thread.index == 0 && settings.isProgram()) {
+      referee.onReturned(thread);
+    }
+  }
+
+  /** Notes that a test or a set-up has returned. Its thread takes no more steps. */
+  void onReturned(ProgramThread thread) {
+    thread.status = Status.READY;
+    living.remove(thread);
+    vacate(thread);
+    referee.onReturned(thread);
+  }
+
+  // ---- transitions ------------------------------------------------------------------------------
+
+  /**
+   * Stops a thread before an operation. It gives up the turn if it has it.
+   *
+   * @param monitor the monitor that must be free for the operation
+   */
+  public void arrive(
+      ProgramThread thread, Operation operation, @Nullable Object target, @Nullable Object monitor) {
+    thread.monitor = monitor;
+    stop(thread, Status.READY, operation, target);
+    if (thread.repetitions.count(thread.point, target, weight(operation), spinLimit)) {
+      demote(thread);
+    }
+  }
+
+  /** Blocks a thread. It gives up the turn if it has it. */
+  public void block(ProgramThread thread, Wait wait) {
+    thread.wait = wait;
+    thread.monitor = thread.releasedMonitor();
+    thread.notified = false;
+    thread.wokeSpuriously = false;
+    stop(thread, Status.BLOCKED, Operation.RESUME, thread.monitor);
+    thread.repetitions.clear();
+  }
+
+  /** Ends the wait of a blocked thread. */
+  public void wake(ProgramThread thread) {
+    thread.status = Status.READY;
+  }
+
+  /** Takes the turn from a thread that has been blocked outside the model since a real time. */
+  public void stall(ProgramThread thread, String cause, long sinceNanos) {
+    thread.status = Status.STALLED;
+    referee.markUncontrolled(cause);
+    clock.flowSince(sinceNanos);
     vacate(thread);
   }
 
-  /** Notes that the test has returned. Its thread takes no more steps. */
-  void onTestReturned(ProgramThread root) {
-    root.status = Status.READY;
-    remove(root);
-  }
-
-  /** Notes a free thread that this schedule has started or woken. */
-  public void addHelper(ProgramThread thread) {
-    timekeeper.addHelper(thread);
-  }
-
-  /** Notes why the schedule is not fully controlled. The first cause is kept. */
-  public void markUncontrolled(String cause) {
-    outsideCause = outsideCause == null ? cause : outsideCause;
-  }
-
-  // ---- steps ------------------------------------------------------------------------------------
-
-  /** Stops a thread before an operation, or blocks it. It gives up the turn if it has it. */
-  public void arrive(
+  private void stop(
       ProgramThread thread, Status status, Operation operation, @Nullable Object target) {
     thread.status = status;
     thread.operation = operation;
     thread.target = target;
     thread.iterations = 0;
+    thread.entersCall = thread.freshCall;
+    thread.freshCall = false;
     strategy.onArrival(thread);
-    if (status.isBlocked()) {
-      thread.repetitions.clear();
-    } else if (thread.repetitions.count(thread.point, target, weight(operation), spinLimit)) {
-      strategy.demote(thread);
-      previous = previous == thread ? null : previous;
+    if (progress.repeated() > UNFAIR_STEPS && dice.nextInt(DEMOTION_PERIOD) == 0) {
+      demote(thread);
     }
     vacate(thread);
+    if (thread.monitor != null || thread.isBlocked()) {
+      referee.checkCycle(thread);
+    }
+  }
+
+  private void demote(ProgramThread thread) {
+    strategy.demote(thread);
+    previous = previous == thread ? null : previous;
   }
 
   private int weight(Operation operation) {
@@ -163,20 +193,16 @@ public final class Scheduler {
     running = running == thread ? null : running;
   }
 
-  /** Takes the turn from a thread that is blocked in a way that the model does not cover. */
-  void stall(ProgramThread thread, String cause) {
-    thread.status = Status.STALLED;
-    markUncontrolled(cause);
-    vacate(thread);
-  }
+  // ---- decisions --------------------------------------------------------------------------------
 
   /** Returns the thread that {@code notify} wakes. */
   public ProgramThread chooseWaiter(List<ProgramThread> waiters) {
-    if (waiters.size() == 1) {
+    if (waiters.size() == 1 || isOver()) {
       return waiters.get(0);
     }
     ProgramThread chosen = strategy.chooseWaiter(waiters);
-    trace.add(new Step(chosen.id, Operation.NOTIFIED, chosen.point), true, false);
+    Step step = new Step(chosen.id, Operation.NOTIFIED, chosen.point, chosen.call, false);
+    record(step, chosen.target, true, false);
     return chosen;
   }
 
@@ -187,65 +213,40 @@ public final class Scheduler {
    *     over}
    */
   public @Nullable ProgramThread dispatch() {
-    if (running != null || over) {
+    if (running != null || isOver()) {
       return null;
     }
-    if (rootReturned && isFinished()) {
-      end(new Ending.Passed());
-      return null;
-    }
-    collectCandidates();
-    while (candidates.isEmpty()) {
-      if (!tryAdvance()) {
-        return null;
-      }
-      collectCandidates();
-    }
-    if (strategy.wantsTimers()) {
-      addTimers();
-    }
-    return run(strategy.choose(candidates));
-  }
-
-  private ProgramThread run(ProgramThread chosen) {
-    if (chosen.status.isBlocked()) {
-      clock.advanceTo(chosen.deadline);
-    }
-    boolean preempts =
-        previous != null
-            && previous != chosen
-            && previous.status == Status.READY
-            && candidates.contains(previous);
-    trace.add(Step.pendingIn(chosen), candidates.size() > 1, preempts);
-    timekeeper.onStep(chosen, candidates, living);
-    chosen.status = Status.RUNNING;
-    chosen.steps++;
-    steps++;
-    running = chosen;
-    previous = chosen;
-    return chosen;
-  }
-
-  private boolean isFinished() {
-    if (!settings.program()) {
-      return ++sinceReturn > STEPS_AFTER_TEST;
-    }
-    for (ProgramThread thread : living) {
-      if (!thread.thread.isDaemon() && !thread.isIdleWorker()) {
-        return false;
+    boolean mayBeEndless = progress.repeated() > Progress.MIN_STEPS && !hasOutsideWork();
+    referee.beforeStep(mayBeEndless, steps, clock.now());
+    while (!isOver()) {
+      classifyThreads();
+      WakeUp early = waiting.isEmpty() ? null : strategy.wakeEarly(ready, waiting, clock.now());
+      if (early != null) {
+        return run(wakeEarly(early));
+      } else if (!ready.isEmpty() && (waiting.isEmpty() || !strategy.waitsForOutside(waiting))) {
+        return run(strategy.choose(ready));
+      } else if (!ready.isEmpty() || !tryAdvance()) {
+        clock.flowSince(System.nanoTime());
+        break;
       }
     }
-    return true;
+    return null;
   }
 
-  private void collectCandidates() {
-    candidates.clear();
+  /** Sorts the threads that need no taken monitor into those that are ready and the others. */
+  private void classifyThreads() {
+    ready.clear();
+    waiting.clear();
     owners.clear();
     long now = clock.now();
     for (int i = 0; i < living.size(); i++) {
       ProgramThread thread = living.get(i);
-      if (thread.status.isBlocked() && thread.deadline <= now) {
-        thread.status = Status.READY;
+      Wait.Resource resource = thread.awaitedResource();
+      if (resource != null && resource.isAvailable()) {
+        wake(thread);
+      } else if (thread.deadline() <= now) {
+        thread.operation = Operation.TIMEOUT;
+        wake(thread);
       }
       if (!thread.held.isEmpty()) {
         owners.add(thread);
@@ -253,75 +254,97 @@ public final class Scheduler {
     }
     for (int i = 0; i < living.size(); i++) {
       ProgramThread thread = living.get(i);
-      if (thread.status == Status.READY && canEnter(thread)) {
-        candidates.add(thread);
+      Object monitor = thread.monitor;
+      if (monitor == null || Hangs.ownerOf(monitor, thread, owners) == null) {
+        (thread.status == Status.READY ? ready : waiting).add(thread);
       }
     }
   }
 
-  private void addTimers() {
+  private ProgramThread wakeEarly(WakeUp early) {
+    ProgramThread thread = early.thread();
+    boolean spurious = early.kind() == WakeUp.Kind.SPURIOUS;
+    thread.wokeSpuriously = spurious;
+    thread.operation = spurious ? Operation.SPURIOUS : Operation.TIMEOUT;
+    if (spurious || ready.isEmpty()) {
+      trace.addEarlyWakeUp(early.kind(), null, 0, false);
+    } else {
+      ProgramThread stalled = (previous != null && ready.contains(previous)) ? previous : ready.get(0);
+      long nanos = thread.deadline() - clock.now();
+      trace.addEarlyWakeUp(early.kind(), Step.pendingIn(stalled), nanos, Pollers.polls(thread));
+    }
+    if (early.kind() == WakeUp.Kind.HASTY) {
+      timekeeper.markHaste();
+    }
+    if (!spurious) {
+      clock.advanceTo(thread.deadline());
+    }
+    return thread;
+  }
+
+  private ProgramThread run(ProgramThread chosen) {
+    boolean preempts = previous != null && previous != chosen && ready.contains(previous);
+    record(Step.pendingIn(chosen), chosen.target, ready.size() > 1, preempts);
+    for (int i = 0; i < ready.size(); i++) {
+      if (ready.get(i) != chosen && ready.get(i).conflictsWith(chosen)) {
+        trace.addOrder(chosen.point, ready.get(i).point);
+      }
+    }
+    timekeeper.onStep(chosen, progress.onStep(chosen, steps, clock.now()), ready, living);
+    chosen.status = Status.RUNNING;
+    chosen.steps++;
+    chosen.lastStep = ++steps;
+    running = chosen;
+    previous = chosen;
+    return chosen;
+  }
+
+  private void record(Step step, @Nullable Object target, boolean decided, boolean preempts) {
+    if (!settings.isSetUp()) {
+      trace.add(step, target, decided, preempts);
+    }
+  }
+
+  /** Advances time when no thread can run. Otherwise the schedule is over, or it must wait. */
+  private boolean tryAdvance() {
+    referee.beforeJump();
+    if (!isOver() && timekeeper.tryJump(living)) {
+      referee.onJump();
+      return true;
+    } else if (!hasDeadline() && !hasOutsideWork() && !mayBeWokenLate()) {
+      hang();
+    }
+    return false;
+  }
+
+  /** Returns true if the watchdog must let some real time pass before it declares a hang. */
+  private boolean mayBeWokenLate() {
     for (ProgramThread thread : living) {
-      if (thread.status.isBlocked() && thread.deadline != ProgramThread.NEVER && canEnter(thread)) {
-        candidates.add(thread);
+      Wait.Resource resource = thread.awaitedResource();
+      if (resource != null && resource.owner() == null) {
+        return true;
       }
     }
+    return outside.isInvolved();
   }
 
-  private boolean canEnter(ProgramThread thread) {
-    Object monitor = thread.monitor;
-    return monitor == null || Hangs.ownerOf(monitor, thread, owners) == null;
+  /** Ends a schedule in which no thread can run. */
+  void hang() {
+    if (outside.isInvolved()) {
+      timekeeper.markHaste();
+    }
+    referee.end(Hangs.describe(Cause.BLOCKED, living, Long.MAX_VALUE));
   }
+
+  // ---- state ------------------------------------------------------------------------------------
 
   /** Returns true if another thread of the schedule holds a monitor. */
   public boolean isHeldByOther(Object monitor, ProgramThread asking) {
     return Hangs.ownerOf(monitor, asking, living) != null;
   }
 
-  /** Advances time when no thread can run. Otherwise the schedule is over, or it must wait. */
-  private boolean tryAdvance() {
-    if (rootReturned && !settings.program()) {
-      end(new Ending.Passed());
-    } else if (rootReturned && sinceReturn > JUMPS_AFTER_MAIN) {
-      end(new Ending.Abandoned("threads that never end after main has returned"));
-    } else if (timekeeper.tryJump(living)) {
-      sinceReturn += rootReturned ? 1 : 0;
-      return true;
-    } else if (!hasDeadline() && !hasOutsideWork() && !timekeeper.hasActiveOutsider()) {
-      hang();
-    }
-    return false;
-  }
-
-  // ---- the end ----------------------------------------------------------------------------------
-
-  void hang() {
-    end(Hangs.describe(living));
-  }
-
-  /** Records the first failure. A test continues, so that its tear-down runs. */
-  public void fail(Ending failure) {
-    if (settings.program()) {
-      end(failure);
-    } else if (ending == null) {
-      ending = failure;
-      trace.close();
-    }
-  }
-
-  /** Ends the schedule. An earlier failure remains its result. */
-  public void end(Ending how) {
-    if (!over) {
-      over = true;
-      ending = ending == null ? how : ending;
-      trace.close();
-      Cleanup.assignExits(settings.program(), how, all);
-    }
-  }
-
-  // ---- state ------------------------------------------------------------------------------------
-
   public boolean isOver() {
-    return over;
+    return referee.isOver();
   }
 
   /** Returns the settings. This needs no lock. */
@@ -334,13 +357,21 @@ public final class Scheduler {
     return clock;
   }
 
-  /** Returns the threads that have not ended, oldest first. */
+  public Referee referee() {
+    return referee;
+  }
+
+  public Outside outside() {
+    return outside;
+  }
+
+  /** Returns the threads that have not ended. */
   public List<ProgramThread> living() {
     return living;
   }
 
   List<ProgramThread> all() {
-    return all;
+    return roster.all;
   }
 
   @Nullable ProgramThread running() {
@@ -352,7 +383,7 @@ public final class Scheduler {
   }
 
   boolean hasDeadline() {
-    return Timekeeper.nextDeadline(living) != ProgramThread.NEVER;
+    return Timekeeper.nextDeadline(living) != Wait.NEVER;
   }
 
   boolean hasOutsideWork() {
@@ -360,15 +391,6 @@ public final class Scheduler {
   }
 
   Outcome outcome() {
-    Map<String, Thread> threads = new LinkedHashMap<>();
-    for (ProgramThread thread : all) {
-      threads.put(thread.id, thread.thread);
-    }
-    return new Outcome(
-        ending == null ? new Ending.Passed() : ending,
-        trace,
-        threads,
-        outsideCause,
-        timekeeper.haste());
+    return referee.outcome(timekeeper.haste());
   }
 }

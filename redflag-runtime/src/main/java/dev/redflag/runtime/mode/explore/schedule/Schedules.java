@@ -1,5 +1,7 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import java.util.ArrayList;
+import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Exit;
@@ -17,8 +19,6 @@ public final class Schedules {
   /** How long the next schedule waits for the threads that must leave. */
   private static final long EXIT_MILLIS = 1_000;
 
-  private static final int QUIET_MILLIS = 100;
-
   /** The code of a test. */
   public interface Test {
     void run() throws Throwable;
@@ -31,16 +31,15 @@ public final class Schedules {
     Scheduler scheduler = new Scheduler(settings, strategy);
     begin(scheduler, main);
     main.start();
-    while (Turns.active() == scheduler) {
+    while (Turns.isRunning()) {
       Thread.interrupted();
       Memory.U.park(false, 0);
     }
     return finish(scheduler);
   }
 
-  /** Runs a test in the current thread, and then its other threads until they block. */
+  /** Runs a test in the current thread, and then the other threads until they block. */
   public static Outcome runTest(Settings settings, Strategy strategy, Test test) {
-    orderAfterEarlierRuns();
     Scheduler scheduler = new Scheduler(settings, strategy);
     ProgramThread me = begin(scheduler, Thread.currentThread());
     Throwable failure = null;
@@ -49,43 +48,47 @@ public final class Schedules {
     } catch (Throwable error) {
       failure = error;
     }
-    if (tryLeave(scheduler, me, failure == null ? null : new Ending.Thrown(me.id, failure))) {
-      Turns.pass(me);
-    }
-    Turns.dispatch(null);
-    me.exit = Exit.NONE;
-    Thread.interrupted();
+    leave(scheduler, me, failure);
     return finish(scheduler);
   }
 
-  /** Gives the threads that a free run has left behind a moment to end or to block. */
-  public static void awaitQuiet() {
-    for (int millis = 0; millis < QUIET_MILLIS && anyFreeThreadRuns(); millis++) {
-      Memory.U.park(false, VirtualClock.NANOS_PER_MILLI);
-    }
+  /** Puts the current thread under control, and with it every thread that it starts. */
+  public static void beginSetUp(long seed) {
+    begin(new Scheduler(Settings.ofSetUp(seed), Guided.withoutPreemptions()), Thread.currentThread());
   }
 
-  private static boolean anyFreeThreadRuns() {
-    SchedulerLock.lock();
-    try {
-      for (ProgramThread thread : ProgramThreads.free()) {
-        if (!thread.status.isBlocked() && thread.thread != Thread.currentThread()) {
-          return true;
-        }
-      }
-      return false;
-    } finally {
-      SchedulerLock.unlock();
+  /** Returns true if the current thread runs a set-up, and not a test or a program. */
+  public static boolean isInSetUp() {
+    Scheduler scheduler = Turns.schedulerOf(ProgramThreads.current());
+    return scheduler != null && scheduler.settings().isSetUp();
+  }
+
+  /** Runs the other threads of a set-up until they block. They stay there until the next schedule. */
+  public static void endSetUp() {
+    ProgramThread me = ProgramThreads.current();
+    Scheduler scheduler = Turns.schedulerOf(me);
+    if (me != null && scheduler != null) {
+      leave(scheduler, me, null);
     }
   }
 
   private static ProgramThread begin(Scheduler scheduler, Thread root) {
+    boolean program = scheduler.settings().isProgram();
+    Deaths.joinAll();
     SchedulerLock.lock();
     try {
-      ProgramThread added = ProgramThreads.add(root, false);
+      Scheduler earlier = Turns.active();
+      ProgramThread added = ProgramThreads.add(root);
       added.permit = false;
-      Turns.begin(scheduler, Thread.currentThread());
       scheduler.addRoot(added);
+      if (!program) {
+        if (earlier != null) {
+          scheduler.inherit(earlier);
+        }
+        orderAfterEarlierRuns(scheduler.living());
+        scheduler.clock().share();
+      }
+      Turns.begin(scheduler, Thread.currentThread());
       return added;
     } finally {
       SchedulerLock.unlock();
@@ -93,49 +96,64 @@ public final class Schedules {
     }
   }
 
-  /** Reports the end of the test, and returns false if the schedule was over before. */
-  private static boolean tryLeave(Scheduler scheduler, ProgramThread me, @Nullable Ending failure) {
+  /** Reports the end of a test or a set-up, and waits for the end of its schedule. */
+  private static void leave(Scheduler scheduler, ProgramThread me, @Nullable Throwable failure) {
+    boolean waits;
     SchedulerLock.lock();
     try {
-      if (scheduler.isOver()) {
-        return false;
+      waits = !scheduler.isOver();
+      if (waits) {
+        if (failure != null) {
+          scheduler.referee().fail(me, failure);
+        }
+        scheduler.onReturned(me);
       }
-      if (failure != null) {
-        scheduler.fail(failure);
-      }
-      scheduler.onTestReturned(me);
-      return true;
     } finally {
       SchedulerLock.unlock();
     }
+    if (waits) {
+      Turns.pass(me);
+    }
+    Turns.dispatch(null);
+    me.exit = Exit.NONE;
+    Thread.interrupted();
   }
 
   /**
-   * Orders a run of a test after all that its earlier runs did. Otherwise, repeating a test would
-   * create races that a single run does not have.
+   * Orders every thread after all that any thread did before. Otherwise, repeating a test would
+   * create races that a single run does not have. The current thread may change the clocks of the
+   * others, because they are stopped until it hands over the turn.
    */
-  private static void orderAfterEarlierRuns() {
-    Deaths.joinAll();
-    List<ProgramThread> free;
-    SchedulerLock.lock();
-    try {
-      free = ProgramThreads.free();
-    } finally {
-      SchedulerLock.unlock();
-    }
+  private static void orderAfterEarlierRuns(List<ProgramThread> threads) {
     ThreadState me = Threads.current();
-    for (ProgramThread thread : free) {
+    List<ThreadState> stopped = new ArrayList<>();
+    for (ProgramThread thread : threads) {
       ThreadState other = Threads.find(thread.thread);
       if (other != null && other != me) {
-        me.acquireClock(other.presentClock());
+        boolean runs = thread.status == ProgramThread.Status.STALLED;
+        me.acquireClock(runs ? other.presentClock() : other.releaseClock());
+        if (!runs) {
+          stopped.add(other);
+        }
       }
+    }
+    for (ThreadState other : stopped) {
+      other.acquireClock(me.releaseClock());
     }
   }
 
   private static Outcome finish(Scheduler scheduler) {
-    Outcome outcome = scheduler.outcome();
+    Outcome outcome;
+    List<ProgramThread> threads;
+    SchedulerLock.lock();
+    try {
+      outcome = scheduler.outcome();
+      threads = List.copyOf(scheduler.all());
+    } finally {
+      SchedulerLock.unlock();
+    }
     long end = System.nanoTime() + EXIT_MILLIS * VirtualClock.NANOS_PER_MILLI;
-    for (ProgramThread thread : scheduler.all()) {
+    for (ProgramThread thread : threads) {
       long millisLeft = (end - System.nanoTime()) / VirtualClock.NANOS_PER_MILLI;
       if (thread.exit != Exit.NONE && millisLeft > 0) {
         if (outcome.outsideCause() != null) {

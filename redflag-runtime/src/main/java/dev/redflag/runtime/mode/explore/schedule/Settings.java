@@ -5,30 +5,45 @@ import java.util.Set;
 /**
  * The inputs of one schedule, other than its strategy.
  *
- * @param program whether a whole program runs, and not a test. Its threads end with the schedule.
  * @param seed determines the program's random numbers, and how long a thread may spin
  * @param startNanos the initial value of {@code System.nanoTime}
  * @param startMillis the initial value of {@code System.currentTimeMillis}
- * @param outsiders how threads outside control affect the clock
+ * @param patient whether time must not advance faster than in reality while something may happen
  * @param limitMillis the real time after which the schedule is abandoned
- * @param toleratedExceptions the classes of uncaught exceptions that are not failures
+ * @param leaks the ids of the threads that are aborted if they outlive the test
  */
 public record Settings(
-    boolean program,
+    Kind kind,
     long seed,
     long startNanos,
     long startMillis,
-    Outsiders outsiders,
+    Rules rules,
+    boolean patient,
     long limitMillis,
-    Set<String> toleratedExceptions) {
+    Set<String> leaks) {
+  /** What a schedule runs. */
+  public enum Kind {
+    /** A whole program. Its threads end with the schedule. */
+    PROGRAM,
+    /** One test. The threads that it leaves behind take part in later schedules. */
+    TEST,
+    /** The code between tests. It waits in real time, has no time limit, and never fails. */
+    SET_UP
+  }
 
-  /** What to assume about free threads that may wake a controlled one. */
-  public enum Outsiders {
-    /** Deadlines do not wait for them, but a hang does. A failure then needs confirmation. */
-    ASSUME_QUIET,
-    /** Deadlines are awaited in real time while such a thread is active, or while threads spin. */
-    AWAIT,
-    /** Nothing waits for them, because the schedule is known not to need them. */
-    IGNORE
+  /** Returns the settings for the code between tests. */
+  public static Settings ofSetUp(long seed) {
+    long nanos = VirtualClock.nextStart();
+    Rules rules = new Rules(Rules.Granularity.COARSE, Long.MAX_VALUE, Set.of(), Set.of());
+    return new Settings(
+        Kind.SET_UP, seed, nanos, VirtualClock.toMillis(nanos), rules, true, Long.MAX_VALUE, Set.of());
+  }
+
+  public boolean isProgram() {
+    return kind == Kind.PROGRAM;
+  }
+
+  public boolean isSetUp() {
+    return kind == Kind.SET_UP;
   }
 }

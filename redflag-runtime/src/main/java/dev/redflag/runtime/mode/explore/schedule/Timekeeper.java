@@ -1,89 +1,67 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import java.util.List;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.schedule.Settings.Outsiders;
-import java.util.ArrayList;
-import java.util.List;
+import dev.redflag.runtime.mode.explore.schedule.Outcome.Haste;
 
 /**
- * Decides when the time of a schedule advances, and when a hang is certain. Time jumps to the next
- * deadline if no thread can run, and accelerates while threads only spin. It follows the real time
- * instead while a thread outside control may still wake a controlled one. Guarded by the
- * scheduler's lock.
+ * Decides when the time of a schedule advances. Time jumps to the next deadline if no thread can
+ * run, and accelerates while threads only repeat their steps. It follows the real time instead while
+ * something outside control may still wake a thread. Guarded by the scheduler's lock.
  */
 final class Timekeeper {
   /** Deadlines this close to each other expire together, as they may on a real system. */
   private static final long TIMER_SLACK = VirtualClock.NANOS_PER_MILLI;
 
-  /** The weight of spinning steps after which time advances. */
-  private static final int SPIN_BUDGET = 20_000;
+  /** The weight of repeated steps after which time starts to advance, and doubles its speed. */
+  private static final int WORK_PER_DOUBLING = 20_000;
 
-  private static final long FIRST_SPIN_JUMP = 10 * VirtualClock.NANOS_PER_MILLI;
-  private static final long LAST_SPIN_JUMP = 60_000 * VirtualClock.NANOS_PER_MILLI;
+  private static final long FIRST_NANOS_PER_WORK = 500;
+  private static final long MAX_NANOS_PER_WORK = 3_000_000;
   private static final long NANOS_PER_LOOP_STEP = 100_000;
 
   private final VirtualClock clock;
-  private final Outsiders outsiders;
+  private final Settings settings;
+  private final Outside outside;
 
-  /** The free threads that this schedule has started or woken. */
-  private final List<ProgramThread> helpers = new ArrayList<>();
-
-  private int spun;
-  private long spinJump = FIRST_SPIN_JUMP;
-  private long realSpinStart;
+  private int work;
+  private long nanosPerWork;
   private boolean yielded;
   private boolean changed;
-  private Outcome.Haste haste = Outcome.Haste.NONE;
+  private Haste haste = Haste.NONE;
 
-  Timekeeper(VirtualClock clock, Outsiders outsiders) {
+  Timekeeper(VirtualClock clock, Settings settings, Outside outside) {
     this.clock = clock;
-    this.outsiders = outsiders;
+    this.settings = settings;
+    this.outside = outside;
   }
 
-  void addHelper(ProgramThread thread) {
-    if (!helpers.contains(thread)) {
-      helpers.add(thread);
-    }
-  }
-
-  Outcome.Haste haste() {
+  Haste haste() {
     return haste;
   }
 
-  /** Returns true if a thread outside control is working for this schedule. */
+  /** Notes that a deadline has expired that might not have expired in a real run. */
+  void markHaste() {
+    haste = Haste.WHILE_WORKING;
+  }
+
+  /** Returns true if a stalled thread or a child process is working for this schedule. */
   boolean hasOutsideWork(List<ProgramThread> threads) {
-    for (ProgramThread thread : threads) {
-      if (thread.status == Status.STALLED) {
+    for (int i = 0; i < threads.size(); i++) {
+      if (threads.get(i).status == Status.STALLED) {
         return true;
       }
     }
-    return anyActive(helpers);
-  }
-
-  /** Returns true if a free thread is active, and the settings do not ignore it. */
-  boolean hasActiveOutsider() {
-    return outsiders != Outsiders.IGNORE && anyActive(ProgramThreads.free());
-  }
-
-  private static boolean anyActive(List<ProgramThread> threads) {
-    for (ProgramThread thread : threads) {
-      boolean dormant =
-          thread.isIdleWorker()
-              || (thread.status.isBlocked() && thread.deadline == ProgramThread.NEVER);
-      if (thread.status != Status.ENDED && (thread.woken || !dormant)) {
-        return true;
-      }
-    }
-    return false;
+    return outside.hasChildProcess();
   }
 
   static long nextDeadline(List<ProgramThread> threads) {
-    long earliest = ProgramThread.NEVER;
-    for (ProgramThread thread : threads) {
-      earliest = thread.status.isBlocked() ? Math.min(earliest, thread.deadline) : earliest;
+    long earliest = Wait.NEVER;
+    for (int i = 0; i < threads.size(); i++) {
+      earliest = Math.min(earliest, threads.get(i).deadline());
     }
     return earliest;
   }
@@ -91,47 +69,67 @@ final class Timekeeper {
   /** Jumps to the next deadline, and returns false if there is none or it must be awaited. */
   boolean tryJump(List<ProgramThread> threads) {
     long earliest = nextDeadline(threads);
-    if (earliest == ProgramThread.NEVER || hasOutsideWork(threads)) {
+    if (earliest == Wait.NEVER
+        || settings.isSetUp()
+        || (settings.patient() && outside.isInvolved())
+        || outside.mayReact()
+        || hasOutsideWork(threads)) {
       return false;
     }
-    if (hasActiveOutsider()) {
-      if (outsiders == Outsiders.AWAIT) {
-        return false;
-      }
-      haste = Outcome.Haste.WHILE_WORKING;
+    if (outside.isInvolved()) {
+      markHaste();
     }
     for (ProgramThread thread : threads) {
-      if (thread.status.isBlocked() && thread.deadline <= earliest + TIMER_SLACK) {
-        clock.advanceTo(thread.deadline);
+      if (thread.deadline() <= earliest + TIMER_SLACK) {
+        clock.advanceTo(thread.deadline());
       }
     }
     return true;
   }
 
-  /** Accounts for the step that a thread is about to take. */
-  void onStep(ProgramThread chosen, List<ProgramThread> candidates, List<ProgramThread> threads) {
+  /**
+   * Accounts for the step that a thread is about to take.
+   *
+   * @param novel whether no thread has reached its point before
+   */
+  void onStep(
+      ProgramThread chosen,
+      boolean novel,
+      List<ProgramThread> candidates,
+      List<ProgramThread> threads) {
     clock.onStep();
     if (chosen.operation == Operation.LOOP) {
       clock.advanceTo(clock.now() + NANOS_PER_LOOP_STEP);
     }
+    if (novel) {
+      work = 0;
+      nanosPerWork = 0;
+      yielded = false;
+      changed = false;
+    }
+    boolean spinning = allSpin(candidates);
+    int weight = spinning ? spinWeight(chosen) : 1;
+    yielded |= spinning && chosen.operation == Operation.YIELD;
+    changed |= nanosPerWork > 0 && chosen.operation != Operation.YIELD && !chosen.isReading();
+    work += weight;
+    if (work >= WORK_PER_DOUBLING) {
+      work = 0;
+      nanosPerWork = Math.min(Math.max(FIRST_NANOS_PER_WORK, 2 * nanosPerWork), MAX_NANOS_PER_WORK);
+    }
+    if (nanosPerWork == 0) {
+      clock.stop();
+    } else {
+      accelerate(weight, threads);
+    }
+  }
+
+  private static boolean allSpin(List<ProgramThread> candidates) {
     for (int i = 0; i < candidates.size(); i++) {
-      ProgramThread candidate = candidates.get(i);
-      if (candidate.status == Status.READY && !candidate.repetitions.isSpinning()) {
-        spun = 0;
-        spinJump = FIRST_SPIN_JUMP;
-        realSpinStart = 0;
-        yielded = false;
-        changed = false;
-        return;
+      if (!candidates.get(i).repetitions.isSpinning()) {
+        return false;
       }
     }
-    yielded |= chosen.operation == Operation.YIELD;
-    changed |= chosen.operation != Operation.YIELD && !chosen.isReading();
-    spun += spinWeight(chosen);
-    if (spun >= SPIN_BUDGET) {
-      spun = 0;
-      accelerate(threads);
-    }
+    return true;
   }
 
   /** A loop that changes something is less likely to be waiting. */
@@ -142,18 +140,14 @@ final class Timekeeper {
     return thread.isReading() ? 10 : 1;
   }
 
-  private void accelerate(List<ProgramThread> threads) {
-    long jump;
-    if (outsiders == Outsiders.AWAIT || hasOutsideWork(threads)) {
-      long real = System.nanoTime();
-      jump = realSpinStart == 0 ? 0 : real - realSpinStart;
-      realSpinStart = real;
-    } else {
-      jump = spinJump;
-      spinJump = Math.min(spinJump * 2, LAST_SPIN_JUMP);
-      boolean waits = yielded && !changed && haste != Outcome.Haste.WHILE_WORKING;
-      haste = waits ? Outcome.Haste.WHILE_YIELDING : Outcome.Haste.WHILE_WORKING;
+  private void accelerate(int weight, List<ProgramThread> threads) {
+    if (settings.patient() || outside.mayReact() || hasOutsideWork(threads)) {
+      clock.flowSince(System.nanoTime());
+      return;
     }
-    clock.advanceTo(Math.min(clock.now() + jump, nextDeadline(threads)));
+    clock.stop();
+    boolean waits = yielded && !changed && haste != Haste.WHILE_WORKING;
+    haste = waits ? Haste.WHILE_YIELDING : Haste.WHILE_WORKING;
+    clock.advanceTo(Math.min(clock.now() + weight * nanosPerWork, nextDeadline(threads)));
   }
 }

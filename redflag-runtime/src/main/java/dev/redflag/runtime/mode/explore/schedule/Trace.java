@@ -1,48 +1,104 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import dev.redflag.runtime.mode.explore.model.Dice;
-import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.ArrayList;
+import java.util.BitSet;
+import dev.redflag.runtime.mode.explore.model.Dice;
+import java.util.HashSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Point;
+import java.util.Set;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 
 /** The steps of one schedule, up to its failure. Read it only after the schedule has ended. */
 public final class Trace {
   private static final int MAX_STEPS = 1 << 20;
 
+  /** Bounds the objects that a long schedule keeps alive. */
+  private static final int MAX_TARGETS = 1 << 14;
+
+  /**
+   * A wait that ended although nothing had woken its thread.
+   *
+   * @param step the index of the step that ended it
+   * @param stalled the pending step of a thread that could have run meanwhile
+   * @param nanos how far the clock advanced
+   * @param polls whether the woken thread polls
+   */
+  public record EarlyWakeUp(int step, WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {}
+
   private final List<Step> steps = new ArrayList<>();
-  private final List<Boolean> preempting = new ArrayList<>();
-  private int preemptions;
+  private final List<@Nullable Object> targets = new ArrayList<>();
+  private final BitSet preempting = new BitSet();
+  private final List<EarlyWakeUp> earlyWakeUps = new ArrayList<>();
+  private final Set<Long> orders = new HashSet<>();
   private long hash;
-  private int decisions;
+  private final BitSet decisions = new BitSet();
+  private long longestRepetition;
   private boolean truncated;
   private boolean closed;
 
   /**
    * Appends a step.
    *
+   * @param target the object that the step uses
    * @param decided whether there were several candidates
    * @param preempts whether the thread of the previous step could have continued
    */
-  void add(Step step, boolean decided, boolean preempts) {
+  void add(Step step, @Nullable Object target, boolean decided, boolean preempts) {
     if (closed) {
       return;
     }
     hash = Dice.mix(hash + 31L * step.thread().hashCode() + step.point().number);
-    decisions += decided ? 1 : 0;
+    
     truncated |= steps.size() == MAX_STEPS;
     if (!truncated) {
-      preempting.add(preempts);
-      preemptions += preempts ? 1 : 0;
+      preempting.set(steps.size(), preempts);
+      decisions.set(steps.size(), decided);
       steps.add(step);
+      if (targets.size() < MAX_TARGETS) {
+        targets.add(target);
+      }
     }
   }
 
-  void close() {
+  /** Notes that the next step ends a wait early. */
+  void addEarlyWakeUp(WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {
+    if (!closed && !truncated) {
+      earlyWakeUps.add(new EarlyWakeUp(steps.size(), kind, stalled, nanos, polls));
+    }
+  }
+
+  /** Notes that an operation ran before a pending one that conflicts with it. */
+  void addOrder(Point first, Point second) {
+    orders.add(((long) first.number << 32) | second.number);
+  }
+
+  /** Ends the trace, and drops the steps after the first ones. */
+  void close(int length, long repetition) {
+    if (closed) {
+      return;
+    }
     closed = true;
+    longestRepetition = repetition;
+    if (length < steps.size()) {
+      truncated = false;
+      preempting.clear(length, steps.size());
+      steps.subList(length, steps.size()).clear();
+      while (!earlyWakeUps.isEmpty() && earlyWakeUps.get(earlyWakeUps.size() - 1).step >= length) {
+        earlyWakeUps.remove(earlyWakeUps.size() - 1);
+      }
+    }
   }
 
   public List<Step> steps() {
     return steps;
+  }
+
+  /** Returns the object that a step uses, if it is known. */
+  public @Nullable Object target(int step) {
+    return step < targets.size() ? targets.get(step) : null;
   }
 
   /** Returns true if a step took the turn from a thread that could have continued. */
@@ -51,7 +107,16 @@ public final class Trace {
   }
 
   public int preemptions() {
-    return preemptions;
+    return preempting.cardinality();
+  }
+
+  public List<EarlyWakeUp> earlyWakeUps() {
+    return earlyWakeUps;
+  }
+
+  /** Returns a number for each order of two conflicting operations. */
+  public Set<Long> orders() {
+    return orders;
   }
 
   /** Returns a hash of all steps, which distinguishes the schedules of one JVM. */
@@ -61,7 +126,17 @@ public final class Trace {
 
   /** Returns the number of steps that had several candidates. */
   public int decisions() {
-    return decisions;
+    return decisions.cardinality();
+  }
+
+  /** Returns true if a step had several candidates. */
+  public boolean isDecision(int step) {
+    return decisions.get(step);
+  }
+
+  /** Returns the longest run of steps without a new point, in the unit of {@link Rules}. */
+  public long longestRepetition() {
+    return longestRepetition;
   }
 
   /** Returns true if the schedule had too many steps to record. */

@@ -16,15 +16,15 @@ public final class Turns {
   /** How often a thread may catch {@link ScheduleAborted} before it is blocked for good. */
   private static final int MAX_ABORTS = 1_000;
 
-  /** Written under the lock. It is not null while any thread is controlled. */
+  /** The latest scheduler. Written under the lock. */
   private static volatile @Nullable Scheduler active;
 
-  /** The thread that waits for the end of a program's schedule. */
+  /** The thread that waits for the end of the schedule, or null once it was woken. */
   private static volatile @Nullable Thread driver;
 
   private Turns() {}
 
-  /** Returns the scheduler of the running schedule, if there is one. */
+  /** Returns the scheduler of the latest schedule, which may be over. */
   public static @Nullable Scheduler active() {
     return active;
   }
@@ -32,6 +32,11 @@ public final class Turns {
   /** Returns the scheduler that controls a thread, if there is one. */
   public static @Nullable Scheduler schedulerOf(@Nullable ProgramThread thread) {
     return (thread != null && thread.controlled) ? active : null;
+  }
+
+  /** Returns true until the threads that leave at the end of a schedule have been woken. */
+  static boolean isRunning() {
+    return driver != null;
   }
 
   /** Starts a schedule. The caller holds the lock. */
@@ -52,8 +57,7 @@ public final class Turns {
     try {
       Scheduler scheduler = schedulerOf(me);
       if (scheduler != null) {
-        me.monitor = monitor;
-        scheduler.arrive(me, Status.READY, operation, target);
+        scheduler.arrive(me, operation, target, monitor);
         stopped = true;
       }
     } finally {
@@ -82,38 +86,38 @@ public final class Turns {
   public static boolean dispatch(@Nullable ProgramThread caller) {
     ProgramThread next = null;
     List<Runnable> wakeUps = null;
+    Thread waiting;
     SchedulerLock.lock();
     try {
       Scheduler scheduler = active;
-      if (scheduler != null) {
+      waiting = driver;
+      if (scheduler != null && waiting != null) {
         next = scheduler.dispatch();
         if (scheduler.isOver()) {
           wakeUps = Cleanup.prepareWakeUps(scheduler);
-          if (!scheduler.settings().program()) {
-            scheduler.clock().handOver();
-          }
-          active = null;
+          scheduler.clock().stop();
+          driver = null;
         }
       }
     } finally {
       SchedulerLock.unlock();
     }
     if (wakeUps != null) {
-      wakeAll(wakeUps);
+      wakeAll(wakeUps, waiting);
     } else if (next != caller) {
       Handover.grant(next);
     }
     return next != null && next == caller;
   }
 
-  private static void wakeAll(List<Runnable> wakeUps) {
+  private static void wakeAll(List<Runnable> wakeUps, @Nullable Thread waiting) {
     ThreadState state = Threads.current();
     boolean outer = state.enterRuntime();
     try {
       for (Runnable wakeUp : wakeUps) {
         wakeUp.run();
       }
-      Memory.U.unpark(driver);
+      Memory.U.unpark(waiting);
     } finally {
       state.inRuntime = outer;
     }

@@ -1,16 +1,20 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.memory.Memory;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Wait;
 
 /**
- * The time of one schedule. It stands still while threads run, except that reading it takes a
- * microsecond. Free threads see the real time plus an offset, so that time does not run backwards
- * for a thread that outlives its schedule.
+ * The time of one schedule, from which all of Java's clocks are derived. It stands still while
+ * threads run, except that reading it takes a microsecond. It <em>flows</em> with the real time
+ * while the schedule waits for something outside. Threads without a model see the real time plus an
+ * offset, which keeps them from lagging behind the clock of a test.
  */
 public final class VirtualClock {
   public static final long NANOS_PER_MILLI = 1_000_000;
-
   private static final long NANOS_PER_READ = 1_000;
+  private static final long NOW = Memory.offset(VirtualClock.class, "now");
+  private static final long STILL = Long.MIN_VALUE;
 
   /**
    * How often the JDK can read the clock between two steps before it advances. Whether the JDK
@@ -18,13 +22,23 @@ public final class VirtualClock {
    */
   private static final int FREE_JDK_READS = 100;
 
+  /** The difference between the two clocks of all tests in this JVM, in milliseconds. */
+  private static final long MILLIS_TO_EPOCH =
+      System.currentTimeMillis() + 2 - Math.floorDiv(System.nanoTime(), NANOS_PER_MILLI);
+
+  /** The clock of the latest test or set-up. */
+  private static volatile @Nullable VirtualClock shared;
+
   private static volatile long offset;
 
   /** The difference between the time since 1970 and {@link #now}. */
   private final long toEpoch;
 
-  /** Written by the thread that has the turn, or under the lock if none has it. */
+  /** Only grows. */
   private volatile long now;
+
+  /** The difference from the real time while the clock flows, and otherwise {@link #STILL}. */
+  private volatile long flowOffset = STILL;
 
   private int jdkReads;
 
@@ -34,24 +48,34 @@ public final class VirtualClock {
     this.toEpoch = epochMillis * NANOS_PER_MILLI - nanos;
   }
 
-  /** Returns {@code System.nanoTime} as free threads see it. */
+  /** Returns {@code System.nanoTime} as threads without a model see it. */
   public static long freeNanos() {
-    return System.nanoTime() + offset;
+    long real = System.nanoTime();
+    VirtualClock clock = shared;
+    if (clock != null && clock.now - real > offset) {
+      offset = clock.now - real;
+    }
+    return real + offset;
   }
 
-  /** Returns {@code System.currentTimeMillis} as free threads see it. */
-  public static long freeMillis() {
-    return System.currentTimeMillis() + offset / NANOS_PER_MILLI;
+  /** Returns the nanoseconds since 1970 as threads without a model see them. */
+  public static long freeEpochNanos() {
+    return freeNanos() + MILLIS_TO_EPOCH * NANOS_PER_MILLI;
   }
 
-  /** Returns how far the time of free threads is ahead of the real time. */
-  public static long offsetNanos() {
-    return offset;
+  /** Returns the {@code nanoTime} at which the next test or set-up starts. */
+  public static long nextStart() {
+    return (Math.floorDiv(freeNanos(), NANOS_PER_MILLI) + 1) * NANOS_PER_MILLI;
+  }
+
+  /** Returns the {@code currentTimeMillis} that belongs to a result of {@link #nextStart}. */
+  public static long toMillis(long startNanos) {
+    return startNanos / NANOS_PER_MILLI + MILLIS_TO_EPOCH;
   }
 
   /** Returns the time after a delay. A delay of more than a hundred years never ends. */
   public static long deadline(long start, long delayNanos) {
-    return delayNanos > Long.MAX_VALUE / 2 ? ProgramThread.NEVER : start + delayNanos;
+    return delayNanos > Long.MAX_VALUE / 2 ? Wait.NEVER : start + delayNanos;
   }
 
   /** Converts milliseconds to nanoseconds without overflow. */
@@ -59,8 +83,12 @@ public final class VirtualClock {
     return millis > Long.MAX_VALUE / NANOS_PER_MILLI ? Long.MAX_VALUE : millis * NANOS_PER_MILLI;
   }
 
-  /** Returns the time without advancing it. */
+  /** Returns the time. */
   public long now() {
+    long difference = flowOffset;
+    if (difference != STILL) {
+      advanceTo(System.nanoTime() + difference);
+    }
     return now;
   }
 
@@ -75,7 +103,7 @@ public final class VirtualClock {
     if (!byJdk || jdkReads > FREE_JDK_READS) {
       advanceTo(now + NANOS_PER_READ);
     }
-    return now;
+    return now();
   }
 
   void onStep() {
@@ -83,11 +111,29 @@ public final class VirtualClock {
   }
 
   void advanceTo(long time) {
-    now = Math.max(now, time);
+    long seen = now;
+    while (time > seen && !Memory.U.compareAndSetLong(this, NOW, seen, time)) {
+      seen = now;
+    }
   }
 
-  /** Lets the time of free threads continue from this clock. */
-  void handOver() {
-    offset = Math.max(offset, now - System.nanoTime());
+  /** Lets the clock flow, as if it had done so since a moment of the real time. */
+  void flowSince(long realNanos) {
+    if (flowOffset == STILL) {
+      flowOffset = now - realNanos;
+    }
+  }
+
+  /** Ends the flow. */
+  void stop() {
+    if (flowOffset != STILL) {
+      advanceTo(now());
+      flowOffset = STILL;
+    }
+  }
+
+  /** Makes this the clock that later tests, and threads without a model, continue. */
+  void share() {
+    shared = this;
   }
 }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a schedule moving when the model cannot. It takes the turn from a thread that blocks in I/O
- * or native code, lets time pass while the schedule waits for something outside, and enforces the
- * time limit. It counts its own ticks and not the elapsed time, so a debugger or a long garbage
- * collection does not alarm it.
+ * or native code, resumes a schedule that waits for something outside, and enforces the
+  * time limit. It detects a stall by counting its own ticks and not the elapsed time, so a debugger or
+ * a long garbage collection does not alarm it.
  */
 public final class Watchdog implements Runnable {
   private static final long TICK = 2 * VirtualClock.NANOS_PER_MILLI;
@@ -23,25 +23,34 @@ public final class Watchdog implements Runnable {
   /** The ticks without progress after which any thread is stalled. */
   private static final int SILENT_TICKS = 2_500;
 
-  /** The ticks for which a schedule without a deadline waits for threads outside control. */
+  /** The ticks without progress after which a thread is taken to wait for a class initializer. */
+  private static final int INITIALIZER_TICKS = 32;
+
+  /** The ticks for which a schedule without a deadline waits for outside work. */
   private static final int OUTSIDE_TICKS = 5_000;
 
+  /** The ticks for which a schedule without a deadline waits for a late wake-up. */
+  private static final int LATE_TICKS = 200;
+
+  private static final int PATIENT_LATE_TICKS = 1_000;
+
+  /** The blocking calls that the model does not cover, and that are known not to return soon. */
   private static final Prefixes BLOCKING_IO =
       Prefixes.of(
-          "sun.nio.ch.Net",
-          "sun.nio.ch.SocketDispatcher",
           "sun.nio.ch.Datagram",
-          "sun.nio.ch.EPoll",
           "sun.nio.ch.KQueue",
           "sun.nio.ch.WEPoll",
-          "sun.nio.ch.UnixDomainSockets",
-          "java.lang.Process");
+          "java.lang.ProcessHandleImpl.wait");
 
   private static volatile @Nullable Thread thread;
 
   private final boolean debugging;
   private @Nullable Scheduler watched;
-  private long nanos;
+  private long startNanos;
+
+  /** The real time of the last tick before the latest progress. */
+  private long progressNanos;
+
   private long progress;
   private int quietTicks;
 
@@ -73,7 +82,7 @@ public final class Watchdog implements Runnable {
   private void watch() {
     thread = Thread.currentThread();
     while (true) {
-      if (Turns.active() == null) {
+      if (!Turns.isRunning()) {
         Memory.U.park(false, 0);
       }
       long start = System.nanoTime();
@@ -83,14 +92,14 @@ public final class Watchdog implements Runnable {
         continue; // The program has interrupted every thread.
       }
       Scheduler scheduler = Turns.active();
-      if (scheduler != null) {
-        tick(scheduler, Math.min(System.nanoTime() - start, 5 * TICK));
+      if (scheduler != null && Turns.isRunning()) {
+        tick(scheduler, start);
         Turns.dispatch(null);
       }
     }
   }
 
-  private void tick(Scheduler scheduler, long elapsed) {
+  private void tick(Scheduler scheduler, long lastTick) {
     ProgramThread running;
     SchedulerLock.lock();
     try {
@@ -100,15 +109,16 @@ public final class Watchdog implements Runnable {
           running != null
               && running.isInRuntime()
               && running.thread.getState() == Thread.State.RUNNABLE;
-      nanos = scheduler == watched ? nanos + elapsed : 0;
+      startNanos = scheduler == watched ? startNanos : lastTick;
       quietTicks = (scheduler == watched && now == progress && !works) ? quietTicks + 1 : 0;
+      progressNanos = quietTicks == 0 ? lastTick : progressNanos;
       watched = scheduler;
       progress = now;
       long limit = VirtualClock.toNanos(scheduler.settings().limitMillis());
-      if (!debugging && nanos > limit) {
-        scheduler.end(new Ending.Abandoned("schedules that exceeded their time limit"));
+      if (!debugging && System.nanoTime() - startNanos > limit) {
+        scheduler.referee().end(new Ending.Abandoned(Ending.Abandoned.TIME_LIMIT));
       } else if (running == null && quietTicks > 0) {
-        waitForOutside(scheduler, elapsed);
+        waitForOutside(scheduler);
       }
     } finally {
       SchedulerLock.unlock();
@@ -124,13 +134,18 @@ public final class Watchdog implements Runnable {
     return (scheduler.steps() << 32) + (running == null ? -1 : running.iterations);
   }
 
-  private void waitForOutside(Scheduler scheduler, long elapsed) {
-    if (scheduler.hasDeadline()) {
-      scheduler.markUncontrolled("waits in real time for threads outside control");
-      scheduler.clock().advanceTo(scheduler.clock().now() + elapsed);
-    } else if (quietTicks > OUTSIDE_TICKS && scheduler.hasOutsideWork()) {
-      scheduler.end(new Ending.Abandoned("I/O or native calls that did not return"));
-    } else if (quietTicks > OUTSIDE_TICKS) {
+  private void waitForOutside(Scheduler scheduler) {
+    if (scheduler.settings().isSetUp()) {
+      return;
+    } else if (scheduler.hasOutsideWork()) {
+      scheduler
+          .referee()
+          .markUncontrolled(scheduler.outside().hasChildProcess() ? "a child process" : "blocking I/O");
+      if (quietTicks > OUTSIDE_TICKS && !scheduler.hasDeadline()) {
+        scheduler.referee().end(new Ending.Abandoned("I/O or native calls that did not return"));
+      }
+    } else if (!scheduler.hasDeadline()
+        && quietTicks > (scheduler.settings().patient() ? PATIENT_LATE_TICKS : LATE_TICKS)) {
       scheduler.hang();
     }
   }
@@ -153,6 +168,9 @@ public final class Watchdog implements Runnable {
     if (stack[0].isNativeMethod() && BLOCKING_IO.match(method)) {
       return "blocking I/O";
     }
+    if (quietTicks >= INITIALIZER_TICKS && Initializers.isAnyRunningBesides(running)) {
+      return "a wait for a class initializer, through reflection or a lambda";
+    }
     boolean ofJvm = method.startsWith("java.lang.") || method.startsWith("jdk.internal.");
     boolean blocked =
         (stack[0].isNativeMethod() && !ofJvm) || running.thread.getState() != Thread.State.RUNNABLE;
@@ -172,7 +190,7 @@ public final class Watchdog implements Runnable {
     SchedulerLock.lock();
     try {
       if (!scheduler.isOver() && progressOf(scheduler) == progress) {
-        scheduler.stall(running, cause);
+        scheduler.stall(running, cause, progressNanos);
       }
     } finally {
       SchedulerLock.unlock();

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +21,9 @@ public class Guided implements Strategy {
 
   private final List<Turn> turns;
   private final List<String> notified;
-  private final boolean timers;
+  private final Map<String, WakeUp.Kind> early;
   private final Map<String, Integer> extraSteps = new HashMap<>();
+  private final Pollers pollers = new Pollers();
   private boolean patient;
   private int turn;
   private int notification;
@@ -32,19 +34,64 @@ public class Guided implements Strategy {
    * Creates the strategy.
    *
    * @param notified the threads that the calls of {@code notify} should wake
-   * @param timers whether a turn may end a sleep or a timed wait early
+   * @param early by {@link #keyOf}, the steps that may end a wait although nothing has woken it
    */
-  public Guided(List<Turn> turns, List<String> notified, boolean timers) {
+  public Guided(List<Turn> turns, List<String> notified, Map<String, WakeUp.Kind> early) {
     this.turns = turns;
     this.notified = notified;
-    this.timers = timers;
+    this.early = early;
+  }
+
+  /** Returns a strategy that switches threads only when it must. */
+  public static Guided withoutPreemptions() {
+    return new Guided(List.of(), List.of(), Map.of());
+  }
+
+  /** Returns the key of the step that a thread takes after a number of others. */
+  public static String keyOf(String thread, int stepsBefore) {
+    return thread + '#' + stepsBefore;
+  }
+
+  @Override
+  public @Nullable WakeUp wakeEarly(
+      List<ProgramThread> ready, List<ProgramThread> waiting, long now) {
+    for (int next = turn; !early.isEmpty() && next < turns.size(); next++) {
+      Turn wanted = turns.get(next);
+      ProgramThread blocked = find(waiting, wanted.thread());
+      if (blocked != null && hasStepsLeft(blocked, wanted)) {
+        WakeUp.Kind kind = early.get(keyOf(blocked.id, blocked.steps));
+        if (kind != null && canWake(blocked, kind)) {
+          turn = next;
+          return new WakeUp(run(blocked), kind);
+        }
+      } else if (hasStepsLeft(find(ready, wanted.thread()), wanted)) {
+        return null;
+      }
+    }
+    return (patient || ready.isEmpty() || isFollowing()) ? null : pollers.onBusyStep(waiting, now);
+  }
+
+  /** Returns true while recorded steps remain. */
+  protected boolean isFollowing() {
+    return turn < turns.size();
+  }
+
+  /** Returns true if the wait of a thread can end in this way. */
+  protected static boolean canWake(ProgramThread thread, WakeUp.Kind kind) {
+    return kind == WakeUp.Kind.SPURIOUS
+        ? WakeUp.mayBeSpurious(thread)
+        : thread.deadline() != Wait.NEVER;
+  }
+
+  private boolean hasStepsLeft(@Nullable ProgramThread thread, Turn wanted) {
+    return thread != null && thread.steps - extraSteps(thread) < wanted.untilStep();
   }
 
   @Override
   public ProgramThread choose(List<ProgramThread> candidates) {
     for (; turn < turns.size(); turn++) {
       ProgramThread wanted = find(candidates, turns.get(turn).thread());
-      if (wanted != null && wanted.steps - extraSteps(wanted) < turns.get(turn).untilStep()) {
+      if (wanted != null && hasStepsLeft(wanted, turns.get(turn))) {
         return run(wanted);
       } else if (wanted == null && patient && best(candidates).repetitions.isSpinning()) {
         ProgramThread spinner = best(candidates);
@@ -55,7 +102,7 @@ public class Guided implements Strategy {
     return run(best(candidates));
   }
 
-  /** Lets a spinning thread take extra steps until the thread of the next turn can run. */
+  /** Lets a spinning thread take extra steps until the thread of the next turn can run, and wakes no poller on its own. */
   public final Guided waitingForTurns() {
     patient = true;
     return this;
@@ -74,9 +121,7 @@ public class Guided implements Strategy {
   }
 
   private boolean isBetter(ProgramThread one, ProgramThread other) {
-    if (one.status.isBlocked() != other.status.isBlocked()) {
-      return other.status.isBlocked();
-    }
+    
     return one.priority > other.priority || (one == last && one.priority == other.priority);
   }
 
@@ -103,10 +148,7 @@ public class Guided implements Strategy {
     thread.priority = --lowest;
   }
 
-  @Override
-  public boolean wantsTimers() {
-    return timers && turn < turns.size();
-  }
+  
 
   /** Returns the thread with an id, if it is in the list. */
   protected static @Nullable ProgramThread find(List<ProgramThread> threads, String id) {

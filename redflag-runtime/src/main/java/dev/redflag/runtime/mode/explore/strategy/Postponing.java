@@ -11,27 +11,37 @@ import org.jspecify.annotations.Nullable;
  * operation may release a held thread, this is RaceFuzzer (Sen, PLDI 2008).
  */
 public final class Postponing extends PartialOrderSampling {
-  private final @Nullable Point point;
+  /**
+   * A place at which threads are held.
+   *
+   * @param caller the call in project code through which the point is reached
+   */
+  public record Place(Point point, Point caller) {}
+
+  private final @Nullable Place place;
   private final String threadId;
   private final int step;
 
   /** The probability that a conflicting operation releases a held thread. */
   private final double release;
 
+  private int arrivalsToSkip;
   private int holdsLeft;
 
-  private Postponing(long seed, @Nullable Point point, String threadId, int step) {
+  private Postponing(long seed, @Nullable Place place, String threadId, int step) {
     super(seed);
-    this.point = point;
+    this.place = place;
     this.threadId = threadId;
     this.step = step;
-    this.release = (point != null && dice.nextInt(3) == 0) ? 0.5 : 0;
+    this.release = (place != null && dice.nextInt(3) == 0) ? 0.5 : 0;
     this.holdsLeft = dice.nextInt(4) == 0 ? 1 : Integer.MAX_VALUE;
   }
 
-  /** Holds the threads that reach a point. */
-  public static Postponing ofPoint(long seed, Point point) {
-    return new Postponing(seed, point, "", 0);
+  /** Holds the threads that reach a place, after some arrivals have passed. */
+  public static Postponing ofPlace(long seed, Place place, int arrivalsToSkip) {
+    Postponing strategy = new Postponing(seed, place, "", 0);
+    strategy.arrivalsToSkip = arrivalsToSkip;
+    return strategy;
   }
 
   /** Holds one thread after it has taken a number of steps. */
@@ -42,17 +52,27 @@ public final class Postponing extends PartialOrderSampling {
   @Override
   public void onArrival(ProgramThread thread) {
     super.onArrival(thread);
-    boolean atPoint = thread.point == point && thread.operation != Operation.END;
-    if (holdsLeft > 0 && (atPoint || (thread.steps == step && thread.id.equals(threadId)))) {
+    boolean atPlace =
+        place != null
+            && thread.point == place.point
+            && thread.call == place.caller
+            && thread.operation != Operation.END;
+    if (atPlace && arrivalsToSkip > 0) {
+      arrivalsToSkip--;
+    } else if (holdsLeft > 0 && (atPlace || (thread.steps == step && thread.id.equals(threadId)))) {
       holdsLeft--;
       thread.priority -= 1; // below the normal priorities, and above those of demoted threads
     }
   }
 
   @Override
+  protected boolean holds(ProgramThread thread) {
+    return thread.priority < 0 && thread.priority >= -1;
+  }
+
+  @Override
   protected void onConflict(ProgramThread thread) {
-    boolean held = thread.priority < 0 && thread.priority >= -1;
-    if (!held || dice.nextFraction() < release) {
+    if (!holds(thread) || dice.nextFraction() < release) {
       super.onConflict(thread);
     }
   }

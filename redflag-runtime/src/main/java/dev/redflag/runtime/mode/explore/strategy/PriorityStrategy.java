@@ -1,5 +1,7 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import java.util.List;
@@ -12,7 +14,15 @@ public abstract class PriorityStrategy implements Strategy {
   /** With early timeouts, one step in this many may end a sleep or a timed wait. */
   private static final int TIMER_PERIOD = 8;
 
+  /** With spurious wake-ups, one step in this many ends a wait. */
+  private static final int SPURIOUS_PERIOD = 2;
+
+  private static final int MAX_SPURIOUS = 3;
+
   protected final Dice dice;
+  private final Pollers pollers = new Pollers();
+  private int spuriousLeft;
+  private boolean hasty = true;
   private boolean earlyTimeouts;
   private double lowest = -1;
 
@@ -23,6 +33,21 @@ public abstract class PriorityStrategy implements Strategy {
   /** Lets sleeps and timeouts end although other threads could still run. */
   public final void allowEarlyTimeouts() {
     earlyTimeouts = true;
+  }
+
+  /** Lets a few of the waits that project code calls return spuriously. */
+  public final void allowSpuriousWakeUps() {
+    spuriousLeft = MAX_SPURIOUS;
+  }
+
+  /** Keeps busy threads from advancing the clock for a poller. */
+  public final void forbidHaste() {
+    hasty = false;
+  }
+
+  /** Returns true if this strategy holds a thread back for as long as another can run. */
+  protected boolean holds(ProgramThread thread) {
+    return false;
   }
 
   protected static ProgramThread highest(List<ProgramThread> candidates) {
@@ -44,7 +69,30 @@ public abstract class PriorityStrategy implements Strategy {
   }
 
   @Override
-  public final boolean wantsTimers() {
-    return earlyTimeouts && dice.nextInt(TIMER_PERIOD) == 0;
+  public final @Nullable WakeUp wakeEarly(
+      List<ProgramThread> ready, List<ProgramThread> waiting, long now) {
+    for (int i = 0; spuriousLeft > 0 && i < waiting.size(); i++) {
+      if (WakeUp.mayBeSpurious(waiting.get(i)) && dice.nextInt(SPURIOUS_PERIOD) == 0) {
+        spuriousLeft--;
+        return new WakeUp(waiting.get(i), WakeUp.Kind.SPURIOUS);
+      }
+    }
+    if (ready.isEmpty()) {
+      return null;
+    }
+    ProgramThread next = highest(ready);
+    if (earlyTimeouts && dice.nextInt(TIMER_PERIOD) == 0) {
+      for (ProgramThread thread : waiting) {
+        next = (thread.deadline() != Wait.NEVER && thread.priority > next.priority) ? thread : next;
+      }
+      if (next.isBlocked()) {
+        return new WakeUp(next, WakeUp.Kind.TIMEOUT);
+      }
+    }
+    if (holds(next)) {
+      return pollers.onStall(waiting, now);
+    }
+    WakeUp due = pollers.onBusyStep(waiting, now);
+    return (due != null && due.kind() == WakeUp.Kind.HASTY && !hasty) ? null : due;
   }
 }

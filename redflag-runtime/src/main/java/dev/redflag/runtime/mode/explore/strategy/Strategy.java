@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import java.util.List;
 
@@ -20,10 +21,19 @@ public interface Strategy {
   default void demote(ProgramThread thread) {}
 
   /**
-   * Returns true if the candidates of the next step include the threads that wait for a deadline.
-   * Choosing one of them advances the clock.
+   * Returns a blocked thread that takes the next step instead of a ready one, if there is one.
+   *
+   * @param ready the candidates; may be empty
+   * @param waiting the blocked and the stalled threads
+   * @param now the virtual time
    */
-  default boolean wantsTimers() {
+  default @Nullable WakeUp wakeEarly(
+      List<ProgramThread> ready, List<ProgramThread> waiting, long now) {
+    return null;
+  }
+
+  /** Returns true if no ready thread may run yet, because a stalled one should be next. */
+  default boolean waitsForOutside(List<ProgramThread> waiting) {
     return false;
   }
 }

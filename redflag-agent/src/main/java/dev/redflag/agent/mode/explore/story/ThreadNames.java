@@ -1,14 +1,14 @@
-package dev.redflag.agent.mode.explore.search;
+package dev.redflag.agent.mode.explore.story;
 
 import java.util.HashMap;
 import java.util.Map;
 
 /** The names under which a report shows the threads of one schedule. Each name is unique. */
-final class ThreadNames {
+public final class ThreadNames {
   private final Map<String, Thread> threads;
   private final Map<String, Integer> uses = new HashMap<>();
 
-  ThreadNames(Map<String, Thread> threads) {
+  public ThreadNames(Map<String, Thread> threads) {
     this.threads = threads;
     threads.values().forEach(thread -> uses.merge(thread.getName(), 1, Integer::sum));
   }
@@ -23,7 +23,7 @@ final class ThreadNames {
     return uses.getOrDefault(name, 0) > 1 ? name + " (" + id + ")" : name;
   }
 
-  String quoted(String id) {
+  public String quoted(String id) {
     return "thread \"" + of(id) + "\"";
   }
 

@@ -1,11 +1,11 @@
-package dev.redflag.agent.mode.explore.search;
+package dev.redflag.agent.mode.explore.story;
 
+import java.util.stream.IntStream;
 import dev.redflag.analysis.explore.Failure.Kind;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Ending.Blocked;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param id depends on the subject and the kind of failure, but not on lines or threads
  * @param threadId the thread that threw or exited; empty for a hang
  */
-record Diagnosis(
+public record Diagnosis(
     String id, Kind kind, String threadId, String message, String location, List<String> details) {
 
-  private static final int MAX_FRAMES = 12;
+  private static final int MAX_FRAMES = 3;
   private static final int MAX_CAUSES = 4;
-  private static final int MAX_THREADS = 12;
+  
   private static final int MAX_MESSAGE = 300;
 
   /** Describes a schedule that has failed. */
-  static Diagnosis of(String subject, Outcome outcome) {
+  public static Diagnosis of(String subject, Outcome outcome) {
     ThreadNames names = new ThreadNames(outcome.threads());
     if (outcome.ending() instanceof Ending.Thrown thrown) {
       return ofException(subject, thrown, names);
@@ -40,7 +40,17 @@ record Diagnosis(
           exit.point().location,
           List.of());
     }
-    return ofHang(subject, ((Ending.Hang) outcome.ending()).threads(), names);
+    return HangText.diagnose(subject, (Ending.Hang) outcome.ending(), names);
+  }
+
+  /** Returns the id that release 0.3.0 gave to every hang of a subject. Baselines may contain it. */
+  public static String formerHangId(String subject) {
+    return FindingId.hash(subject, "hang", "");
+  }
+
+  /** Returns true if another schedule has failed in the same way, at the same line. */
+  public boolean isLike(Diagnosis other) {
+    return id.equals(other.id) && (kind == Kind.HANG || location.equals(other.location));
   }
 
   private static Diagnosis ofException(String subject, Ending.Thrown thrown, ThreadNames names) {
@@ -52,7 +62,7 @@ record Diagnosis(
         details.add("Caused by: " + summary(error));
       }
       List<String> frames = framesOf(error);
-      frames.stream().limit(MAX_FRAMES).forEach(frame -> details.add("    at " + frame));
+      shownOf(frames).forEach(frame -> details.add("    at " + frame));
       for (String frame : frames) {
         location = (location.isEmpty() && !Frames.isFramework(frame)) ? frame : location;
       }
@@ -68,6 +78,16 @@ record Diagnosis(
         names.quoted(thrown.threadId()) + " throws " + summary(thrown.error()),
         location,
         details);
+  }
+
+  /** Returns the frame that threw, and the innermost ones of the project. */
+  private static List<String> shownOf(List<String> frames) {
+    boolean anyOfProject = frames.stream().anyMatch(ProjectCode::containsFrame);
+    return IntStream.range(0, frames.size())
+        .filter(i -> i == 0 || !anyOfProject || ProjectCode.containsFrame(frames.get(i)))
+        .limit(anyOfProject ? MAX_FRAMES : 2 * MAX_FRAMES)
+        .mapToObj(frames::get)
+        .toList();
   }
 
   private static String summary(Throwable error) {
@@ -87,6 +107,8 @@ record Diagnosis(
         break;
       } else if (!Frames.isTool(frame)
           && !frame.startsWith("dev.redflag.runtime.")
+          && !frame.contains(".redflag$")
+          && !frame.startsWith("java.redflag.")
           && !frame.startsWith("jdk.internal.")) {
         frames.add(frame);
         kept = Frames.isJdk(frame) ? kept : frames.size();
@@ -95,59 +117,4 @@ record Diagnosis(
     return kept == 0 ? frames : frames.subList(0, kept);
   }
 
-  private static Diagnosis ofHang(String subject, List<Blocked> threads, ThreadNames names) {
-    List<String> details = new ArrayList<>();
-    String location = "";
-    for (Blocked thread : threads) {
-      String at = thread.point().location;
-      location = (location.isEmpty() || !(thread.awaited() instanceof Thread)) ? at : location;
-      if (details.size() < 2 * MAX_THREADS) {
-        details.add(names.quoted(thread.threadId()) + " " + waitsFor(thread, names));
-        details.add("    at " + (at.isEmpty() ? "a location in the JDK" : at));
-      }
-    }
-    if (threads.size() > MAX_THREADS) {
-      details.add("and " + Plural.of(threads.size() - MAX_THREADS, "more thread"));
-    }
-    String message = "no thread can continue, and " + Plural.of(threads.size(), "thread");
-    return new Diagnosis(
-        FindingId.hash(subject, "hang", ""),
-        Kind.HANG,
-        "",
-        message + (threads.size() == 1 ? " is blocked" : " are blocked"),
-        location,
-        details);
   }
-
-  private static String waitsFor(Blocked thread, ThreadNames names) {
-    Object awaited = thread.awaited();
-    Thread owner = thread.owner();
-    if (thread.kind() == Blocked.Kind.WAIT) {
-      return awaited instanceof Thread joined
-          ? "waits for the end of " + names.quoted(joined)
-          : "waits to be notified on " + typeOf(awaited);
-    }
-    String what = thread.kind() == Blocked.Kind.MONITOR ? "the monitor of " : "";
-    if (owner == null) {
-      return awaited == null ? "is parked" : "waits for " + what + typeOf(awaited);
-    }
-    return "waits for "
-        + what
-        + typeOf(awaited)
-        + ", which "
-        + names.quoted(owner)
-        + (thread.ownerEnded() ? " did not release before it ended" : " holds");
-  }
-
-  private static String typeOf(@Nullable Object object) {
-    if (object instanceof Class<?> type) {
-      return "the class " + type.getName();
-    }
-    String name = object == null ? "null" : object.getClass().getName();
-    if (name.startsWith("java.util.concurrent.")) {
-      name = name.endsWith("$ConditionObject") ? ".Condition" : name.replaceAll("\\$.*", "");
-      name = name.substring(name.lastIndexOf('.') + 1);
-    }
-    return "a " + name;
-  }
-}

@@ -1,0 +1,93 @@
+package dev.redflag.agent.mode.explore.frameworks;
+
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import dev.redflag.runtime.memory.Memory;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the test frameworks, whose classes the agent cannot see. */
+final class Reflective {
+  private Reflective() {}
+
+  /** Calls a public method that returns a value. Its exceptions pass unchanged. */
+  static Object get(Object receiver, String name, Object... arguments) {
+    return Objects.requireNonNull(call(receiver, name, arguments), name);
+  }
+
+  /** Calls a public method by its name and arguments. Its exceptions pass unchanged. */
+  static @Nullable Object call(Object receiver, String name, Object... arguments) {
+    Class<?> type = receiver instanceof Annotation a ? a.annotationType() : receiver.getClass();
+    for (Method method : type.getMethods()) {
+      if (method.getName().equals(name) && accepts(method, arguments)) {
+        return invoke(method, receiver, arguments);
+      }
+    }
+    throw new NoSuchMethodError(type.getName() + "." + name);
+  }
+
+  private static boolean accepts(Method method, Object[] arguments) {
+    Class<?>[] types = method.getParameterTypes();
+    boolean fits = types.length == arguments.length;
+    for (int i = 0; fits && i < types.length; i++) {
+      fits = types[i].isPrimitive() || types[i].isInstance(arguments[i]);
+    }
+    return fits;
+  }
+
+  /** Calls a method. Its exceptions pass unchanged. */
+  static @Nullable Object invoke(
+      Method method, @Nullable Object receiver, @Nullable Object... arguments) {
+    try {
+      method.setAccessible(true);
+      return method.invoke(receiver, arguments);
+    } catch (InvocationTargetException e) {
+      Memory.U.throwException(e.getCause());
+      throw new AssertionError(e);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("cannot call " + method, e);
+    }
+  }
+
+  /** Calls a method of any visibility by its name and number of parameters. */
+  static @Nullable Object callDeclared(Object receiver, String name, @Nullable Object... arguments) {
+    Method method = declared(receiver.getClass(), name, arguments.length);
+    if (method == null) {
+      throw new NoSuchMethodError(receiver.getClass().getName() + "." + name);
+    }
+    return invoke(method, receiver, arguments);
+  }
+
+  /** Returns a method that a class declares or inherits, if there is one. */
+  static @Nullable Method declared(Class<?> type, String name, int parameters) {
+    for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+      for (Method method : owner.getDeclaredMethods()) {
+        if (method.getName().equals(name) && method.getParameterCount() == parameters) {
+          return method;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns the value of a field of any visibility, or null if the object has no such field. */
+  static @Nullable Object field(Object holder, String name) {
+    for (Class<?> owner = holder.getClass(); owner != null; owner = owner.getSuperclass()) {
+      for (Field field : owner.getDeclaredFields()) {
+        if (field.getName().equals(name) && !field.getType().isPrimitive() && !Modifier.isStatic(field.getModifiers())) {
+          return Memory.U.getReference(holder, Memory.U.objectFieldOffset(field));
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns the content of an {@code Optional}. */
+  static @Nullable Object orNull(@Nullable Object optional) {
+    return optional instanceof Optional<?> value ? value.orElse(null) : null;
+  }
+}

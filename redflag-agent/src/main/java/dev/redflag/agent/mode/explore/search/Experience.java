@@ -1,0 +1,84 @@
+package dev.redflag.agent.mode.explore.search;
+
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import java.util.Set;
+
+/** What the passing schedules of a subject show to be normal. Later schedules are judged by it. */
+final class Experience {
+  /** How much longer than any passing schedule one must repeat itself to count as endless. */
+  private static final int ENDLESS_FACTOR = 20;
+
+  /** Where a schedule is cut off while none has passed. It grows if they all are. */
+  private static final long FIRST_CUT = 150_000;
+
+  private static final int CUTS_PER_LENGTH = 3;
+
+  /** A pool that starts its threads on demand leaves at most about this many behind. */
+  private static final int POOL_SIZE = 2 * Runtime.getRuntime().availableProcessors() + 4;
+
+  private final boolean program;
+  private final Limits limits;
+  private final Map<String, Integer> survivals = new HashMap<>();
+  private final Set<String> leaks = new HashSet<>();
+  private final Set<String> mustEnd = new HashSet<>();
+  private Set<String> tolerated;
+  private long endlessAfter = FIRST_CUT;
+  private int passes;
+  private int cuts;
+
+  Experience(Subject subject, Limits limits) {
+    this.program = subject.isProgram();
+    this.limits = limits;
+    this.tolerated = limits.inSuite() ? Set.of(Rules.ANY) : Set.of();
+  }
+
+  int passes() {
+    return passes;
+  }
+
+  Rules rules(Rules.Granularity granularity) {
+    return new Rules(granularity, endlessAfter, Set.copyOf(mustEnd), tolerated);
+  }
+
+  /** Returns the ids of the threads that the test leaves behind again and again. */
+  Set<String> leaks() {
+    return Set.copyOf(leaks);
+  }
+
+  /** Returns true if a schedule was only cut off, because nothing shows that it is too long. */
+  boolean tryExcuse(Outcome outcome) {
+    boolean cutOff =
+        passes == 0 && outcome.ending() instanceof Ending.Hang hang && hang.cause() == Ending.Cause.OVERRUN;
+    cuts += cutOff ? 1 : 0;
+    endlessAfter *= (cutOff && cuts % CUTS_PER_LENGTH == 0) ? 8 : 1;
+    return cutOff;
+  }
+
+  void onPassed(Outcome outcome) {
+    long bound = Math.max(Progress.MIN_STEPS, ENDLESS_FACTOR * outcome.trace().longestRepetition());
+    endlessAfter = passes++ == 0 ? bound : Math.max(endlessAfter, bound);
+    if (tolerated.contains(Rules.ANY)) {
+      tolerated = Set.copyOf(outcome.uncaught()); // This test leaves them uncaught when it passes.
+    }
+    if (!program) {
+      outcome.threads().forEach((id, thread) -> learnThread(id, thread, outcome));
+    }
+  }
+
+  private void learnThread(String id, Thread thread, Outcome outcome) {
+    if (outcome.survivors().contains(id)) {
+      if (survivals.merge(id, 1, Integer::sum) >= POOL_SIZE) {
+        leaks.add(id);
+      }
+    } else if (id.startsWith(Roster.ROOT + '.') && !limits.stillAlive().contains(Rules.stemOf(thread.getName()))) {
+      mustEnd.add(Rules.keyOf(id, thread));
+    }
+  }
+}

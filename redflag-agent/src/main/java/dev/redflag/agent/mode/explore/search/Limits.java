@@ -1,0 +1,44 @@
+package dev.redflag.agent.mode.explore.search;
+
+import dev.redflag.runtime.mode.explore.model.Dice;
+import dev.redflag.analysis.explore.ExploredTest;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+
+/**
+ * What one search may spend, and what it knows beforehand.
+ *
+ * @param schedules the number of schedules
+ * @param exact whether the user has chosen that number, so that the search does not stop early
+ * @param extraSchedules the further schedules for as long as they show new orders of operations
+ * @param millis the time for the search, or 0 for no limit
+ * @param inSuite whether the subject is a test that nobody has marked, and that has just passed
+ * @param known the ids of the failures that need not be reported again
+ * @param stillAlive the stems of the names of the threads that the test's ordinary run left behind
+ */
+public record Limits(
+    int schedules,
+    boolean exact,
+    int extraSchedules,
+    long millis,
+    long seed,
+    boolean inSuite,
+    Set<String> known,
+    Set<String> stillAlive) {
+
+  /** The real time after which one schedule is abandoned, if the search has no time limit. */
+  public static final long SCHEDULE_MILLIS = 60_000;
+
+  /** The time for which a search checks and shrinks its failures, besides its own. */
+  public static final long ANALYSIS_MILLIS = 30_000;
+
+  /** Returns the limits of the search that continues an earlier one, or null if nothing is left. */
+  public @Nullable Limits after(ExploredTest done, Set<String> failures) {
+    long left = schedules - done.schedules();
+    if (left <= 0 || (millis > 0 && done.millis() >= millis)) {
+      return null;
+    }
+    long time = millis == 0 ? 0 : millis - done.millis();
+    return new Limits((int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, failures, stillAlive);
+  }
+}

@@ -1,0 +1,143 @@
+package dev.redflag.agent.mode.explore.story;
+
+import java.util.ArrayList;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.runtime.mode.explore.schedule.Initializers;
+import java.util.List;
+import dev.redflag.analysis.finding.NormalizedNames;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.text.Plural;
+import java.util.Set;
+import dev.redflag.runtime.mode.explore.model.Step;
+import java.util.TreeSet;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
+
+/** Puts a hang into words, and gives it an id that depends on where its threads are stuck. */
+final class HangText {
+  private static final int MAX_THREADS = 12;
+
+  private HangText() {}
+
+  static Diagnosis diagnose(String subject, Ending.Hang hang, ThreadNames names) {
+    List<Stuck> threads = hang.threads();
+    List<String> details = new ArrayList<>();
+    String location = "";
+    for (Stuck thread : threads) {
+      String at = thread.step().location();
+      location = (location.isEmpty() || !(thread.awaited() instanceof Thread)) ? at : location;
+      if (details.size() < 2 * MAX_THREADS) {
+        details.add(names.quoted(thread.step().thread()) + " " + stateOf(thread, names));
+        details.add("    at " + (at.isEmpty() ? "a location in the JDK" : at));
+      }
+    }
+    if (threads.size() > MAX_THREADS) {
+      details.add("and " + Plural.of(threads.size() - MAX_THREADS, "more thread"));
+    }
+    String advice = adviceFor(hang);
+    if (!advice.isEmpty()) {
+      details.add(advice);
+    }
+    String id = FindingId.hash(subject, "hang", fingerprintOf(hang));
+    return new Diagnosis(id, Failure.Kind.HANG, "", messageOf(hang), location, details);
+  }
+
+  
+
+  /**
+   * Returns the kind of hang, and the methods in which it arises. The threads that only wait for its
+   * result are left out if there are others, because they vary between schedules.
+   */
+  private static String fingerprintOf(Ending.Hang hang) {
+    List<Stuck> causes = hang.threads().stream().filter(t -> t.kind() == Stuck.Kind.LOOP || t.owner() != null).toList();
+    if (causes.isEmpty()) {
+      causes = hang.threads().stream().filter(t -> !(t.awaited() instanceof Thread)).toList();
+    }
+    Set<String> places = new TreeSet<>();
+    for (Stuck thread : causes.isEmpty() ? hang.threads() : causes) {
+      String location = thread.step().location();
+      String type = NormalizedNames.className(Frames.className(location));
+      String method = Frames.method(location).substring(Frames.method(location).lastIndexOf('.') + 1);
+      // A loop may be interrupted in any of the methods that it calls.
+      places.add(
+          thread.kind() == Stuck.Kind.LOOP
+              ? loopOf(thread.step())
+              : type + '.' + NormalizedNames.method(method) + ' ' + typeOf(thread.awaited()));
+    }
+    return (isEndless(hang) ? "endless" : hang.cause().name()) + places;
+  }
+
+  private static String loopOf(Step step) {
+    String location = step.location();
+    return NormalizedNames.className(Frames.className(location)).replaceFirst("\\$.*", "");
+  }
+
+  private static boolean isEndless(Ending.Hang hang) {
+    return hang.cause() == Ending.Cause.SPIN || hang.cause() == Ending.Cause.OVERRUN;
+  }
+
+  private static String messageOf(Ending.Hang hang) {
+    int count = hang.threads().size();
+    String blocked = Plural.of(count, "thread") + (count == 1 ? " is blocked" : " are blocked");
+    boolean loops = hang.threads().stream().anyMatch(t -> t.kind() == Stuck.Kind.LOOP);
+    return switch (hang.cause()) {
+      case CYCLE -> blocked + " in a deadlock";
+      case BLOCKED -> "no thread can continue, and " + blocked;
+      case SPIN, OVERRUN ->
+          loops
+              ? "a loop never ends, although every thread gets its turn"
+              : "only periodic tasks still run, and " + blocked;
+      case LEFT_BEHIND -> "the test returns, but " + blocked + " for good";
+    };
+  }
+
+  private static String adviceFor(Ending.Hang hang) {
+    if (hang.cause() == Ending.Cause.LEFT_BEHIND) {
+      return "Other schedules end this thread. Check that its signal to stop cannot be lost.";
+    }
+    boolean initializes =
+        hang.threads().stream().anyMatch(t -> t.awaited() instanceof Initializers.Claim);
+    return initializes
+        ? "Move what the class initializer needs into a holder class, or into a method."
+        : "";
+  }
+
+  private static String stateOf(Stuck thread, ThreadNames names) {
+    Object awaited = thread.awaited();
+    Thread owner = thread.owner();
+    if (thread.kind() == Stuck.Kind.LOOP) {
+      return "repeats the same steps";
+    } else if (awaited instanceof Wait.Resource resource) {
+      return "waits for " + resource.description() + (owner == null ? "" : " by " + names.quoted(owner));
+    } else if (thread.kind() == Stuck.Kind.WAIT) {
+      return awaited instanceof Thread joined
+          ? "waits for the end of " + names.quoted(joined)
+          : "waits to be notified on " + typeOf(awaited);
+    }
+    String what = thread.kind() == Stuck.Kind.MONITOR ? "the monitor of " : "";
+    if (owner == null) {
+      return awaited == null ? "is parked" : "waits for " + what + typeOf(awaited);
+    }
+    return "waits for "
+        + what
+        + typeOf(awaited)
+        + ", which "
+        + names.quoted(owner)
+        + (thread.ownerEnded() ? " did not release before it ended" : " holds");
+  }
+
+  private static String typeOf(@Nullable Object object) {
+    if (object instanceof Class<?> type) {
+      return "the class " + type.getName();
+    }
+    String name = object == null ? "null" : NormalizedNames.className(object.getClass().getName());
+    if (name.startsWith("java.util.concurrent.")) {
+      name = name.endsWith("$ConditionObject") ? ".Condition" : name.replaceAll("\\$.*", "");
+      name = name.substring(name.lastIndexOf('.') + 1);
+    }
+    return "a " + name;
+  }
+}

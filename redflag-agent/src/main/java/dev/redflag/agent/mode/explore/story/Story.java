@@ -1,0 +1,191 @@
+package dev.redflag.agent.mode.explore.story;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.report.text.FailureText;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import java.util.List;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.model.Point;
+import java.util.Set;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.agent.mode.explore.story.Episodes.Episode;
+
+/** Selects the steps that explain a failure, and puts them into words. */
+public final class Story {
+  /** A story with at most this many episodes is shown whole. */
+  private static final int WHOLE = 9;
+
+  /** With more preemptions, shrinking has not shown which of them matter. */
+  private static final int MAX_CRITICAL = 3;
+
+  private static final int MAX_RELATED = 3;
+  private static final int LIBRARY_LINES = 20;
+
+  private final Trace trace;
+  private final List<Episode> episodes;
+  private final BitSet shown = new BitSet();
+
+  private Story(Trace trace) {
+    this.trace = trace;
+    this.episodes = Episodes.of(trace);
+  }
+
+  /** Returns the steps that a report shows. */
+  public static List<Failure.Step> of(Outcome outcome) {
+    Story story = new Story(outcome.trace());
+    story.select();
+    return story.describe(new ThreadNames(outcome.threads()));
+  }
+
+  private void select() {
+    int size = episodes.size();
+    if (size <= WHOLE) {
+      shown.set(0, size);
+      return;
+    }
+    for (int i = size - 1; i > 0 && shown.cardinality() < WHOLE - 2; i--) {
+      if (episodes.get(i).preempts()) {
+        selectAround(i);
+      }
+    }
+    // The last step of each of the latest threads shows how the schedule ended.
+    Set<String> threads = new HashSet<>();
+    for (int i = size - 1; i >= 0 && (threads.isEmpty() || shown.cardinality() < WHOLE - 1); i--) {
+      Episode episode = episodes.get(i);
+      if (episode.isInProject() && (threads.add(episode.thread()) || shown.cardinality() < WHOLE / 2)) {
+        shown.set(i);
+      }
+    }
+    if (shown.isEmpty()) {
+      shown.set(size - WHOLE / 2, size);
+    }
+  }
+
+  /** Selects the steps of a preempted thread around a switch, and those that intervene. */
+  private void selectAround(int switched) {
+    String preempted = episodes.get(switched - 1).thread();
+    int resumed = switched;
+    while (resumed < episodes.size() && !episodes.get(resumed).thread().equals(preempted)) {
+      resumed++;
+    }
+    List<Episode> neighbours = new ArrayList<>();
+    for (int i : new int[] {switched - 2, switched - 1, resumed}) {
+      boolean exists = i >= 0 && i < episodes.size() && episodes.get(i).thread().equals(preempted);
+      if (exists && (episodes.get(i).isInProject() || i == switched - 1)) {
+        shown.set(i);
+        neighbours.add(episodes.get(i));
+      }
+    }
+    List<Integer> intervening =
+        IntStream.range(switched, resumed)
+            .filter(i -> episodes.get(i).isInProject())
+            .boxed()
+            .sorted(Comparator.comparingInt(i -> -relevance(episodes.get(i), neighbours)))
+            .toList();
+    for (int i : intervening.subList(0, Math.min(MAX_RELATED, intervening.size()))) {
+      shown.set(i, i == intervening.get(0) || shown.get(i) || relevance(episodes.get(i), neighbours) > 0);
+    }
+    if (intervening.isEmpty()) {
+      shown.set(switched);
+    }
+  }
+
+  /** An episode matters if it uses the object, the line or the library of the preempted thread. */
+  private static int relevance(Episode episode, List<Episode> neighbours) {
+    int relevance = 0;
+    Point site = episode.step().site();
+    for (Episode neighbour : neighbours) {
+      Point other = neighbour.step().site();
+      boolean sameObject = episode.target() != null && episode.target() == neighbour.target();
+      boolean sameType = !site.subject.isEmpty() && ownerOf(site).equals(ownerOf(other));
+      int score = (sameObject ? 2 : 0) + (site == other ? 4 : 0) + (sameType ? 1 : 0);
+      relevance = Math.max(relevance, score == 0 ? 0 : score + (site.reads ? 0 : 1));
+    }
+    return relevance;
+  }
+
+  private static String ownerOf(Point point) {
+    return point.subject.substring(0, point.subject.length() - point.method.length());
+  }
+
+  private List<Failure.Step> describe(ThreadNames names) {
+    boolean marks = trace.preemptions() <= MAX_CRITICAL;
+    List<Failure.Step> steps = new ArrayList<>();
+    boolean critical = false;
+    for (int i = 0; i < episodes.size(); i++) {
+      Episode episode = episodes.get(i);
+      critical |= marks && episode.preempts();
+      if (shown.get(i)) {
+        Step step = episode.step();
+        List<Step> inner =
+            trace.steps().subList(episode.first(), episode.end()).stream()
+                .filter(other -> other.isAtPoint() && !other.isInProject() && !other.point().subject.equals(other.call().subject))
+                .toList();
+        String location = episode.isInProject() ? step.site().location : libraryLocation(step);
+        steps.add(
+            new Failure.Step(
+                i + 1, names.of(step.thread()), action(step), location, critical, inner.size(), linesOf(inner)));
+        critical = false;
+      }
+    }
+    return steps;
+  }
+
+  private static String libraryLocation(Step step) {
+    boolean known = step.operation() != Operation.END && step.point().location.length() > 2;
+    return known ? step.point().location : "";
+  }
+
+  private static List<String> linesOf(List<Step> inner) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < inner.size(); i++) {
+      if (i < LIBRARY_LINES / 2 || i >= inner.size() - LIBRARY_LINES / 2) {
+        String location = libraryLocation(inner.get(i));
+        lines.add((location.isEmpty() ? "" : FailureText.placeOf(location) + " ") + operationOf(inner.get(i)));
+      } else if (i == LIBRARY_LINES / 2) {
+        lines.add("...");
+      }
+    }
+    return lines;
+  }
+
+  /** Returns what a thread does in a step, as a phrase that follows its innermost project frame. */
+  public static String action(Step step) {
+    if (step.call() == Point.NONE || step.isInProject()) {
+      return operationOf(step);
+    }
+    String called = step.call().subject;
+    return switch (step.operation()) {
+      case RESUME, TIMEOUT -> "wakes up in " + called;
+      case SPURIOUS -> "wakes up spuriously in " + called;
+      case NOTIFIED -> "is the waiter that notify selects";
+      default -> (step.entersCall() ? "calls " : "continues in ") + called;
+    };
+  }
+
+  private static String operationOf(Step step) {
+    String subject = step.point().subject;
+    String member = subject.substring(subject.lastIndexOf('.', subject.lastIndexOf('.') - 1) + 1);
+    String variable = subject.endsWith("[]") ? "an element of " + subject : member;
+    return switch (step.operation()) {
+      case START -> "starts";
+      case END -> "ends";
+      case LOCK -> "enters a monitor";
+      case READ -> "reads " + (subject.isEmpty() ? "the next element" : variable);
+      case WRITE -> "writes " + variable;
+      case CALL -> "calls " + subject;
+      case YIELD -> "yields";
+      case LOOP -> "continues a loop";
+      case INITIALIZE -> "initializes its class";
+      case RESUME, TIMEOUT, SPURIOUS ->
+          step.point().operation == Operation.CALL ? "wakes up in " + subject : "wakes up";
+      case NOTIFIED -> "is the waiter that notify selects";
+    };
+  }
+}

@@ -1,0 +1,13 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.agent.mode.explore.frameworks.TestHandler;
+
+/** Runs the tests of a JVM whose classes have scheduling points. */
+public interface ControlledTests extends TestHandler, TestExtension {
+  Repeaters repeaters();
+
+  /** Reports that a framework is about to run classes, with their set-up. */
+  void onTestsBegin();
+}

@@ -1,0 +1,121 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import dev.redflag.agent.mode.explore.search.CapturedOutput;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.agent.mode.explore.search.FileReplay;
+import dev.redflag.agent.mode.explore.search.Forcing;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import java.util.stream.Stream;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+
+/**
+ * Runs tests under the scheduler in the test JVM itself, where a debugger can stop them. It does so
+ * for a replay, which skips all other tests, and for {@code redflag confirm}.
+ */
+public final class ReplayedTests implements ControlledTests {
+  private final ControlledJvm jvm;
+  private final @Nullable String replayed;
+  private final Repeaters repeaters = new Repeaters(this);
+  
+  private boolean failed;
+
+  public ReplayedTests(ControlledJvm jvm) {
+    this.jvm = jvm;
+    this.replayed = jvm.replay() == null ? null : jvm.replay().subject();
+    if (replayed != null) {
+      jvm.project().setSubject(replayed);
+    }
+  }
+
+  @Override
+  public Repeaters repeaters() {
+    return repeaters;
+  }
+
+  @Override
+  public synchronized void onTestsBegin() {
+    if (Turns.active() == null && (replayed != null || jvm.steering() != null)) {
+      Schedules.beginSetUp(replayed == null ? 0 : classOf(replayed).hashCode());
+    }
+  }
+
+  private static String classOf(String test) {
+    return test.replaceFirst("#.*", "");
+  }
+
+  @Override
+  public boolean skipsMethod(Class<?> type, @Nullable Method method) {
+    if (replayed == null || !replayed.contains("#")) {
+      return false;
+    } else if (method == null) {
+      // A suite, an enclosing class or a superclass may contain the test.
+      return hasTests(type) && !(classOf(replayed) + '$').startsWith(type.getName() + '$');
+    }
+    String name = replayed.substring(replayed.indexOf('#') + 1);
+    return !name.equals(method.getName()) && !name.startsWith(method.getName() + '[') && !name.startsWith(method.getName() + '(');
+  }
+
+  private static boolean hasTests(Class<?> type) {
+    return Stream.of(type.getAnnotations()).noneMatch(a -> a.toString().contains("Suite"));
+  }
+
+  @Override
+  public boolean takes(TestId test) {
+    return replayed == null || (replayed.equals(test.name()) && !failed);
+  }
+
+  @Override
+  public boolean skipsOthers() {
+    return false;
+  }
+
+  @Override
+  public void run(TestId test, Schedules.Test body) {
+    Schedules.endSetUp();
+    AssertionError error;
+    try {
+      error = ControlledJvm.unobserved(() -> run(new TestSubject(test.name(), body, new CapturedOutput()))).orElse(null);
+    } finally {
+      Schedules.beginSetUp(0);
+    }
+    if (error != null && jvm.results().options().failsTests()) {
+      throw error;
+    }
+  }
+
+  private Optional<AssertionError> run(TestSubject subject) throws IOException {
+    ScheduleFile file = jvm.replay();
+    if (file == null) {
+      new Forcing(Objects.requireNonNull(jvm.steering()), subject).run();
+      return Optional.empty();
+    }
+    FileReplay.Result result = jvm.results().replay(subject, file);
+    Failure failure = result.failure();
+    failed = failure != null;
+    if (failure == null || !failure.fails()) {
+      return Optional.empty();
+    }
+    AssertionError error = TestSubject.errorOf(failure);
+    error.initCause(withoutExplorerFrames(result.error()));
+    return Optional.of(error);
+  }
+
+  private static @Nullable Throwable withoutExplorerFrames(@Nullable Throwable error) {
+    if (error != null) {
+      error.setStackTrace(
+          Stream.of(error.getStackTrace())
+              .takeWhile(frame -> !frame.getClassName().startsWith("dev.redflag.agent."))
+              .toArray(StackTraceElement[]::new));
+    }
+    return error;
+  }
+}

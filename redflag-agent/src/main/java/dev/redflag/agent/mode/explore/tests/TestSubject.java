@@ -1,0 +1,78 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import dev.redflag.agent.mode.explore.search.CapturedOutput;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.runtime.mode.explore.hook.FailureHooks;
+import dev.redflag.report.text.FailureText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.agent.tests.RaceFailure;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import dev.redflag.runtime.mode.explore.schedule.Settings;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.agent.tests.TestFailures;
+
+/** A test that its framework can run again. */
+final class TestSubject implements Subject {
+  /** The exceptions by which a test skips itself. */
+  private static final List<String> SKIPS =
+      List.of("TestAbortedException", "AssumptionViolatedException", "SkipException");
+
+  private final String name;
+  private final Schedules.Test body;
+  private final CapturedOutput output;
+  private @Nullable RuntimeException skip;
+
+  TestSubject(String name, Schedules.Test body, CapturedOutput output) {
+    this.name = name;
+    this.body = body;
+    this.output = output;
+    FailureHooks.noteDefaultHandler();
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public boolean isProgram() {
+    return false;
+  }
+
+  @Override
+  public Outcome run(Settings settings, Strategy strategy) {
+    output.clear();
+    return Schedules.runTest(settings, strategy, this::runUnlessSkipped);
+  }
+
+  private void runUnlessSkipped() throws Throwable {
+    try {
+      body.run();
+    } catch (RuntimeException e) {
+      if (!SKIPS.contains(e.getClass().getSimpleName())) {
+        throw e;
+      }
+      skip = e;
+    }
+  }
+
+  @Override
+  public List<String> output() {
+    return output.lastLines();
+  }
+
+  @Override
+  public boolean isSkipped() {
+    return skip != null;
+  }
+
+  /** Returns the error that a test fails with under a schedule. */
+  static AssertionError errorOf(Failure failure) {
+    AssertionError error = new RaceFailure(FailureText.ofTest(failure));
+    error.setStackTrace(TestFailures.traceOf(String.valueOf(failure.test())));
+    return error;
+  }
+}

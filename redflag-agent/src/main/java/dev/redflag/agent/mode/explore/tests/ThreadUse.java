@@ -1,0 +1,49 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.List;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import java.util.Set;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.util.concurrent.TimeUnit;
+
+/** Finds out from the detector's own records whether the ordinary run of a test used other threads. */
+final class ThreadUse {
+  /** The time in which the threads that a test has told to stop are expected to end. */
+  private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final long forks = Threads.forks();
+  private final Set<ThreadState> before = new HashSet<>(Threads.all());
+
+  /**
+   * Returns true if a thread was started, or has synchronized with a test, since this object was
+   * created.
+   *
+   * @param ofRunner a state of the JVM whose threads do not count
+   */
+  boolean isConcurrent(TestCase test, ThreadUse ofRunner) {
+    ThreadState me = Threads.current();
+    return Threads.forks() != forks
+        || Threads.all().stream().anyMatch(other -> other != me && !ofRunner.before.contains(other) && other.knows(test.start()));
+  }
+
+  /** Returns the stems of the names of the threads that have started since, and that do not end. */
+  Set<String> stillAlive() {
+    long end = System.nanoTime() + END_NANOS;
+    while (!started().isEmpty() && System.nanoTime() - end < 0) {
+      Memory.U.park(false, END_NANOS / 20);
+    }
+    return started().stream().map(thread -> Rules.stemOf(thread.getName())).collect(Collectors.toSet());
+  }
+
+  private List<Thread> started() {
+    return Threads.all().stream()
+        .filter(state -> !before.contains(state) && state.thread.isAlive())
+        .map(state -> state.thread)
+        .toList();
+  }
+}

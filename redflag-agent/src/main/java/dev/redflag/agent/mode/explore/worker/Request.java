@@ -1,0 +1,21 @@
+package dev.redflag.agent.mode.explore.worker;
+
+import dev.redflag.agent.mode.explore.search.Limits;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+
+/**
+ * What a worker JVM is to do: search a test's schedules, or replay one.
+ *
+ * @param number counts the requests to one worker
+ * @param test the test, or null for the program that the worker runs
+ * @param limits the limits of a search
+ * @param schedule the path of the schedule file to replay
+ * @param mayRunTwice whether a replay that passes is tried once more
+ */
+public record Request(
+    int number,
+    @Nullable TestId test,
+    @Nullable Limits limits,
+    @Nullable String schedule,
+    boolean mayRunTwice) {}

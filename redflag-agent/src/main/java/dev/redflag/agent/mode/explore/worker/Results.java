@@ -1,0 +1,153 @@
+package dev.redflag.agent.mode.explore.worker;
+
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.agent.mode.explore.search.FileReplay;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.agent.output.FindingPrinter;
+import java.util.HashSet;
+import java.io.IOException;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.explore.search.Limits;
+import java.util.List;
+import java.util.Map;
+import dev.redflag.analysis.run.Notice;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.agent.mode.explore.search.ScheduleStore;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import java.util.concurrent.TimeUnit;
+
+/** Adds what explorations and worker JVMs have found to the report of this JVM. */
+public final class Results {
+  private final Options options;
+  private final Map<Option, String> texts;
+  private final ExplorationLog log;
+  private final FindingPrinter printer;
+  private final Suppressions suppressions;
+  private final long seed;
+
+  /** The ids of the findings that workers have reported. Guarded by this object. */
+  private final Set<String> imported = new HashSet<>();
+
+  /** Creates the results of a JVM, and arranges for a notice if it ends without exploring anything. */
+  public Results(Options options, Map<Option, String> texts, ExplorationLog log, FindingPrinter printer, Suppressions suppressions) {
+    this.options = options;
+    this.texts = texts;
+    this.log = log;
+    this.printer = printer;
+    this.suppressions = suppressions;
+    this.seed = options.explore().chooseSeed();
+    if (options.explore().all() || options.explore().replay() != null) {
+      JvmEnd.beforeReport(this::reportIfIdle);
+    }
+  }
+
+  public ExploreOptions options() {
+    return options.explore();
+  }
+
+  public ExplorationLog log() {
+    return log;
+  }
+
+  /** Returns the seed of this JVM's searches. */
+  public long seed() {
+    return seed;
+  }
+
+  /** Returns the command of a worker with this JVM's options. */
+  public WorkerCommand command(List<String> main, Map<String, String> properties, byte[] input) {
+    return new WorkerCommand(texts, options.reporting().layout(), main, properties, input);
+  }
+
+  /** Explores a subject to its verdict, and records the result. An internal error makes the run incomplete. */
+  public Exploration investigate(
+      String name, @Nullable TestId test, Limits limits, Investigation.Searcher searcher, Investigation.Workers workers) {
+    ScheduleStore store = new ScheduleStore(options().directory());
+    boolean interrupted = Thread.interrupted(); // It would close the files that are being read.
+    try {
+      return add(new Investigation(test, searcher, workers, store, log()).run(limits, seed));
+    } catch (IOException | RuntimeException | LinkageError e) {
+      RunNotices.add(Notice.Kind.INCOMPLETE, "the exploration of " + name + " failed: " + e + ".");
+      return addQuietly(ExploredTest.notExplored(name, "its exploration failed: " + e));
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Records the exploration of one subject, with a warning if it could not be explored. */
+  public Exploration add(Exploration exploration) {
+    ExploredTest test = exploration.tests().get(0);
+    if (!test.isExplored() && !Explorer.NO_SECOND_THREAD.equals(test.reason())) {
+      RunNotices.add(Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");
+    }
+    log().add(exploration);
+    return exploration;
+  }
+
+  /** Records a subject that was not explored, without a warning. */
+  public Exploration addQuietly(ExploredTest test) {
+    Exploration exploration = Exploration.of(test, seed, List.of(), Map.of());
+    log().add(exploration);
+    return exploration;
+  }
+
+  /** Replays a schedule file in this JVM, and records the result. */
+  public FileReplay.Result replay(Subject subject, ScheduleFile file) {
+    FileReplay.Result result = new FileReplay(subject, file).run(!subject.isProgram(), TimeUnit.MINUTES.toMillis(10));
+    Failure failure = result.failure();
+    ExploredTest test = result.test();
+    if (failure != null) {
+      failure = failure.withSchedule(String.valueOf(options().replay()), true).withSuppression(Explorer.suppressionOf(failure, subject.name(), suppressions));
+    } else if (result.difference() != null) {
+      RunNotices.add(Notice.Kind.WARNING, result.difference());
+      test = test.stoppedBy(ExploredTest.Stopped.NOT_EXPLORED, "the replay differs from the schedule");
+    }
+    log().add(Exploration.of(test, file.seed(), Stream.ofNullable(failure).toList(), Map.of()));
+    return new FileReplay.Result(test, failure, result.error(), result.difference());
+  }
+
+  /** Takes over a worker's notices, and returns those of its findings that no worker had before. */
+  public synchronized List<Finding> takeNew(Run ofWorker) {
+    for (Notice notice : ofWorker.notices()) {
+      if (notice.kind() == Notice.Kind.WARNING || notice.kind() == Notice.Kind.INCOMPLETE) {
+        RunNotices.add(notice.kind(), notice.text());
+      }
+    }
+    List<Finding> fresh = ofWorker.findings().stream().filter(f -> !imported.contains(f.id())).toList();
+    fresh.forEach(finding -> imported.add(finding.id()));
+    return fresh;
+  }
+
+  /** Reports the findings of workers, and returns those that fail the run. */
+  public List<Finding> report(List<Finding> findings) {
+    findings.forEach(printer::imported);
+    return findings.stream().filter(f -> !f.suppressed() && options.reporting().policy().fails(f)).toList();
+  }
+
+  private void reportIfIdle() {
+    if (log().hasExplored() || options().worker()) {
+      return;
+    }
+    RunNotices.nothingChecked(
+        options().replay() != null
+            ? "the schedule in '" + options().replay() + "' could not be replayed."
+            : "nothing could be explored. Exploration needs a main class on the class path, or a test"
+                + " that passes and uses a second thread, and must be able to repeat it.");
+  }
+}

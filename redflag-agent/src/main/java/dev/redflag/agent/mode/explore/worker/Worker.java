@@ -1,0 +1,180 @@
+package dev.redflag.agent.mode.explore.worker;
+
+import java.nio.charset.Charset;
+import java.util.function.Consumer;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import java.io.FileInputStream;
+import java.nio.file.Files;
+import com.google.gson.Gson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.agent.mode.explore.search.Limits;
+import java.util.List;
+import dev.redflag.runtime.memory.Memory;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import java.io.Reader;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.agent.mode.explore.search.SearchResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.StandardCopyOption;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A worker JVM, seen from the JVM that has started it. This class starts no thread and trusts the
+ * worker with no deadline. Callers have the detector's hooks off.
+ */
+public final class Worker implements AutoCloseable {
+  /** The reason for a test that a worker has not reached in time. */
+  public static final String SET_UP_TOO_LONG = "its set-up took more than two minutes in a worker JVM";
+
+  /** The time for a worker to start and to run the set-up of a test class. */
+  private static final long START_MILLIS = 120_000;
+
+  /** The time by which a search may exceed its limit before its worker is killed. */
+  private static final long GRACE_MILLIS = 1_700;
+
+  private static final long POLL_MILLIS = 5;
+  private static final long KILL_SECONDS = 5;
+  private static final int MAX_LOG_BYTES = 400;
+
+  private final WorkerDirectory directory;
+  private final Process process;
+  private final Consumer<Run> reports;
+  private final Gson gson = new Gson();
+  private int requests;
+  
+  private int lastFindings;
+
+  private Worker(WorkerDirectory directory, Process process, Consumer<Run> reports) {
+    this.directory = directory;
+    this.process = process;
+    this.reports = reports;
+  }
+
+  /**
+   * Starts a worker.
+   *
+   * @param reports receives the worker's findings and notices so far
+   */
+  public static Worker start(WorkerCommand command, Consumer<Run> reports) throws IOException {
+    WorkerDirectory directory = new WorkerDirectory(Files.createTempDirectory("redflag-worker-"));
+    try {
+      return new Worker(directory, command.prepare(directory).start(), reports);
+    } catch (IOException e) {
+      directory.delete();
+      throw e;
+    }
+  }
+
+  /** Searches the schedules of a test. If the worker fails to finish, its last result counts. */
+  public SearchResult search(TestId test, Limits limits) throws IOException {
+    return ask(new Request(++requests, test, limits, null, false), test.name()).search();
+  }
+
+  /** Replays a schedule of a test, or of the program, and returns its failure if it has one. */
+  @Nullable Failure replay(@Nullable TestId test, String schedule, boolean mayRunTwice) throws IOException {
+    Files.writeString(directory.schedule(), schedule);
+    return ask(new Request(++requests, test, null, directory.schedule().toString(), mayRunTwice), "").replayed();
+  }
+
+  private Reply ask(Request request, String name) throws IOException {
+    try {
+      process.getOutputStream().write((gson.toJson(request) + "\n").getBytes(StandardCharsets.UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException ended) {
+      // The loop below reports how the worker has ended.
+    }
+    Reply last = null;
+    long deadline = after(START_MILLIS);
+    boolean alive = true;
+    while (alive && System.nanoTime() - deadline < 0) {
+      alive = pause();
+      Reply reply = readReply(request.number());
+      if (reply != null && reply.done()) {
+        return reply;
+      }
+      deadline = reply == null ? deadline : after(allowance(request, reply));
+      last = reply == null ? last : reply;
+    }
+    String why = alive ? null : "its JVM ended with status " + process.exitValue() + endOfLog();
+    return new Reply(request.number(), true, unfinished(name, last, request, why), null, 0);
+  }
+
+  private static SearchResult unfinished(
+      String name, @Nullable Reply last, Request request, @Nullable String why) {
+    if (last == null) {
+      
+      return SearchResult.notExplored(name, why == null ? SET_UP_TOO_LONG : why);
+    }
+    ExploredTest test = last.search().test();
+    if (why == null && request.limits() != null && !last.search().analyzing()) {
+      long millis = Math.max(test.millis(), request.limits().millis());
+      test = test.followedBy(new ExploredTest(name, 0, 0, 0, millis - test.millis(), test.stopped(), test.reason(), null));
+    }
+    boolean keepsReason = why == null && !test.isExplored();
+    return last.search().endedWith(keepsReason ? test : test.stoppedBy(test.stopped(), why == null ? "its last schedule did not end" : why));
+  }
+
+  /** Returns the time until the reply after this one is overdue. */
+  private static long allowance(Request request, Reply reply) {
+    Limits limits = request.limits();
+    if (limits == null || reply.search().analyzing()) {
+      return Limits.ANALYSIS_MILLIS + GRACE_MILLIS;
+    }
+    return GRACE_MILLIS + (limits.millis() == 0 ? Limits.SCHEDULE_MILLIS + GRACE_MILLIS : limits.millis() - reply.search().test().millis());
+  }
+
+  private static long after(long millis) {
+    return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  /** Waits briefly, and returns true if the worker was alive before. */
+  private boolean pause() {
+    boolean alive = process.isAlive();
+    Memory.U.park(false, TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    return alive;
+  }
+
+  /** Returns the worker's reply to a request if there is a new one. */
+  private @Nullable Reply readReply(int request) throws IOException {
+    Path taken = directory.reply().resolveSibling("taken.json");
+    if (!directory.reply().toFile().exists()) {
+      return null;
+    }
+    Files.move(directory.reply(), taken, StandardCopyOption.ATOMIC_MOVE);
+    Reply reply;
+    try (Reader in = new InputStreamReader(new FileInputStream(taken.toFile()), StandardCharsets.UTF_8)) {
+      reply = gson.fromJson(in, Reply.class);
+    }
+    if (reply.done() || reply.findings() != lastFindings) {
+      lastFindings = reply.findings();
+      reports.accept(JsonInput.read(directory.report()));
+    }
+    return reply.request() == request ? reply : null;
+  }
+
+  private String endOfLog() throws IOException {
+    try (InputStream in = new FileInputStream(directory.log().toFile())) {
+      in.skipNBytes(Math.max(0, directory.log().toFile().length() - MAX_LOG_BYTES));
+      String text = new String(in.readAllBytes(), Charset.defaultCharset()).strip().replaceAll("\\s+", " ");
+      return text.isEmpty() ? "" : " (" + text + ")";
+    }
+  }
+
+  /** Kills the worker and the processes that it has started, and deletes its files. */
+  @Override
+  public void close() {
+    List<ProcessHandle> descendants = process.descendants().toList();
+    process.destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    for (long end = after(KILL_SECONDS * 1_000); pause() && System.nanoTime() - end < 0; ) {
+      // Its ports and files are free only when it has ended.
+    }
+    directory.delete();
+  }
+}

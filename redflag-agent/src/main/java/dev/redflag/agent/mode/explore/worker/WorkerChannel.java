@@ -1,0 +1,145 @@
+package dev.redflag.agent.mode.explore.worker;
+
+import java.util.ArrayDeque;
+import java.io.BufferedReader;
+import java.util.Deque;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.analysis.explore.Failure;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import dev.redflag.agent.mode.explore.search.FileReplay;
+import java.nio.file.Files;
+import com.google.gson.Gson;
+import dev.redflag.agent.lifecycle.Guarded;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import dev.redflag.report.json.JsonReport;
+import dev.redflag.agent.mode.explore.search.Limits;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.agent.lifecycle.OwnThread;
+import java.nio.file.Path;
+import dev.redflag.analysis.finding.Printable;
+import java.util.Properties;
+import dev.redflag.runtime.race.Races;
+import java.io.Reader;
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.agent.mode.explore.search.SearchResult;
+import java.nio.charset.StandardCharsets;
+import dev.redflag.agent.mode.explore.search.Subject;
+import java.util.concurrent.TimeUnit;
+import java.io.UncheckedIOException;
+import dev.redflag.analysis.file.WholeFile;
+
+/** A worker JVM's end of its connection. Callers have the detector's hooks off. */
+public final class WorkerChannel {
+  private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final WorkerDirectory directory;
+  private final ExplorationLog log;
+  private final Explorer explorer;
+  private final Gson gson = new Gson();
+
+  /** Guarded by itself. */
+  private final Deque<String> lines = new ArrayDeque<>();
+
+  private long lastProgress;
+  private boolean wasAnalyzing;
+  private int races;
+
+  /** Starts to receive requests. The JVM halts when the JVM that has started it ends. */
+  public WorkerChannel(Path directory, ExplorationLog log, Explorer explorer) {
+    this.directory = new WorkerDirectory(directory);
+    this.log = log;
+    this.explorer = explorer;
+    OwnThread.start("Redflag worker input", new Guarded(this::receive));
+  }
+
+  public WorkerDirectory directory() {
+    return directory;
+  }
+
+  private void receive() {
+    try (BufferedReader in =
+        new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8))) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        synchronized (lines) {
+          lines.add(line);
+          lines.notifyAll();
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+      directory.delete();
+      Runtime.getRuntime().halt(0);
+    }
+  }
+
+  /** Sets the system properties that the test JVM had when its first test began. */
+  public void restoreProperties() throws IOException {
+    Properties properties = new Properties();
+    try (Reader in = Files.newBufferedReader(directory.properties())) {
+      properties.load(in);
+    }
+    properties.remove("java.io.tmpdir");
+    System.getProperties().putAll(properties);
+  }
+
+  /** Waits for the next request. */
+  public Request next() {
+    synchronized (lines) {
+      while (lines.isEmpty()) {
+        try {
+          lines.wait();
+        } catch (InterruptedException e) {
+          // A test has interrupted its own thread.
+        }
+      }
+      return gson.fromJson(lines.remove(), Request.class);
+    }
+  }
+
+  /** Runs the search or the replay of a request, and answers it. */
+  public void serve(Request request, Subject subject) throws IOException {
+    SearchResult start = SearchResult.notExplored(subject.name(), "no schedule ended within its limits");
+    reply(request, false, start, null);
+    Limits limits = request.limits();
+    if (limits != null) {
+      reply(request, true, explorer.search(subject, limits, result -> progress(request, result)), null);
+    } else {
+      ScheduleFile file = ScheduleFile.read(Path.of(String.valueOf(request.schedule())));
+      reply(request, true, start, new FileReplay(subject, file).run(request.mayRunTwice(), Limits.ANALYSIS_MILLIS / 2).failure());
+    }
+  }
+
+  /** Answers a request whose test cannot be reached. */
+  public void refuse(Request request, String test, String reason) {
+    reply(request, true, SearchResult.notExplored(test, reason), null);
+  }
+
+  private boolean progress(Request request, SearchResult result) {
+    boolean due = System.nanoTime() - lastProgress > PROGRESS_NANOS || result.test().schedules() == 1;
+    if (due || result.analyzing() || wasAnalyzing) {
+      reply(request, false, result, null);
+    }
+    wasAnalyzing = result.analyzing();
+    return true;
+  }
+
+  private void reply(Request request, boolean done, SearchResult result, @Nullable Failure replayed) {
+    try {
+      int now = Races.tallies().size();
+      if (done || now != races) {
+        races = now;
+        JsonReport.write(log.report(), directory.report());
+      }
+      Reply reply = new Reply(request.number(), done, result, replayed, races);
+      WholeFile.write(directory.reply(), out -> out.write(Printable.wellFormed(gson.toJson(reply))));
+      lastProgress = System.nanoTime();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.redflag.agent.mode.explore.worker;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The files through which a worker JVM gets its settings and gives its answers. */
+public record WorkerDirectory(Path path) {
+  Path reply() {
+    return path.resolve("reply.json");
+  }
+
+  Path report() {
+    return path.resolve("report.json");
+  }
+
+  Path log() {
+    return path.resolve("worker.log");
+  }
+
+  /** Returns the file with the system properties of the test JVM. */
+  Path properties() {
+    return path.resolve("system.properties");
+  }
+
+  /** Returns the file with what a program has read from its standard input. */
+  public Path input() {
+    return path.resolve("input");
+  }
+
+  Path schedule() {
+    return path.resolve("replay.schedule");
+  }
+
+  /** Returns the worker's own directory for temporary files. */
+  Path temporary() {
+    return path.resolve("tmp");
+  }
+
+  /** Deletes what it can. A file that remains is in the system's temporary directory. */
+  void delete() {
+    delete(path.toFile());
+  }
+
+  private static boolean delete(File file) {
+    File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    for (File child : children == null ? new File[0] : children) {
+      delete(child);
+    }
+    return file.delete();
+  }
+}

@@ -1,0 +1,73 @@
+package dev.redflag.analysis.explore;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far one test, or the program, was explored.
+ *
+ * @param test the test as {@code Class#method}, or the main class
+ * @param millis the time of the search, without that of starting JVMs and confirming a failure
+ * @param reason why the test was not explored, or why the search ended early
+ * @param outside what happened outside the scheduler's control
+ */
+public record ExploredTest(
+    String test,
+    long schedules,
+    long distinct,
+    long uncontrolled,
+    long millis,
+    Stopped stopped,
+    @Nullable String reason,
+    @Nullable String outside) {
+
+  /** Why a search stopped. If several searches are added up, the first kind counts. */
+  public enum Stopped {
+    FAILURE,
+    TIME,
+    SCHEDULES,
+    NOTHING_NEW,
+    NOT_EXPLORED;
+
+    /** Returns the name of this kind in files. */
+    public String key() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Returns the entry of a test that has run no schedule. */
+  public static ExploredTest notExplored(String test, String reason) {
+    return new ExploredTest(test, 0, 0, 0, 0, Stopped.NOT_EXPLORED, reason, null);
+  }
+
+  public boolean isExplored() {
+    return stopped != Stopped.NOT_EXPLORED;
+  }
+
+  public boolean isProgram() {
+    return test.indexOf('#') < 0;
+  }
+
+  /** Returns this entry with another end. */
+  public ExploredTest stoppedBy(Stopped how, @Nullable String why) {
+    return new ExploredTest(test, schedules, distinct, uncontrolled, millis, how, why, outside);
+  }
+
+  /** Adds the counts of a later search, whose end becomes that of the sum. */
+  public ExploredTest followedBy(ExploredTest later) {
+    return new ExploredTest(
+        test,
+        schedules + later.schedules,
+        distinct + later.distinct,
+        uncontrolled + later.uncontrolled,
+        millis + later.millis,
+        later.stopped,
+        later.reason,
+        outside == null ? later.outside : outside);
+  }
+
+  /** Adds the counts of a search in another JVM. */
+  ExploredTest beside(ExploredTest other) {
+    return stopped.compareTo(other.stopped) < 0 ? other.followedBy(this) : followedBy(other);
+  }
+}

@@ -1,0 +1,115 @@
+package dev.redflag.instrument.mode.explore;
+
+import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
+import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
+
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import java.util.HashSet;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import java.util.List;
+import dev.redflag.instrument.schedule.MethodCode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import java.util.Set;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+
+/** Reports the instructions that may initialize a class, and the start of initializers. */
+final class ClassUses {
+  private ClassUses() {}
+
+  /** Runs after the points are inserted, so that no thread stops between a hook and its use. */
+  static void weave(MethodCode code, Declarations declarations) {
+    for (AbstractInsnNode insn : code.original) {
+      String used = usedBy(insn, declarations);
+      boolean other = used != null && !used.equals(code.owner.name);
+      String chain = (used != null && other) ? declarations.initializationChain(used) : "";
+      if (!chain.isEmpty()) {
+        code.before(insn, new LdcInsnNode(chain), ExploreHooks.call("using", "(" + STRING + ")V"));
+        if (insn.getOpcode() == Opcodes.NEW) {
+          relabel(code, insn);
+        }
+      }
+    }
+  }
+
+  private static @Nullable String usedBy(AbstractInsnNode insn, Declarations declarations) {
+    int opcode = insn.getOpcode();
+    if (insn instanceof TypeInsnNode type && opcode == Opcodes.NEW) {
+      return type.desc;
+    } else if (insn instanceof FieldInsnNode field
+        && (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC)
+        && !field.owner.startsWith("java/")) {
+      return declarations.memberOwner(field.owner, field.name, field.desc);
+    } else if (insn instanceof MethodInsnNode call
+        && opcode == Opcodes.INVOKESTATIC
+        && !call.owner.startsWith("java/")) {
+      return declarations.memberOwner(call.owner, call.name, call.desc);
+    }
+    return null;
+  }
+
+  /** Frames name an uninitialized object by the label of its allocation, which has now moved. */
+  private static void relabel(MethodCode code, AbstractInsnNode allocation) {
+    Set<Object> former = new HashSet<>();
+    AbstractInsnNode before = allocation.getPrevious().getPrevious().getPrevious();
+    for (; before != null && before.getOpcode() < 0; before = before.getPrevious()) {
+      former.add(before);
+    }
+    if (former.isEmpty()) {
+      return;
+    }
+    LabelNode label = new LabelNode();
+    code.before(allocation, label);
+    for (AbstractInsnNode insn : code.method.instructions) {
+      if (insn instanceof FrameNode frame) {
+        replace(frame.local, former, label);
+        replace(frame.stack, former, label);
+      }
+    }
+  }
+
+  private static void replace(List<Object> types, Set<Object> former, LabelNode label) {
+    for (int i = 0; i < types.size(); i++) {
+      if (former.contains(types.get(i))) {
+        types.set(i, label);
+      }
+    }
+  }
+
+  /** Returns the instructions with which an initializer claims its class. */
+  static AbstractInsnNode[] beginInitializer(MethodCode code, Sites sites) {
+    boolean stops = sites.isProject() && mayWait(code);
+    return new AbstractInsnNode[] {
+      new LdcInsnNode(code.className()),
+      stops
+          ? sites.newPoint(0, Operation.INITIALIZE, code.className())
+          : new InsnNode(Opcodes.ACONST_NULL),
+      ExploreHooks.call("initializing", "(" + STRING + STRING + ")V")
+    };
+  }
+
+  /** Returns true if an initializer uses a lock or code outside the JDK, and so can deadlock. */
+  private static boolean mayWait(MethodCode code) {
+    boolean isEnum = (code.owner.access & Opcodes.ACC_ENUM) != 0;
+    for (AbstractInsnNode insn : code.original) {
+      String used = "java/";
+      if (insn instanceof MethodInsnNode call) {
+        used = call.name.startsWith("lock") ? "" : call.owner;
+        used = (isEnum && used.equals(code.owner.name)) ? "java/" : used;
+      } else if (insn instanceof FieldInsnNode field && !field.owner.equals(code.owner.name)) {
+        used = field.owner;
+      }
+      if (insn.getOpcode() == Opcodes.MONITORENTER || !used.startsWith("java/")) {
+        return (code.owner.access & Opcodes.ACC_SYNTHETIC) == 0;
+      }
+    }
+    return false;
+  }
+}

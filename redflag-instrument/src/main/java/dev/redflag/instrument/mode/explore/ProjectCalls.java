@@ -1,0 +1,63 @@
+package dev.redflag.instrument.mode.explore;
+
+import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
+import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
+
+import dev.redflag.instrument.schedule.MethodCode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.Opcodes;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.thread.Prefixes;
+import org.objectweb.asm.tree.VarInsnNode;
+
+
+/**
+ * Brackets the calls that project code makes. The scheduler then knows the innermost project frame
+ * of every step, and the first step of each call into a library.
+ */
+final class ProjectCalls {
+  /** The JDK classes whose methods neither synchronize nor call the program. */
+  private static final Prefixes PURE =
+      Prefixes.of(
+          "java/lang/String.", "java/lang/StringBuilder.", "java/lang/Math.", "java/lang/Integer.",
+          "java/lang/Long.", "java/lang/Double.", "java/lang/Float.", "java/lang/Boolean.",
+          "java/lang/Character.", "java/lang/Byte.", "java/lang/Short.", "java/lang/Enum.",
+          "java/lang/Object.<init>", "java/lang/Object.getClass", "java/lang/Record.",
+          "java/lang/System.arraycopy", "java/util/Objects.", "java/util/Arrays.", "java/redflag/", "[");
+
+  private ProjectCalls() {}
+
+  /** Runs after the points are inserted, and before calls are replaced by hooks. */
+  static void weave(MethodCode code, Sites sites, Declarations declarations) {
+    if (ExploreHooks.isComparison(code.method)) {
+      return;
+    }
+    int outerCall = code.method.maxLocals++;
+    for (int i = 0; i < code.original.length; i++) {
+      if (code.original[i] instanceof MethodInsnNode call
+          && !PURE.match(call.owner + '.' + call.name)
+          && !call.name.startsWith("$")) {
+        code.before(
+            call,
+            sites.point(i, Operation.CALL, subjectOf(call, declarations)),
+            ExploreHooks.call("enter", "(" + STRING + ")" + OBJECT),
+            new VarInsnNode(Opcodes.ASTORE, outerCall));
+        code.after(
+            call,
+            new VarInsnNode(Opcodes.ALOAD, outerCall),
+            ExploreHooks.call("returned", "(" + OBJECT + ")V"));
+      }
+    }
+  }
+
+  private static String subjectOf(MethodInsnNode call, Declarations declarations) {
+    if (call.name.equals("wait")) {
+      return "Object.wait";
+    }
+    String owner = call.itf ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
+    String subject =
+        ExploreHooks.subjectOf(owner.equals("java/lang/Object") ? call.owner : owner, call.name);
+    boolean timedAwait = subject.equals("Condition.await") && !call.desc.equals("()V");
+    return timedAwait ? "Condition.await with a timeout" : subject;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.redflag.instrument.mode.explore;
+
+import org.objectweb.asm.tree.AbstractInsnNode;
+import java.util.BitSet;
+import java.util.HashMap;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import java.util.Map;
+import dev.redflag.instrument.schedule.MethodCode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.Opcodes;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+
+/** Names the points of one method, and knows which of them lie in loops. */
+final class Sites {
+  private final MethodCode code;
+  private final String flags;
+  private final boolean project;
+
+  /** The instructions inside loops that wait for a condition. */
+  private final BitSet polling = new BitSet();
+
+  /** The backward jumps, and those of them whose loops compute something. */
+  private final BitSet backward = new BitSet();
+
+  private final BitSet counting = new BitSet();
+
+  Sites(MethodCode code, Role role) {
+    this.code = code;
+    this.project = role.isProject();
+    boolean added = MethodReferences.isSinceVersion2(code.method);
+    this.flags =
+        (project ? String.valueOf(Point.PROJECT) : "")
+            .concat(role == Role.TEST ? String.valueOf(Point.TEST) : "")
+            .concat(added ? String.valueOf(Point.SINCE_VERSION_2) : "");
+    Map<LabelNode, Integer> labels = new HashMap<>();
+    for (int i = 0; i < code.original.length; i++) {
+      if (code.original[i] instanceof LabelNode label) {
+        labels.put(label, i);
+      }
+    }
+    for (int i = 0; i < code.original.length; i++) {
+      int target = targetOf(i, labels);
+      if (target >= 0 && target < i) {
+        backward.set(i);
+        inspectLoop(target, i, labels);
+      }
+    }
+  }
+
+  private int targetOf(int index, Map<LabelNode, Integer> labels) {
+    return code.original[index] instanceof JumpInsnNode jump
+        ? labels.getOrDefault(jump.label, -1)
+        : -1;
+  }
+
+  /** A loop polls if it has an exit other than that of its counter or its iterator. */
+  private void inspectLoop(int first, int last, Map<LabelNode, Integer> labels) {
+    int exits = code.original[last].getOpcode() == Opcodes.GOTO ? 0 : 1;
+    boolean enumerates = false;
+    for (int i = first; i < last; i++) {
+      AbstractInsnNode insn = code.original[i];
+      counting.set(last, counting.get(last) || isArithmetic(insn));
+      enumerates |=
+          (insn.getOpcode() == Opcodes.IINC && i >= last - 2)
+              || (insn instanceof MethodInsnNode call && call.name.equals("hasNext"));
+      exits += (targetOf(i, labels) > last || ExploreHooks.returns(insn)) ? 1 : 0;
+    }
+    if (exits > (enumerates ? 1 : 0)) {
+      polling.set(first, last);
+    }
+  }
+
+  /** Returns true for an instruction with which code can count. */
+  static boolean isArithmetic(AbstractInsnNode insn) {
+    int opcode = insn.getOpcode();
+    return opcode == Opcodes.IINC || (opcode >= Opcodes.IADD && opcode <= Opcodes.LUSHR);
+  }
+
+  boolean isProject() {
+    return project;
+  }
+
+  boolean isBackwardJump(int index) {
+    return backward.get(index);
+  }
+
+  /** Returns true if the loop that a backward jump closes computes something. */
+  boolean counts(int index) {
+    return counting.get(index);
+  }
+
+  /** Returns the instruction that pushes the name of the point at an original instruction. */
+  AbstractInsnNode point(int index, Operation operation, String subject) {
+    return new LdcInsnNode(text(index, operation, subject, ""));
+  }
+
+  /** Like {@link #point}, for a point that schedule files of version 1 do not know. */
+  AbstractInsnNode newPoint(int index, Operation operation, String subject) {
+    return new LdcInsnNode(text(index, operation, subject, String.valueOf(Point.SINCE_VERSION_2)));
+  }
+
+  private String text(int index, Operation operation, String subject, String more) {
+    String file = code.owner.sourceFile == null ? "Unknown Source" : code.owner.sourceFile;
+    String line = code.line(index) < 0 ? "" : ":" + code.line(index);
+    String location = code.className() + '.' + code.method.name + '(' + file + line + ')';
+    String all = flags + more + ((project && polling.get(index)) ? Point.IN_LOOP : "");
+    return Point.text(operation, subject, location) + (all.isEmpty() ? "" : ";" + all);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.redflag.report.html;
+
+import java.util.Comparator;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.report.text.FailureText;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+import dev.redflag.text.Plural;
+
+/** Lists how far each test was explored. Those that were not explored come last. */
+@NullMarked
+final class ExploredTestsTable {
+  /** A longer table starts closed, so that it does not push the findings down. */
+  private static final int OPEN_ROWS = 20;
+
+  private static final List<String> COLUMNS =
+      List.of("Test", "Schedules", "Distinct", "Seconds", "Stopped", "Outside control");
+
+  private ExploredTestsTable() {}
+
+  static void write(List<ExploredTest> tests, Html html) throws IOException {
+    if (tests.isEmpty()) {
+      return;
+    }
+    String summary = FailureText.ofTests(tests);
+    html.markup("<details class=\"explored\"" + (tests.size() <= OPEN_ROWS ? " open>" : ">"));
+    html.element("summary", summary.isEmpty() ? "What was explored" : "Redflag " + summary);
+    html.markup("<table>\n<tr>");
+    for (String column : COLUMNS) {
+      html.markup("<th scope=\"col\">").text(column).markup("</th>");
+    }
+    html.markup("</tr>\n");
+    for (ExploredTest test :
+        tests.stream().sorted(Comparator.comparing(ExploredTest::stopped)).toList()) {
+      html.markup("<tr>");
+      for (String cell : cellsOf(test)) {
+        html.element("td", cell);
+      }
+      html.markup("</tr>\n");
+    }
+    html.markup("</table></details>\n");
+  }
+
+  private static List<String> cellsOf(ExploredTest test) {
+    String stopped =
+        switch (test.stopped()) {
+          case FAILURE -> "at a failure";
+          case TIME -> "at the time limit";
+          case SCHEDULES -> "after all schedules";
+          case NOTHING_NEW -> "no new schedules";
+          case NOT_EXPLORED -> "not explored";
+        };
+    return List.of(
+        test.test(),
+        Long.toString(test.schedules()),
+        Long.toString(test.distinct()),
+        String.format(Locale.ROOT, "%.1f", test.millis() / 1000.0),
+        stopped + (test.reason() == null ? "" : ": " + test.reason()),
+        test.outside() == null ? "" : Plural.of(test.uncontrolled(), "schedule") + ": " + test.outside());
+  }
+}

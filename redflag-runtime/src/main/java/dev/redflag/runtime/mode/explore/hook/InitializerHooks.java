@@ -1,0 +1,88 @@
+package dev.redflag.runtime.mode.explore.hook;
+
+import dev.redflag.runtime.mode.explore.schedule.Initializers;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Points;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.mode.explore.model.Wait;
+
+/** The start and the end of class initializers, and the uses of classes that wait for them. */
+public final class InitializerHooks {
+  private InitializerHooks() {}
+
+  /** Runs before an instruction that initializes the classes of a {@linkplain Initializers chain}. */
+  public static void onUse(String chain) {
+    ProgramThread me = Initializers.mayBlock(chain) ? PointHooks.controlled() : null;
+    while (me != null && me.controlled) {
+      Initializers.Claim claim = blockIfClaimed(me, chain);
+      if (claim == null) {
+        Initializers.mayBlock(chain); // Other threads have used classes meanwhile.
+        return;
+      }
+      try {
+        WaitHooks.finish(me);
+      } finally {
+        release(me, claim.name());
+      }
+    }
+  }
+
+  private static Initializers.@Nullable Claim blockIfClaimed(ProgramThread me, String chain) {
+    SchedulerLock.lock();
+    try {
+      Scheduler scheduler = Turns.schedulerOf(me);
+      Initializers.Claim claim = scheduler == null ? null : Initializers.use(me, chain);
+      if (scheduler != null && claim != null) {
+        scheduler.block(me, new Wait(Wait.Kind.RESOURCE, claim, Wait.NEVER));
+      }
+      return claim;
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  /**
+   * Runs at the start of an initializer. The thread is not preempted in the rest of it.
+   *
+   * @param text the point at which other threads may run first, if there is one
+   */
+  public static void onBegin(String name, @Nullable String text) {
+    ProgramThread me = PointHooks.controlled();
+    if (me == null) {
+      return;
+    }
+    boolean alone;
+    SchedulerLock.lock();
+    try {
+      Scheduler scheduler = Turns.schedulerOf(me);
+      alone = scheduler == null || scheduler.living().size() == 1;
+      Initializers.begin(me, name);
+    } finally {
+      SchedulerLock.unlock();
+    }
+    if (text != null && !alone) {
+      PointHooks.step(me, Points.of(text), null, null);
+    }
+  }
+
+  /** Runs at the end of an initializer. */
+  public static void onEnd(String name) {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null) {
+      release(me, name);
+    }
+  }
+
+  private static void release(ProgramThread me, String name) {
+    SchedulerLock.lock();
+    try {
+      Initializers.release(me, name);
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+}

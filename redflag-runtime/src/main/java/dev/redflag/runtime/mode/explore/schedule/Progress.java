@@ -1,0 +1,109 @@
+package dev.redflag.runtime.mode.explore.schedule;
+
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.Wait;
+
+/**
+ * Distinguishes a schedule that is long from one that is endless. Both stop reaching new points. A
+ * finite loop also counts something: it computes, reads a clock, draws a random number, or changes a
+ * collection. A loop that does so is endless only in comparison with the schedules that end.
+ * Guarded by the scheduler's lock.
+ */
+public final class Progress {
+  /** The steps without a new point that a schedule may take in any case. */
+  public static final int MIN_STEPS = 50_000;
+
+  /** The virtual time for which periodic tasks must have run, because they can hide a timer. */
+  private static final long MIN_NANOS = 600_000 * VirtualClock.NANOS_PER_MILLI;
+
+  /** A step of a loop stands for thousands of iterations. */
+  private static final int LOOP_WEIGHT = 5;
+
+  /** Written by the thread that has the turn. A lost update from another thread is harmless. */
+  private static int counted;
+
+  private final BitSet reached = new BitSet();
+  private final Period repeating = new Period();
+  private final Period idling = new Period();
+  private int countedBefore;
+  private long longest;
+
+  /** The end of a schedule, from some step on. */
+  private static final class Period {
+    long firstStep;
+    long startNanos;
+    long weight;
+
+    void restart(long step, long now) {
+      firstStep = step;
+      startNanos = now;
+      weight = 0;
+    }
+  }
+
+  /** Notes that the program has done something that may bring a loop closer to its end. */
+  public static void count() {
+    counted++;
+  }
+
+  /** Accounts for the step that a thread is about to take, and returns true if its point is new. */
+  boolean onStep(ProgramThread thread, long step, long now) {
+    boolean novel =
+        step == 0 || !reached.get(thread.point.number) || !reached.get(thread.call.number);
+    if (novel) {
+      reached.set(thread.point.number);
+      reached.set(thread.call.number);
+      repeating.restart(step, now);
+    }
+    if (novel || counted != countedBefore) {
+      countedBefore = counted;
+      idling.restart(step, now);
+    }
+    int weight = thread.operation == Operation.LOOP ? LOOP_WEIGHT : 1;
+    repeating.weight += weight;
+    idling.weight += weight;
+    longest = Math.max(longest, repeating.weight);
+    return novel;
+  }
+
+  /** Returns the weight of the steps since the last new point. */
+  long repeated() {
+    return repeating.weight;
+  }
+
+  /** Returns the largest value that {@link #repeated} has had. */
+  long longest() {
+    return longest;
+  }
+
+  /** Returns the last step that reached a new point. */
+  long lastNovelStep() {
+    return repeating.firstStep;
+  }
+
+  /** Returns why the schedule is endless, or null if it may still end. */
+  Ending.@Nullable Cause endless(long endlessAfter, long step, long now, List<ProgramThread> threads) {
+    if (idling.weight > MIN_STEPS && hasTriedAll(idling, step, now, threads)) {
+      return Ending.Cause.SPIN;
+    }
+    boolean overruns = repeating.weight > endlessAfter && hasTriedAll(repeating, step, now, threads);
+    return overruns ? Ending.Cause.OVERRUN : null;
+  }
+
+  /** Returns true if no thread that waits for a deadline can be expected to do something new. */
+  private static boolean hasTriedAll(Period period, long step, long now, List<ProgramThread> threads) {
+    for (int i = 0; i < threads.size(); i++) {
+      ProgramThread thread = threads.get(i);
+      boolean timed = thread.wait != null && thread.wait.deadline() != Wait.NEVER;
+      boolean untried = thread.lastStep <= (period.firstStep + step) / 2 || now - period.startNanos < MIN_NANOS;
+      if (timed && untried && !thread.isIdleWorker()) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,161 @@
+package dev.redflag.runtime.mode.explore.schedule;
+
+import java.util.HashSet;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import java.util.Set;
+import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
+
+/** Decides when a schedule ends, and how. Guarded by the scheduler's lock. */
+public final class Referee {
+  /** The steps that other threads may take after a test has returned. */
+  private static final int STEPS_AFTER_TEST = 10_000;
+
+  /** How often time may jump after {@code main} has returned. */
+  private static final int JUMPS_AFTER_MAIN = 1_000;
+
+  /** The steps of an endless loop that a trace keeps. */
+  private static final int REPEATED_STEPS = 8;
+
+  /** A thread that has run within this many steps is part of an endless loop. */
+  private static final int RECENT_STEPS = 20_000;
+
+  private final Settings settings;
+  private final Roster roster;
+  private final Trace trace;
+  private final Progress progress;
+  private final Throwables throwables = new Throwables();
+  private final Set<String> uncaught = new HashSet<>();
+
+  private @Nullable ProgramThread returned;
+  private int sinceReturn;
+  private @Nullable Ending ending;
+  private @Nullable String outsideCause;
+  private Set<String> survivors = Set.of();
+  private boolean drewRandomNumbers;
+  private boolean over;
+
+  Referee(Settings settings, Roster roster, Trace trace, Progress progress) {
+    this.settings = settings;
+    this.roster = roster;
+    this.trace = trace;
+    this.progress = progress;
+  }
+
+  /** Notes why the schedule is not fully controlled. The first cause is kept. */
+  public void markUncontrolled(String cause) {
+    outsideCause = (outsideCause == null && !over) ? cause : outsideCause;
+  }
+
+  /** Notes that the program uses a random number. The thread that has the turn needs no lock. */
+  public void onRandomNumber() {
+    drewRandomNumbers = true;
+  }
+
+  /** Notes that the thread with the turn creates an exception. It needs no lock. */
+  public void onCreated(Throwable error) {
+    throwables.add(error, trace.steps().size());
+  }
+
+  /** Reports an exception that has ended a thread other than that of {@code main} or the test. */
+  public void onUncaught(ProgramThread thread, Throwable error) {
+    String type = error.getClass().getName();
+    if (settings.rules().tolerates(type)) {
+      uncaught.add(type);
+    } else {
+      fail(thread, error);
+    }
+  }
+
+  /** Records the first exception. A test continues, so that its tear-down runs. */
+  public void fail(ProgramThread thread, Throwable error) {
+    if (ending == null && !settings.isSetUp()) {
+      ending = new Ending.Thrown(thread.id, error);
+      trace.close(throwables.stepsBefore(error), progress.longest());
+      if (settings.isProgram()) {
+        end(ending);
+      }
+    }
+  }
+
+  /** Notes that {@code main}, a test or a set-up has returned. */
+  void onReturned(ProgramThread thread) {
+    returned = thread;
+  }
+
+  /** Ends the schedule if a thread that starts to wait completes a cycle of locks. */
+  void checkCycle(ProgramThread thread) {
+    Ending.Hang cycle = over ? null : Hangs.cycleThrough(thread, roster.living);
+    if (cycle != null) {
+      end(cycle);
+    }
+  }
+
+  /** Ends the schedule if it is finished or endless. */
+  void beforeStep(boolean mayBeEndless, long steps, long now) {
+    if (returned != null && isFinished()) {
+      end(new Ending.Passed());
+    } else if (mayBeEndless && (returned == null || settings.isProgram())) {
+      Cause cause = progress.endless(settings.rules().endlessAfter(), steps, now, roster.living);
+      if (cause != null && !settings.isSetUp()) {
+        long kept = Math.min(progress.lastNovelStep() + REPEATED_STEPS, Integer.MAX_VALUE);
+        trace.close((int) kept, progress.longest());
+        long since = Math.max(progress.lastNovelStep() + 1, steps - RECENT_STEPS);
+        end(Hangs.describe(cause, roster.living, since));
+      }
+    }
+  }
+
+  private boolean isFinished() {
+    if (!settings.isProgram()) {
+      return ++sinceReturn > STEPS_AFTER_TEST;
+    }
+    for (ProgramThread thread : roster.living) {
+      if (!thread.thread.isDaemon() && !thread.isIdleWorker()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Ends a schedule in which no thread can run, if it need not wait for a deadline. */
+  void beforeJump() {
+    if (returned != null && !settings.isProgram()) {
+      Ending.Hang left = Hangs.leftBehind(roster.living, settings.rules().mustEnd());
+      end(left == null ? new Ending.Passed() : left);
+    } else if (returned != null && sinceReturn > JUMPS_AFTER_MAIN) {
+      end(new Ending.Abandoned("threads that never end after main has returned"));
+    }
+  }
+
+  void onJump() {
+    sinceReturn += returned == null ? 0 : 1;
+  }
+
+  /** Ends the schedule. An earlier failure remains its result. A set-up does not hang. */
+  public void end(Ending how) {
+    if (!over && !(settings.isSetUp() && how.isFailure())) {
+      over = true;
+      ending = ending == null ? how : ending;
+      survivors = roster.survivors();
+      trace.close(Integer.MAX_VALUE, progress.longest());
+      Cleanup.assignExits(settings, how, returned == null ? roster.all.get(0) : returned, roster.all);
+    }
+  }
+
+  boolean isOver() {
+    return over;
+  }
+
+  Outcome outcome(Outcome.Haste haste) {
+    return new Outcome(
+        ending == null ? new Ending.Passed() : ending,
+        trace,
+        roster.byId(),
+        outsideCause,
+        haste,
+        survivors,
+        uncaught,
+        drewRandomNumbers);
+  }
+}
