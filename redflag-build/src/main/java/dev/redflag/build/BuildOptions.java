@@ -200,7 +200,7 @@ public final class BuildOptions {
     Map<Option, String> all = new EnumMap<>(texts);
     all.put(Option.EXPLORE, "true");
     all.putIfAbsent(Option.SCHEDULES, "20");
-    all.putIfAbsent(Option.FOR, "1s");
+    all.putIfAbsent(Option.FOR, "3s");
     try {
       return new BuildOptions(all, baseline, 0);
     } catch (OptionException | SuppressionException e) {

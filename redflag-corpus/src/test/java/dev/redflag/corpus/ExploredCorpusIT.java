@@ -30,10 +30,14 @@ class ExploredCorpusIT {
     return Corpus.batchable(Jdk.running()).stream().filter(p -> !p.races()).toList();
   }
 
-  /** One test with {@code @Explore} gives all other tests of its JVM this instrumentation. */
+  /** A JVM that replays a schedule has scheduling points, even if it never reaches the subject. */
   @Test
   @Tag("full")
-  void theSchedulingPointsChangeNoVerdict() {
+  void theSchedulingPointsChangeNoVerdict() throws IOException {
+    Path schedule =
+        Files.writeString(
+            directory.resolve("other.schedule"),
+            "redflag-schedule 1\nsubject Other\nseed 1\nclock 0 0\nend 0\n");
     List<CorpusProgram> programs = Corpus.batchable(Jdk.running());
     Path json = directory.resolve("findings.json");
 
@@ -41,7 +45,7 @@ class ExploredCorpusIT {
         Batch.run(
             ForkedJvm.of(Jdk.running())
                 .option("-XX:+UseSerialGC")
-                .agent(ForkedJvm.agentJar(), "json=" + json, "explore", "quiet"),
+                .agent(ForkedJvm.agentJar(), "json=" + json, "replay=" + schedule, "quiet"),
             programs,
             Corpus.CLASSES);
 

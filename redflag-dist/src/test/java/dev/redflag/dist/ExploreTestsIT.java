@@ -56,7 +56,63 @@ class ExploreTestsIT {
         .doesNotContain("differs");
 
     sample.replace(TEST, "void sell()", "synchronized void sell()");
-    assertThat(Maven.run(sample, "verify").passed()).contains("explored 1000 schedules");
+    assertThat(Maven.run(sample, "verify").passed()).contains("explored 1 of 1 tests", "no failure");
+  }
+
+  @Test
+  void testNgSelectsTheConfigurationMethodsOfEverySchedule() throws Exception {
+    Sample sample = Maven.withPlugin("testng");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        import org.testng.annotations.*;
+        public class CounterTest {
+          int setUps;
+          int runs;
+          @AfterMethod(enabled = false) public void wipe() { throw new AssertionError("disabled"); }
+          @BeforeMethod(onlyForGroups = "slow") public void slow() { throw new AssertionError("other group"); }
+          @BeforeMethod public void setUp(java.lang.reflect.Method test) { setUps++; }
+          @Test(timeOut = 60_000) public void usesAThread() throws Exception {
+            Thread t = new Thread(() -> {});
+            t.start(); t.join();
+            assert setUps == ++runs;
+          }
+        }
+        """);
+    assertThat(Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.schedules=10").passed())
+        .contains("explored 1 of 1 tests", "explored 10 schedules");
+  }
+
+  @Test
+  void aRunnerThatCannotBeRepeatedIsNamed() throws Exception {
+    Sample sample = Maven.withPlugin("junit4");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        import org.junit.runner.*;
+        import org.junit.runner.notification.RunNotifier;
+        @RunWith(CounterTest.OwnRunner.class)
+        public class CounterTest {
+          public static class OwnRunner extends Runner {
+            final Description test = Description.createTestDescription(CounterTest.class, "runs");
+            public OwnRunner(Class<?> type) {}
+            public Description getDescription() {
+              Description suite = Description.createSuiteDescription(CounterTest.class);
+              suite.addChild(test);
+              return suite;
+            }
+            public void run(RunNotifier notifier) {
+              notifier.fireTestStarted(test);
+              new Thread(() -> {}).start();
+              notifier.fireTestFinished(test);
+            }
+          }
+        }
+        """);
+    assertThat(Maven.run(sample, "verify", "-Dredflag.explore").failed())
+        .contains("explored 0 of 1 tests", "CounterTest$OwnRunner");
   }
 
   @ParameterizedTest

@@ -3,6 +3,8 @@ package dev.redflag.analysis.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import java.util.Set;
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import java.io.IOException;
@@ -37,12 +39,13 @@ class ScheduleFileTest {
           -42,
           1000,
           1767225600000L,
+ScheduleFile.VERSION_1,
           List.of("a.Cart.total"),
           List.of(
-              new Entry("main.1", Operation.START, "START;;"),
-              new Entry("main.1", Operation.READ, READ),
-              new Entry("main.1", Operation.READ, READ),
-              new Entry("main", Operation.READ, READ)));
+              new Entry("main.1", Operation.START, "START;;", "", false),
+              new Entry("main.1", Operation.READ, READ, "", false),
+              new Entry("main.1", Operation.READ, READ, "", false),
+              new Entry("main", Operation.READ, READ, "", false)));
 
   @TempDir Path directory;
 
@@ -52,11 +55,28 @@ class ScheduleFileTest {
 
   @Test
   void versionOneIsWrittenAndRead() throws IOException {
-    Path file = directory.resolve("new/a.schedule");
-    SCHEDULE.write(file);
-    assertThat(file).hasContent(VERSION_1);
+    assertThat(SCHEDULE.text()).isEqualTo(VERSION_1);
     assertThat(read(VERSION_1)).isEqualTo(SCHEDULE);
     assertThat(read("\ufeff# a note\r\n" + VERSION_1.replace("\n", " \r\n"))).isEqualTo(SCHEDULE);
+  }
+
+  @Test
+  void versionTwoKeepsTheRulesAndTheCalls() throws IOException {
+    String call = "CALL;Cart.add;a.CartTest.adds(CartTest.java:9);pt";
+    ScheduleFile schedule =
+        new ScheduleFile(
+            "a.CartTest#adds",
+            1,
+            2,
+            3,
+            new Rules(Rules.Granularity.COARSE, 50_000, Set.of("main.1:my worker-"), Set.of("a.Stop")),
+            List.of(),
+            List.of(
+                new Entry("main", Operation.READ, READ, call, true),
+                new Entry("main", Operation.READ, READ, call, false),
+                new Entry("main.1", Operation.TIMEOUT, READ, "", false)));
+    assertThat(schedule.text()).startsWith("redflag-schedule 2\n").contains("points coarse 50000\n");
+    assertThat(read(schedule.text())).isEqualTo(schedule);
   }
 
   @ParameterizedTest
@@ -64,7 +84,10 @@ class ScheduleFileTest {
       delimiter = '|',
       textBlock =
           """
-          redflag-schedule 1 | redflag-schedule 2 | in line 1, version 2 needs a newer Redflag
+          redflag-schedule 1 | redflag-schedule 3 | in line 1, version 3 needs a newer Redflag
+          redflag-schedule 1 | redflag-schedule 2 | incomplete: it has no line 'points'
+          racy a.Cart.total  | points medium 5    | the points must be fine or coarse
+          racy a.Cart.total  | in 1 START;;       | in line 5, step 1 is not defined
           redflag-schedule 1 | {                  | is not a schedule file
           end 4              | ''                 | incomplete: it has no line 'end'
           turn main 2        | ''                 | 4 steps are announced, but the file has 3

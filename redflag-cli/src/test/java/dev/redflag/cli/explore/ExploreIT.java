@@ -50,7 +50,8 @@ class ExploreIT {
     Outcome found = user.explore("--seed 1", "Bugs lostUpdate");
     assertStatus(found, 66);
     assertThat(found.stderr())
-        .contains("WARNING: FAILED SCHEDULE", "writes Bugs.plain at Bugs.", "invariant is broken");
+        .contains("WARNING: FAILED SCHEDULE", "invariant is broken")
+.containsPattern("Bugs\\.\\w+:\\d+ writes Bugs.plain");
     Run run = user.run();
     Failure failure = run.failures().get(0);
     assertThat(failure.replayable()).isTrue();
@@ -108,7 +109,7 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({
-    "sockets, 0, blocking I/O",
+    "sockets, 0, no failure",
     "childProcess, 0, outside the scheduler's control",
     "notRepeatable, 69, cannot be repeated in one JVM",
     "busyWithTimeout, 0, no failure",

@@ -1,5 +1,9 @@
 package dev.redflag.cli.explore;
 
+import java.util.stream.Collectors;
+import dev.redflag.analysis.explore.ExploredTest;
+import java.io.File;
+import java.nio.file.Files;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.ForkedJvm;
@@ -16,12 +20,43 @@ import java.util.stream.Stream;
 record Exploring(Jdk jdk, Path directory, Path classes) {
   static final Path SOURCES = Path.of("src/test/resources/explore").toAbsolutePath();
 
-  private static final String JAR = Path.of("target/redflag-cli.jar").toAbsolutePath().toString();
+  static final String JAR = Path.of("target/redflag-cli.jar").toAbsolutePath().toString();
 
   static void compile(Path classes) {
     List<Path> sources =
         Stream.of("Bugs", "Edges", "Interpreter").map(n -> SOURCES.resolve(n + ".java")).toList();
     Javac.compile(Jdk.running(), sources, classes);
+  }
+
+  /** Compiles all sources in a directory of the resources. */
+  static void compile(Jdk jdk, String name, Path classes, String classPath) throws IOException {
+    try (Stream<Path> sources = Files.list(SOURCES.resolve(name))) {
+      Javac.compile(jdk, sources.toList(), classes, "-g", "-nowarn", "-cp", classPath);
+    }
+  }
+
+  /** Returns the jars of JUnit and Redflag's annotations, from the class path of these tests. */
+  static String junit() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .filter(entry -> entry.matches(".*(junit-(platform|jupiter)|opentest4j|apiguardian|redflag-junit).*"))
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Runs JUnit classes. The words of the second text are JVM options and then class names. */
+  Outcome test(String options, String classNames) {
+    List<String> words = new ArrayList<>(List.of("run", "--json", "run.json"));
+    words.addAll(Stream.of(options.split(" ", -1)).filter(word -> !word.isEmpty()).toList());
+    words.addAll(List.of("--", jdk.java().toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    List<String> given = List.of(classNames.split(" ", -1));
+    words.addAll(given.stream().filter(word -> word.startsWith("-")).toList());
+    words.addAll(List.of("-cp", classes + File.pathSeparator + junit(), "RunTests"));
+    words.addAll(given.stream().filter(word -> !word.startsWith("-")).toList());
+    return redflag(words.toArray(new String[0]));
+  }
+
+  /** Returns what the latest run says about each test. */
+  List<ExploredTest> tests() throws IOException {
+    return run().exploration().tests();
   }
 
   Outcome redflag(String... arguments) {

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param schedules the schedules that show it, the simplest first
  * @param passes how many schedules of the subject have passed in that JVM
  * @param intact whether a schedule that had passed still passed after the failure
- * @param repeats whether a replay failed again, without a thread that an earlier schedule had left
+ * @param repeats whether replays kept failing, without a thread that an earlier schedule had left
  * @param contaminated whether other tests or aborted schedules may have changed that JVM before
  * @param harmfulRaces the racy variables and methods on which the failure depends
  */

@@ -86,11 +86,12 @@ final class Verifier {
       passed = (outcome != null && outcome.ending() instanceof Ending.Passed) ? new Run(other, outcome) : null;
     }
     int passes = Math.max(first.passes(), passed == null ? 0 : 1);
-    // The failure's own seed also reveals state that only its random numbers collide with.
-    boolean intact = passed != null && passesAgain(plan.seed());
+    // Two runs in a row rule out state that alternates. The failure's own seed also reveals state
+    // that only its random numbers collide with.
+    boolean intact = passesAgain(plan.seed()) && passesAgain(~plan.seed());
     boolean shrinks = intact || passed == null || (subject.isProgram() && passesAgain(passed.plan.seed()));
     Outcome again = shrinks ? replay(plan, failed) : null;
-    if (again == null || !failsAlike(again, diagnosis)) {
+    if (again == null || !failsAlike(again, diagnosis) || !failsAlike(replay(plan, failed), diagnosis)) {
       return new Analysis(new Suspect(first.schedules(), passes, intact, false, first.contaminated(), Set.of()), new Run(plan, failed));
     }
     Run simplest = intact ? coarsen(new Run(plan, again), diagnosis) : new Run(plan, again);

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.story;
 
+import dev.redflag.runtime.mode.explore.schedule.Ending;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -39,31 +40,41 @@ public final class Story {
   /** Returns the steps that a report shows. */
   public static List<Failure.Step> of(Outcome outcome) {
     Story story = new Story(outcome.trace());
-    story.select();
+    story.select(outcome.ending());
     return story.describe(new ThreadNames(outcome.threads()));
   }
 
-  private void select() {
+  private void select(Ending ending) {
     int size = episodes.size();
     if (size <= WHOLE) {
       shown.set(0, size);
       return;
+    }
+    if (ending instanceof Ending.Hang hang) {
+      hang.threads().stream().limit(MAX_RELATED).forEach(stuck -> selectLastOf(stuck.step().thread()));
+    } else {
+      selectLastOf(episodes.get(size - 1).thread());
     }
     for (int i = size - 1; i > 0 && shown.cardinality() < WHOLE - 2; i--) {
       if (episodes.get(i).preempts()) {
         selectAround(i);
       }
     }
-    // The last step of each of the latest threads shows how the schedule ended.
-    Set<String> threads = new HashSet<>();
-    for (int i = size - 1; i >= 0 && (threads.isEmpty() || shown.cardinality() < WHOLE - 1); i--) {
-      Episode episode = episodes.get(i);
-      if (episode.isInProject() && (threads.add(episode.thread()) || shown.cardinality() < WHOLE / 2)) {
-        shown.set(i);
-      }
+    for (int i = size - 1; i >= 0 && shown.cardinality() < WHOLE / 2; i--) {
+      shown.set(i, shown.get(i) || episodes.get(i).isInProject());
     }
     if (shown.isEmpty()) {
       shown.set(size - WHOLE / 2, size);
+    }
+  }
+
+  private void selectLastOf(String thread) {
+    int last = episodes.size() - 1;
+    while (last >= 0 && !(episodes.get(last).isInProject() && episodes.get(last).thread().equals(thread))) {
+      last--;
+    }
+    if (last >= 0) {
+      shown.set(last);
     }
   }
 
