@@ -26,7 +26,7 @@ import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.Site;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.site.SiteIndex;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -173,10 +173,8 @@ final class Classifier {
     int callers = Math.min(write.stack().length, CALLERS_OF_COMPLETION + 1);
     for (int i = 1; i < callers; i++) {
       StackTraceElement caller = write.stack()[i];
-      Site site;
-      for (int number = 1; (site = Sites.site(number)) != null; number++) {
-        if (made.equals(site.descriptor())
-            && AccessShape.has(site.shape(), AccessShape.NEW)
+      for (Site site : SiteIndex.BY_DESCRIPTOR.sites(made)) {
+        if (AccessShape.has(site.shape(), AccessShape.NEW)
             && site.className().equals(caller.getClassName())
             && site.method().equals(caller.getMethodName())) {
           return new Classification(
@@ -224,9 +222,8 @@ final class Classifier {
    */
   private static boolean isOnlyCounted(Site of) {
     boolean shown = false;
-    Site site;
-    for (int number = 1; (site = Sites.site(number)) != null; number++) {
-      if (of.field().equals(site.field()) && of.fieldOwner().equals(site.fieldOwner())) {
+    for (Site site : SiteIndex.BY_NAME.sites(of.field())) {
+      if (of.fieldOwner().equals(site.fieldOwner())) {
         long shape = site.shape();
         boolean counts = isIncrement(shape);
         boolean resets =
@@ -300,11 +297,8 @@ final class Classifier {
 
   /** Whether the site's method tests the same field for being unset, perhaps at another site. */
   private static boolean isTested(Site of) {
-    Site site;
-    for (int number = 1; (site = Sites.site(number)) != null; number++) {
-      if (sameMethod(site, of)
-          && of.field().equals(site.field())
-          && AccessShape.has(site.shape(), TESTED_ZERO)) {
+    for (Site site : SiteIndex.BY_NAME.sites(of.field())) {
+      if (sameMethod(site, of) && AccessShape.has(site.shape(), TESTED_ZERO)) {
         return true;
       }
     }

@@ -16,6 +16,11 @@ public final class WellFormedWriter extends Writer {
 
   private final Writer out;
 
+  /** Reports are written in tiny pieces, for each of which {@link #out} would take a lock. */
+  private final char[] buffer = new char[8_192];
+
+  private int buffered;
+
   /** A high surrogate that waits for its partner, or 0. */
   private char pending;
 
@@ -30,41 +35,57 @@ public final class WellFormedWriter extends Writer {
 
   @Override
   public void write(char[] chars, int offset, int length) throws IOException {
-    int unwritten = offset;
-    for (int i = offset; i < offset + length; i++) {
-      if (pending != 0 || Character.isSurrogate(chars[i])) {
-        out.write(chars, unwritten, i - unwritten);
-        unwritten = i + 1;
-        writeNearSurrogate(chars[i]);
-      }
-    }
-    out.write(chars, unwritten, offset + length - unwritten);
+    write(new String(chars, offset, length), 0, length);
   }
 
-  private void writeNearSurrogate(char c) throws IOException {
+  @Override
+  public void write(String text, int offset, int length) throws IOException {
+    for (int i = offset; i < offset + length; i++) {
+      write(text.charAt(i));
+    }
+  }
+
+  @Override
+  public void write(int character) throws IOException {
+    char c = (char) character;
     boolean paired = pending != 0 && Character.isLowSurrogate(c);
     if (pending != 0) {
-      out.write(paired ? pending : REPLACEMENT);
+      put(paired ? pending : REPLACEMENT);
       pending = 0;
     }
     if (Character.isHighSurrogate(c)) {
       pending = c;
     } else {
-      out.write((paired || !Character.isLowSurrogate(c)) ? c : REPLACEMENT);
+      put((paired || !Character.isLowSurrogate(c)) ? c : REPLACEMENT);
     }
+  }
+
+  private void put(char c) throws IOException {
+    if (buffered == buffer.length) {
+      drain();
+    }
+    buffer[buffered++] = c;
+  }
+
+  private void drain() throws IOException {
+    out.write(buffer, 0, buffered);
+    buffered = 0;
   }
 
   @Override
   public void flush() throws IOException {
+    drain();
     out.flush();
   }
 
   @Override
   public void close() throws IOException {
     if (pending != 0) {
-      out.write(REPLACEMENT);
+      put(REPLACEMENT);
       pending = 0;
     }
-    out.close();
+    try (out) {
+      drain();
+    }
   }
 }

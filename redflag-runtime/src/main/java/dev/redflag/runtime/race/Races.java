@@ -417,7 +417,7 @@ public final class Races {
     }
   }
 
-  /** Finding the other sites of a field takes a scan of all sites, which the sink may defer. */
+  /** Finding the other sites of a field may have to index all sites, which the sink may defer. */
   private static void watchField(int site) {
     Runnable scan =
         new Runnable() {

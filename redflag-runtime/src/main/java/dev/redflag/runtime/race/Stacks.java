@@ -3,6 +3,7 @@ package dev.redflag.runtime.race;
 import dev.redflag.runtime.config.Aims;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteIndex;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.History;
@@ -131,9 +132,8 @@ public final class Stacks {
     if (field == null || field.field() == null) {
       return;
     }
-    Site site;
-    for (int number = 1; (site = Sites.site(number)) != null; number++) {
-      if (field.field().equals(site.field()) && field.fieldOwner().equals(site.fieldOwner())) {
+    for (int number : SiteIndex.BY_NAME.ids(field.field())) {
+      if (field.fieldOwner().equals(Sites.site(number).fieldOwner())) {
         watch(number);
       }
     }
