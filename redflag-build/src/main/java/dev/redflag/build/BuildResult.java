@@ -2,6 +2,7 @@ package dev.redflag.build;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -100,7 +101,7 @@ public final class BuildResult {
 
   /** Returns the races in full that no failing test has printed. */
   public String findings(PrintedRaces printed) {
-    return text.shown().stream()
+    return StackClusters.unfolded(text.shown()).stream()
         .filter(printed::tryClaim)
         .map(FindingText::of)
         .collect(Collectors.joining());
@@ -135,6 +136,7 @@ public final class BuildResult {
   public String summary() {
     int failed = run.openFailures().size();
     return FailureText.ofRun(run)
+        + RaceSummary.wrap(text.clusters())
         + text.dependencies()
         + RaceSummary.wrap(text.notices())
         + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())

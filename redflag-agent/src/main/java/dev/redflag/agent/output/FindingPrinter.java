@@ -5,6 +5,7 @@ import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.runtime.race.RaceBreakpoint;
@@ -35,6 +36,11 @@ public final class FindingPrinter implements RaceSink {
 
   /** The finding that was printed for each group. Guarded by this object. */
   private final Map<String, Finding> printed = new HashMap<>();
+
+  /** The groups that resemble a printed warning, and their clusters. Guarded by this object. */
+  private final Set<String> folded = new HashSet<>();
+
+  private final StackClusters clusters = new StackClusters();
 
   /**
    * Creates the receiver of a JVM's races.
@@ -91,6 +97,13 @@ public final class FindingPrinter implements RaceSink {
   private synchronized String textOf(Finding finding, boolean fails) {
     String group = options.everyFinding() ? finding.id() : RaceGroup.key(finding);
     Finding before = printed.get(group);
+    if (before == null
+        && !options.everyFinding()
+        && StackClusters.isWarning(finding)
+        && (folded.contains(group) || clusters.folds(finding))) {
+      folded.add(group);
+      return "";
+    }
     boolean nowProved =
         before != null
             && before.context().evidence() != null

@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.text.Plural;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -28,12 +29,12 @@ public final class RaceSummary {
     return ScheduleFindings.count(leads) + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
   }
 
-  /** Returns the count, and two lines for each race. */
+  /** Returns the count, and two lines for each race that is not folded into a cluster. */
   public static String of(List<RaceGroup> groups) {
     StringBuilder out =
         new StringBuilder(groups.isEmpty() ? "" : "Redflag found " + count(groups) + ":\n");
     int number = 0;
-    for (RaceGroup group : groups) {
+    for (RaceGroup group : StackClusters.unfolded(groups)) {
       Finding lead = group.lead();
       List<String> tests = lead.context().tests();
       String name = Printable.of(RaceGroup.subject(lead));

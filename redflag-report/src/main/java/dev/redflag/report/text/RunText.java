@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public record RunText(Run run, FailurePolicy policy) {
   /** Returns one block for each group of findings. */
   public String blocks() {
     StringBuilder out = new StringBuilder();
-    shown().forEach(group -> out.append(FindingText.of(group)));
+    StackClusters.unfolded(shown()).forEach(group -> out.append(FindingText.of(group)));
     return out.toString();
   }
 
@@ -50,7 +51,7 @@ public record RunText(Run run, FailurePolicy policy) {
   public String list() {
     StringBuilder out = new StringBuilder();
     int number = 0;
-    for (RaceGroup group : shown()) {
+    for (RaceGroup group : StackClusters.unfolded(shown())) {
       Finding lead = group.lead();
       String holder = lead.context().holder();
       List<String> tests = lead.context().tests();
@@ -95,9 +96,7 @@ public record RunText(Run run, FailurePolicy policy) {
   /** Returns one line for each cluster of lockset warnings that have similar stack traces. */
   public String clusters() {
     List<RaceGroup> warnings =
-        shown().stream()
-            .filter(group -> !group.lead().suppressed() && group.lead().accuracy() != null)
-            .toList();
+        shown().stream().filter(group -> StackClusters.isWarning(group.lead())).toList();
     StringBuilder out = new StringBuilder();
     for (List<RaceGroup> cluster : StackClusters.of(warnings)) {
       if (cluster.size() > 1) {
@@ -107,11 +106,17 @@ public record RunText(Run run, FailurePolicy policy) {
                 "Redflag: the warnings on "
                     + names.size()
                     + " variables have similar stack traces and may have one cause: ")
-            .append(Printable.of(String.join(", ", names)))
-            .append(".\n");
+            .append(Printable.of(FirstNames.of(names)))
+            .append("\n");
       }
     }
-    return out.toString();
+    int folded = warnings.size() - StackClusters.unfolded(warnings).size();
+    return folded == 0
+        ? out.toString()
+        : out
+            + "Redflag: the console leaves out "
+            + Plural.of(folded, "similar warning")
+            + ". The reports and the option verbose show all.\n";
   }
 
   /** Returns the notices of the run, one per line. */
