@@ -9,10 +9,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>One <em>cycle</em> opens some gates with new credit, closes them when the threads have stopped
  * reaching fresh sites or the account is empty, and waits until the JIT compiler has recovered. Its
- * cost is the window plus the compiler's time, which is charged to an account that the budget
- * fills. Gates are requested when a thread starts and when a cold write hits a retired field. What
- * the account has to spare goes to the gates in rotation. Nothing is spent while the program has
- * only one thread.
+ * cost is the window plus the compiler's time beyond its usual load, and is charged to an account
+ * that the budget fills. Gates are requested when a thread starts and when a cold write hits a
+ * retired field. What the account has to spare goes to the gates in rotation. Nothing is spent
+ * while the program has only one thread.
  *
  * <p>Tests start too often for a cycle each. From the first test on, the project's gates stay open,
  * and each test only renews their credit. The checks that this causes are charged to a second
@@ -36,6 +36,9 @@ final class Rearming {
 
   /** Later compilations are taken to be the program's own. */
   private static final long MAX_RECOVERY = 5_000 * MILLISECOND;
+
+  /** A gate that is not in use yet opens for free, and its sites may retire during the window. */
+  private static final long ALL_GATES = -1L;
 
   /** The assumed cost of one check. */
   private static final long CHECK = 100;
@@ -71,12 +74,21 @@ final class Rearming {
 
   private final Jvm jvm;
   private final double budget;
+  private final long start;
 
   private Phase phase = Phase.IDLE;
   private long phaseStart;
   private long lastTick;
   private long periodStart;
   private long compilerTime;
+  private long measuredAt;
+
+  /** The compiler's time that was charged to cycles. The rest is the program's own. */
+  private long charged;
+
+  /** The compiler's average load for the program's own sake, before the current cycle. */
+  private double ownLoad;
+
   private long threads;
   private int progress;
   private long lastProgress;
@@ -94,6 +106,7 @@ final class Rearming {
   Rearming(Jvm jvm, double budget, long now) {
     this.jvm = jvm;
     this.budget = budget;
+    start = now;
     phaseStart = now;
     lastTick = now;
     threads = jvm.threadsStarted();
@@ -109,7 +122,7 @@ final class Rearming {
     testAccount = Math.min(ALLOWANCE, testAccount + income);
 
     long started = jvm.threadsStarted();
-    requested |= jvm.takeRequests() | (started == threads ? 0 : jvm.gatesInUse());
+    requested |= jvm.takeRequests() | (started == threads ? 0 : ALL_GATES);
     threads = started;
     if (progress != jvm.progress()) {
       progress = jvm.progress();
@@ -144,10 +157,14 @@ final class Rearming {
     if (requested == 0 || cycleAccount <= 0) {
       return;
     }
-    cycleGates = takeInTurn(requested, cycleAccount);
+    long inUse = jvm.gatesInUse();
+    long rearmed = takeInTurn(requested & inUse, cycleAccount);
+    cycleGates = rearmed | (requested & ~inUse);
     requested &= ~cycleGates;
     compilerTime = jvm.compilerTime();
-    jvm.renewCredit(cycleGates);
+    measuredAt = now;
+    ownLoad = (double) (compilerTime - charged) / (now - start);
+    jvm.renewCredit(rearmed);
     jvm.setOpen(cycleGates, true);
     rearmings++;
     enter(Phase.OPEN, now);
@@ -175,12 +192,15 @@ final class Rearming {
 
   private void chargeCompiler(long now) {
     long total = jvm.compilerTime();
-    long used = total - compilerTime;
+    long used = Math.max(0, total - compilerTime - (long) (ownLoad * (now - measuredAt)));
     compilerTime = total;
+    measuredAt = now;
+    charged += used;
     cycleCost += used;
     cycleAccount -= used;
     if (used < (now - periodStart) / 5 || now - phaseStart >= MAX_RECOVERY) {
-      costPerGate = (costPerGate + cycleCost / Long.bitCount(cycleGates)) / 2;
+      int gates = Math.max(1, Long.bitCount(cycleGates & jvm.gatesInUse()));
+      costPerGate = (costPerGate + cycleCost / gates) / 2;
       enter(Phase.IDLE, now);
     }
     periodStart = now;

@@ -83,7 +83,8 @@ class RearmingTest {
   void aNewThreadOpensAllGatesForOneWindow() {
     jvm.threads++;
     advance(20);
-    assertThat(jvm.open).isEqualTo(jvm.inUse).isEqualTo(jvm.renewed);
+    assertThat(jvm.open).as("also the gates whose sites have yet to retire").isEqualTo(-1L);
+    assertThat(jvm.renewed).isEqualTo(jvm.inUse);
     advance(100);
     assertThat(jvm.open).isZero();
   }
@@ -93,7 +94,7 @@ class RearmingTest {
     jvm.threads++;
     jvm.reachesFreshSites = true;
     advance(500);
-    assertThat(jvm.open).isEqualTo(jvm.inUse);
+    assertThat(jvm.open).isEqualTo(-1L);
     jvm.reachesFreshSites = false;
     advance(100);
     assertThat(jvm.open).isZero();
@@ -105,6 +106,17 @@ class RearmingTest {
     jvm.reachesFreshSites = true;
     advance(1_040);
     assertThat(jvm.open).isZero();
+  }
+
+  @Test
+  void theCompilationsOfAWarmUpDoNotBlockTheNextThread() {
+    jvm.threads = 0;
+    for (int tick = 0; tick < 200; tick++) {
+      jvm.threads += (tick == 100 || tick == 150) ? 1 : 0;
+      jvm.compilerTime += TICK;
+      advance(20);
+    }
+    assertThat(jvm.renewals).isGreaterThanOrEqualTo(2);
   }
 
   @Test
@@ -125,7 +137,7 @@ class RearmingTest {
   void theRotationReachesEveryGate() {
     jvm.inUse = 0;
     jvm.threads++;
-    advance(20);
+    advance(1_000);
     jvm.inUse = -1L;
     jvm.recompilationPerGate = 100 * MILLISECOND;
     advance(200_000);

@@ -51,7 +51,7 @@ public final class Retirement {
   /** The lanes that have ever spent credit. A lost update is repaired at the lane's next site. */
   private static int lanesUsed;
 
-  /** How often a lane has begun to spend a portion of {@link #CREDIT} checks at a site. */
+  /** How often a lane has begun to spend a portion of {@link #CREDIT} checks at a retired site. */
   private static int progress;
 
   /** Guarded by this class's monitor. */
@@ -133,7 +133,7 @@ public final class Retirement {
       if (hasCredit(site, checks[lane], gate != null)) {
         if (checks[lane] % CREDIT == 0) {
           lanesUsed |= 1 << lane;
-          progress++;
+          progress += gate == null ? 0 : 1;
         }
         return ++checks[lane];
       }
@@ -148,10 +148,8 @@ public final class Retirement {
   }
 
   private static boolean hasCredit(int site, int checks, boolean hasRetired) {
-    if (hasRetired) {
-      return checks < (SharedSites.contains(site) ? SHARED_CREDIT : CREDIT);
-    }
-    return checks < CREDIT && (checks != PROBATION || !retiresEarly(site));
+    return checks < (hasRetired && SharedSites.contains(site) ? SHARED_CREDIT : CREDIT)
+        && (checks != PROBATION || !retiresEarly(site));
   }
 
   /**
@@ -230,7 +228,7 @@ public final class Retirement {
     return Integer.bitCount(lanesUsed);
   }
 
-  /** Returns a number that keeps changing while threads find sites with fresh credit. */
+  /** Returns a number that keeps changing while threads find retired sites with fresh credit. */
   public static int progress() {
     return progress;
   }
