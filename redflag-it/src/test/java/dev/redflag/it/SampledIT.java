@@ -1,7 +1,6 @@
 package dev.redflag.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.ForkedJvm;
@@ -13,20 +12,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What sampling by chance finds in {@value #SECONDS} seconds at a budget of {@value #PERCENT}%: the
- * races of the examples in nine of ten runs; what it finds in real libraries is printed. A run is
- * the program again and again: an example with classes of its own each time, since its race is that
- * of a start, a library with the same ones. Only {@code mvn verify -P pairs} runs it, since it
- * takes minutes. {@code -Dredflag.seeds=N} is how many runs a library has, 1 where nothing is said.
+ * races of the examples in nine of ten runs; and those of real libraries in at least half of the
+ * runs. A run is the program again and again: an example with classes of its own each time, since
+ * its race is that of a start, a library with the same ones. Only {@code mvn verify -P pairs} runs
+ * it, since it takes minutes. {@code -Dredflag.seeds=N} is how many runs a library has, 1 where
+ * nothing is said.
  */
 @Tag("pairs")
 class SampledIT {
@@ -60,32 +58,37 @@ class SampledIT {
     assertThat(millis).as(example).hasSizeGreaterThanOrEqualTo(RUNS - 1);
   }
 
-  @TestFactory
-  Stream<DynamicTest> libraries() throws IOException {
-    return LibraryCase.all().stream()
-        .filter(library -> Files.isDirectory(library.jars("racy")))
-        .map(library -> dynamicTest(library.driver(), () -> tell(library)));
+  @Test
+  void theRacesOfMostLibrariesAreFoundAndNothingElse() throws IOException {
+    List<String> runs = new ArrayList<>();
+    List<String> missed = new ArrayList<>();
+    for (LibraryCase library : LibraryCase.all()) {
+      if (Files.isDirectory(library.jars("racy"))) {
+        for (int seed = 1; seed <= Integer.getInteger("redflag.seeds", 1); seed++) {
+          String run = library.driver() + ", seed " + seed;
+          List<String> found = sample(library, seed);
+          System.out.println(run + ": " + found);
+          assertThat(found).as(run).allMatch(v -> library.isExpected(v) || library.isKnown(v));
+          runs.add(run);
+          if (found.stream().noneMatch(library::isExpected)) {
+            missed.add(run);
+          }
+        }
+      }
+    }
+    assertThat(runs).isNotEmpty();
+    assertThat(missed).hasSizeLessThanOrEqualTo(runs.size() / 2);
   }
 
-  private void tell(LibraryCase library) {
+  private List<String> sample(LibraryCase library, int seed) {
     Path target = directory.resolve(library.library());
     library.compile("racy", target);
     Path json = directory.resolve("findings.json");
-    for (int seed = 1; seed <= Integer.getInteger("redflag.seeds", 1); seed++) {
-      String classPath = target + ":" + library.jars("racy").resolve("*");
-      Outcome outcome =
-          run(Jdk.all().get(0), seed, classPath, library.mainClass(), "json=" + json, "kept");
-      List<String> found =
-          Findings.read(json).findings().stream().map(Findings.Finding::variable).toList();
-      System.out.printf(
-          "%s, seed %d: %s, %s, %s%n",
-          library.driver(),
-          seed,
-          found.stream().anyMatch(library::isExpected) ? "found" : "not found",
-          found,
-          outcome.stdout().strip());
-      assertThat(outcome.status()).as(outcome.stderr()).isZero();
-    }
+    String classPath = target + ":" + library.jars("racy").resolve("*");
+    Outcome outcome =
+        run(Jdk.all().get(0), seed, classPath, library.mainClass(), "json=" + json, "kept");
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    return Findings.read(json).findings().stream().map(Findings.Finding::variable).toList();
   }
 
   /**
