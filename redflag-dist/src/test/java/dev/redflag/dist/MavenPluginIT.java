@@ -177,6 +177,8 @@ class MavenPluginIT {
     Distribution.delete(sample.file("target/redflag"));
     assertThat(Maven.run(sample, "redflag:check").failed()).contains("but no JVM was checked");
     Maven.run(sample, "verify", "-Dredflag.skip").passed();
+    assertThat(Maven.run(sample, "verify", "-Dredflag.skip=", "-DforkCount=0").failed())
+        .contains("but no JVM was checked");
   }
 
   @Test

@@ -114,8 +114,7 @@ public abstract class RedflagMojo extends AbstractMojo {
       return;
     }
     try {
-      if (BuildOptions.isSkipped(skip)
-          || BuildOptions.isSkipped(session.getUserProperties().getProperty("redflag.skip"))) {
+      if (isSkipped(skip) || isSkipped(session.getUserProperties().getProperty("redflag.skip"))) {
         Reactor.of(session, getLog()).skip(project);
         getLog().info("Redflag is skipped.");
         project.getProperties().setProperty("redflag.argLine", "");
@@ -131,6 +130,11 @@ public abstract class RedflagMojo extends AbstractMojo {
     } catch (BuildException e) {
       throw new MojoFailureException(e.getMessage(), e.getCause());
     }
+  }
+
+  /** Maven passes a bare flag as "true", so an empty value is an unset variable of a script. */
+  private static boolean isSkipped(@Nullable String value) throws BuildException {
+    return value != null && !value.isBlank() && BuildOptions.isSkipped(value);
   }
 
   abstract void run(Reactor reactor, BuildOptions checked) throws BuildException;
