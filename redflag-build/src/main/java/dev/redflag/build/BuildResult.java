@@ -2,6 +2,7 @@ package dev.redflag.build;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -59,9 +60,7 @@ public final class BuildResult {
             "Redflag cannot read the results in '" + testRun.directory() + "'", e);
       }
     }
-    Run merged = options.suppressions().applyToFailures(Run.merge(runs, tool));
-    Run run =
-        merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
+    Run run = options.suppressions().applyTo(Run.merge(runs, tool));
     return new BuildResult(options, run, jvms, runs.isEmpty());
   }
 
@@ -100,7 +99,7 @@ public final class BuildResult {
 
   /** Returns the races in full that no failing test has printed. */
   public String findings(PrintedRaces printed) {
-    return text.shown().stream()
+    return StackClusters.unfolded(text.shown()).stream()
         .filter(printed::tryClaim)
         .map(FindingText::of)
         .collect(Collectors.joining());
@@ -117,9 +116,7 @@ public final class BuildResult {
    * @param baseline the command that writes the baseline
    */
   public String nextSteps(String baseline) {
-    return run.findings().stream().noneMatch(options.policy()::fails)
-        ? ""
-        : RaceSummary.nextSteps(baseline);
+    return text.nextSteps(baseline);
   }
 
   /** Returns the lines that a baseline needs for the findings that it does not cover yet. */
@@ -135,6 +132,7 @@ public final class BuildResult {
   public String summary() {
     int failed = run.openFailures().size();
     return FailureText.ofRun(run)
+        + RaceSummary.wrap(text.clusters())
         + text.dependencies()
         + RaceSummary.wrap(text.notices())
         + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())

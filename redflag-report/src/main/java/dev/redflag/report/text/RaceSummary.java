@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.text.Plural;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -28,12 +29,12 @@ public final class RaceSummary {
     return ScheduleFindings.count(leads) + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
   }
 
-  /** Returns the count, and two lines for each race. */
+  /** Returns the count, and two lines for each race that is not folded into a cluster. */
   public static String of(List<RaceGroup> groups) {
     StringBuilder out =
         new StringBuilder(groups.isEmpty() ? "" : "Redflag found " + count(groups) + ":\n");
     int number = 0;
-    for (RaceGroup group : groups) {
+    for (RaceGroup group : StackClusters.unfolded(groups)) {
       Finding lead = group.lead();
       List<String> tests = lead.context().tests();
       String name = Printable.of(RaceGroup.subject(lead));
@@ -55,19 +56,6 @@ public final class RaceSummary {
                   + (tests.isEmpty() ? "" : ", " + Printable.of(where))));
     }
     return out.toString();
-  }
-
-  /**
-   * Returns what to do about the races that fail a run.
-   *
-   * @param baseline how to write the baseline
-   */
-  public static String nextSteps(String baseline) {
-    return "Next, choose one:\n"
-        + "  fix       follow the line \"Fix:\" of each race\n"
-        + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
-        + "  baseline  accept today's races and fail on new ones:"
-        + (baseline.contains("\n") ? "\n" + baseline.indent(14) : " " + baseline + "\n");
   }
 
   /** Breaks long lines at spaces. A word that is longer than a line stays whole. */

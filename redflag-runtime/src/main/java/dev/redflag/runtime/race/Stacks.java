@@ -3,12 +3,14 @@ package dev.redflag.runtime.race;
 import dev.redflag.runtime.config.Aims;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteIndex;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.LocksHeld;
 import dev.redflag.runtime.thread.SingleThread;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -131,9 +133,8 @@ public final class Stacks {
     if (field == null || field.field() == null) {
       return;
     }
-    Site site;
-    for (int number = 1; (site = Sites.site(number)) != null; number++) {
-      if (field.field().equals(site.field()) && field.fieldOwner().equals(site.fieldOwner())) {
+    for (int number : SiteIndex.BY_NAME.ids(field.field())) {
+      if (field.fieldOwner().equals(Sites.site(number).fieldOwner())) {
         watch(number);
       }
     }
@@ -143,9 +144,7 @@ public final class Stacks {
     watching = true;
     byte[] w = watched;
     if (site >= w.length) {
-      byte[] longer = new byte[Math.max(site + 1, w.length << 1)];
-      System.arraycopy(w, 0, longer, 0, w.length);
-      watched = w = longer;
+      watched = w = Arrays.copyOf(w, Math.max(site + 1, w.length << 1));
     }
     if (w[site] != ALWAYS) {
       w[site] = how;
