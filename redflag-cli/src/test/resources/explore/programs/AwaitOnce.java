@@ -7,17 +7,20 @@ public class AwaitOnce {
   static String answer;
 
   public static void main(String[] args) throws Exception {
-    new Thread(() -> {
-      LOCK.lock();
-      answer = "yes";
-      FILLED.signalAll();
-      LOCK.unlock();
-    }).start();
+    new Thread(
+            () -> {
+              LOCK.lock();
+              answer = "yes";
+              FILLED.signalAll();
+              LOCK.unlock();
+            })
+        .start();
     LOCK.lock();
     try {
       if (answer == null) FILLED.await();
       while (args.length > 0 && answer == null) FILLED.await();
-      if (answer == null || Thread.interrupted()) throw new AssertionError("woken without an answer");
+      if (answer == null || Thread.interrupted())
+        throw new AssertionError("woken without an answer");
     } finally {
       LOCK.unlock();
     }

@@ -50,8 +50,15 @@ public class Endless {
     AtomicLong beats = new AtomicLong();
     timer.scheduleAtFixedRate(beats::incrementAndGet, 1, 1, TimeUnit.SECONDS);
     Object signal = new Object();
-    start(() -> { synchronized (signal) { signal.notifyAll(); } });
-    synchronized (signal) { signal.wait(); }
+    start(
+        () -> {
+          synchronized (signal) {
+            signal.notifyAll();
+          }
+        });
+    synchronized (signal) {
+      signal.wait();
+    }
     timer.shutdownNow();
   }
 
@@ -74,13 +81,26 @@ public class Endless {
     first.unlock();
   }
 
-  /** Correct: two threads keep each other busy until a third one, which must get its turn, stops them. */
+  /**
+   * Correct: two threads keep each other busy until a third one, which must get its turn, stops
+   * them.
+   */
   static void pingPong() throws Exception {
     Semaphore ping = new Semaphore(1);
     Semaphore pong = new Semaphore(0);
     start(() -> done = true);
-    start(() -> { while (!done) { ping.acquireUninterruptibly(); pong.release(); } pong.release(); });
-    while (!done) { pong.acquireUninterruptibly(); ping.release(); }
+    start(
+        () -> {
+          while (!done) {
+            ping.acquireUninterruptibly();
+            pong.release();
+          }
+          pong.release();
+        });
+    while (!done) {
+      pong.acquireUninterruptibly();
+      ping.release();
+    }
     ping.release();
   }
 
@@ -88,9 +108,15 @@ public class Endless {
   static void longButFinite() throws Exception {
     long sum = 0;
     for (int i = 0; i < 200_000; i++) sum += spoon + i;
-    new java.util.Timer(true).schedule(new java.util.TimerTask() {
-      @Override public void run() { done = true; }
-    }, 3_600_000);
+    new java.util.Timer(true)
+        .schedule(
+            new java.util.TimerTask() {
+              @Override
+              public void run() {
+                done = true;
+              }
+            },
+            3_600_000);
     while (!done) Thread.sleep(10);
   }
 }

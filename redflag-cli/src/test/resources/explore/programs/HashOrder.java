@@ -5,6 +5,7 @@ public class HashOrder {
   public static void main(String[] args) {
     List<Object> items = new ArrayList<>();
     for (int i = 0; i < 12; i++) items.add(new Object());
-    if (new HashSet<>(items).iterator().next() == items.get(7)) throw new AssertionError("unlucky order");
+    if (new HashSet<>(items).iterator().next() == items.get(7))
+      throw new AssertionError("unlucky order");
   }
 }

@@ -8,14 +8,19 @@ public class ManyThreads {
   public static void main(String[] args) throws Exception {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 99; i++) {
-      threads.add(new Thread(() -> {
-        a = 1;
-        b = -1;
-      }));
+      threads.add(
+          new Thread(
+              () -> {
+                a = 1;
+                b = -1;
+              }));
     }
-    threads.add(new Thread(() -> {
-      if (!((a == 0 && b == 0) || (a == 1 && b == -1))) throw new AssertionError("half a write");
-    }));
+    threads.add(
+        new Thread(
+            () -> {
+              if (!((a == 0 && b == 0) || (a == 1 && b == -1)))
+                throw new AssertionError("half a write");
+            }));
     threads.forEach(Thread::start);
     for (Thread thread : threads) thread.join();
   }

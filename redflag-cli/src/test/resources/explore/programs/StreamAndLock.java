@@ -12,7 +12,8 @@ public class StreamAndLock extends PrintStream {
 
   @Override
   public void write(byte[] bytes, int from, int length) {
-    synchronized (buffer) {}
+    synchronized (buffer) {
+    }
   }
 
   @Override

@@ -38,7 +38,8 @@ class Samples {
 
     @Test
     synchronized void seesItsOwnClass() throws Exception {
-      assertTrue(Modifier.isSynchronized(Noisy.class.getDeclaredMethod("seesItsOwnClass").getModifiers()));
+      assertTrue(
+          Modifier.isSynchronized(Noisy.class.getDeclaredMethod("seesItsOwnClass").getModifiers()));
     }
   }
 
@@ -92,13 +93,15 @@ class Samples {
 
     static void transfer(Object from, Object to) {
       synchronized (from) {
-        synchronized (to) {}
+        synchronized (to) {
+        }
       }
     }
 
     static void audit(Object from, Object to) {
       synchronized (from) {
-        synchronized (to) {}
+        synchronized (to) {
+        }
       }
     }
 
@@ -140,7 +143,15 @@ class Samples {
 
     @Explore
     void stopsItsService() throws Exception {
-      Executors.newFixedThreadPool(1, work -> { Thread t = new Thread(work); t.setDaemon(true); return t; }).submit(() -> {}).get();
+      Executors.newFixedThreadPool(
+              1,
+              work -> {
+                Thread t = new Thread(work);
+                t.setDaemon(true);
+                return t;
+              })
+          .submit(() -> {})
+          .get();
       Service service = new Service();
       service.setDaemon(true);
       service.start();
@@ -172,7 +183,10 @@ class Samples {
 
     @Explore
     void races() throws Exception {
-      twice(() -> { if (isInWorker()) count++; });
+      twice(
+          () -> {
+            if (isInWorker()) count++;
+          });
     }
   }
 
@@ -182,7 +196,14 @@ class Samples {
       Object lock = new Object();
       boolean[] ready = {false};
       synchronized (lock) {
-        new Thread(() -> { synchronized (lock) { ready[0] = true; lock.notifyAll(); } }).start();
+        new Thread(
+                () -> {
+                  synchronized (lock) {
+                    ready[0] = true;
+                    lock.notifyAll();
+                  }
+                })
+            .start();
         lock.wait();
         assertTrue(ready[0]);
       }

@@ -1,15 +1,15 @@
 package java.redflag;
 
-import dev.redflag.runtime.mode.explore.hook.IdentityHashes;
-import dev.redflag.runtime.mode.explore.hook.InitializerHooks;
-import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.mode.explore.hook.ClockHooks;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
+import dev.redflag.runtime.mode.explore.hook.IdentityHashes;
+import dev.redflag.runtime.mode.explore.hook.InitializerHooks;
 import dev.redflag.runtime.mode.explore.hook.PointHooks;
 import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
 import dev.redflag.runtime.mode.explore.hook.WaitHooks;
 import dev.redflag.runtime.mode.explore.hook.WakeHooks;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.Hidden;
 import org.jspecify.annotations.NullMarked;
@@ -40,7 +40,7 @@ public final class ExploreHook {
     PointHooks.onCall(receiver, point);
   }
 
-    /** See {@link PointHooks#onEnter}. */
+  /** See {@link PointHooks#onEnter}. */
   public static @Nullable Object enter(String call) {
     return PointHooks.onEnter(call);
   }
@@ -67,7 +67,7 @@ public final class ExploreHook {
     Progress.count();
   }
 
-/** See {@link PointHooks#onBlockingCall}. */
+  /** See {@link PointHooks#onBlockingCall}. */
   public static void blockingCall(String point) {
     PointHooks.onBlockingCall(point);
   }
@@ -87,7 +87,7 @@ public final class ExploreHook {
     PointHooks.onMonitorEnter(monitor, point);
   }
 
-    /** See {@link PointHooks#onForeignMonitorEnter}. */
+  /** See {@link PointHooks#onForeignMonitorEnter}. */
   public static void foreignMonitorEnter(@Nullable Object monitor, boolean stopsIfNested) {
     PointHooks.onForeignMonitorEnter(monitor, stopsIfNested);
   }
@@ -107,7 +107,7 @@ public final class ExploreHook {
     InitializerHooks.onEnd(name);
   }
 
-/** See {@link PointHooks#onPin}. */
+  /** See {@link PointHooks#onPin}. */
   public static void pin(@Nullable Object monitor) {
     PointHooks.onPin(monitor);
   }
@@ -179,12 +179,12 @@ public final class ExploreHook {
     WaitHooks.waitOn(monitor, millis, nanos);
   }
 
-    /** See {@link WaitHooks#endSpuriously}. */
+  /** See {@link WaitHooks#endSpuriously}. */
   public static void awaited(@Nullable InterruptedException thrown) throws InterruptedException {
     WaitHooks.endSpuriously(thrown);
   }
 
-/** Replaces {@link Object#notify}. */
+  /** Replaces {@link Object#notify}. */
   @Hidden
   public static void notifyOne(Object monitor) {
     WakeHooks.notifyOn(monitor, false);
@@ -258,7 +258,7 @@ public final class ExploreHook {
     FailureHooks.dispatch(handler, thread, error);
   }
 
-    /** See {@link FailureHooks#onCreated}. */
+  /** See {@link FailureHooks#onCreated}. */
   public static void created(Throwable error) {
     FailureHooks.onCreated(error);
   }
@@ -268,7 +268,7 @@ public final class ExploreHook {
     ThreadHooks.onCollection();
   }
 
-/** See {@link FailureHooks#onUncaught}. */
+  /** See {@link FailureHooks#onUncaught}. */
   public static void uncaught(Throwable error) {
     FailureHooks.onUncaught(error);
   }
@@ -315,12 +315,12 @@ public final class ExploreHook {
     return ClockHooks.random();
   }
 
-    /** See {@link ClockHooks#onRandomNumber}. */
+  /** See {@link ClockHooks#onRandomNumber}. */
   public static void drawing() {
     ClockHooks.onRandomNumber();
   }
 
-/** See {@link IdentityHashes#assign}. */
+  /** See {@link IdentityHashes#assign}. */
   public static void hashing(@Nullable Object object) {
     IdentityHashes.assign(object);
   }

@@ -28,7 +28,9 @@ public final class ExploreIoHook {
     return IoHooks.beforePoll(descriptor, event, millis);
   }
 
-  /** Like {@link #polling}, for the descriptor of a selector, which has input if a channel is ready. */
+  /**
+   * Like {@link #polling}, for the descriptor of a selector, which has input if a channel is ready.
+   */
   public static int selecting(int descriptor, int millis) {
     return (int) IoHooks.beforePoll(descriptor, 0, millis);
   }
@@ -37,5 +39,4 @@ public final class ExploreIoHook {
   public static void polled() {
     IoHooks.afterPoll();
   }
-
 }

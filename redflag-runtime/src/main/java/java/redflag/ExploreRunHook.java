@@ -1,7 +1,6 @@
 package java.redflag;
 
 import dev.redflag.runtime.mode.explore.hook.Takeover;
-import java.lang.reflect.Method;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,5 @@
 package dev.redflag.agent;
 
-import java.util.Map;
-import dev.redflag.agent.options.Option;
-import dev.redflag.agent.mode.explore.TestJvmMode;
 import dev.redflag.agent.attach.AttachRequests;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
@@ -10,21 +7,19 @@ import dev.redflag.agent.mode.AgentRun;
 import dev.redflag.agent.mode.caper.CaperMode;
 import dev.redflag.agent.mode.datacollider.DataColliderMode;
 import dev.redflag.agent.mode.explore.ExploreMode;
-import dev.redflag.agent.mode.explore.tests.MarkedTests;
-import dev.redflag.agent.mode.full.FullMode;
+import dev.redflag.agent.mode.explore.TestJvmMode;
 import dev.redflag.agent.mode.racechaser.RaceChaserMode;
-import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
-import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
-import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.report.session.BuildToolMark;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +59,9 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     } else if (options.chase() != null) {
       return new RaceChaserMode(options);
     }
-    return ExploreMode.isNeeded(options) ? new ExploreMode(options, texts) : new TestJvmMode(options, texts);
+    return ExploreMode.isNeeded(options)
+        ? new ExploreMode(options, texts)
+        : new TestJvmMode(options, texts);
   }
 
   /** Returns whether this JVM is a build tool that stays unchecked, and notifies the launcher. */

@@ -56,7 +56,8 @@ class ExploreTestsIT {
         .doesNotContain("differs");
 
     sample.replace(TEST, "void sell()", "synchronized void sell()");
-    assertThat(Maven.run(sample, "verify").passed()).contains("explored 1 of 1 tests", "no failure");
+    assertThat(Maven.run(sample, "verify").passed())
+        .contains("explored 1 of 1 tests", "no failure");
   }
 
   @Test

@@ -95,7 +95,11 @@ public final class AgentRun {
     try {
       FindingPrinter printer =
           new FindingPrinter(
-              report.findings(), options.reporting(), journal, tests, afterFinding(options, report));
+              report.findings(),
+              options.reporting(),
+              journal,
+              tests,
+              afterFinding(options, report));
       RunContext context = new RunContext(hidden, coverage, tests, report.explorations(), printer);
       BackgroundReports background = inBackground ? startBackground(printer, session) : null;
       Races.sink(background == null ? printer : background);

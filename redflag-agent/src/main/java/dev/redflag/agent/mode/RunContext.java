@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode;
 
-import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.config.Coverage;
@@ -18,4 +18,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record RunContext(
-    HiddenState hidden, Coverage coverage, TestFailures tests, ExplorationLog explorations, FindingPrinter printer) {}
+    HiddenState hidden,
+    Coverage coverage,
+    TestFailures tests,
+    ExplorationLog explorations,
+    FindingPrinter printer) {}

@@ -1,18 +1,18 @@
 package dev.redflag.agent.output;
 
-import java.util.ArrayList;
-import dev.redflag.analysis.explore.ExploredTest;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.run.Run;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

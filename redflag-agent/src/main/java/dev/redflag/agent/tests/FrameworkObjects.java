@@ -67,10 +67,15 @@ final class FrameworkObjects {
     return Boolean.TRUE.equals(call(result, TESTNG_RESULT, "isSuccess"));
   }
 
-  /** Returns a result of the JUnit Platform, which is successful if an extension has replaced the test. */
+  /**
+   * Returns a result of the JUnit Platform, which is successful if an extension has replaced the
+   * test.
+   */
   static Object withoutNotRun(Object result) throws ReflectiveOperationException {
     Object thrown = orNull(result.getClass().getMethod("getThrowable").invoke(result));
-    return thrown instanceof TestExtension.NotRun ? result.getClass().getMethod("successful").invoke(null) : result;
+    return thrown instanceof TestExtension.NotRun
+        ? result.getClass().getMethod("successful").invoke(null)
+        : result;
   }
 
   /** Returns a failed result of the JUnit Platform. The test's own failure becomes the cause. */

@@ -5,7 +5,6 @@ import static dev.redflag.agent.tests.FrameworkObjects.orNull;
 import static dev.redflag.agent.tests.FrameworkObjects.type;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
-import java.util.function.BiPredicate;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.work.TestControl;
 import dev.redflag.text.Glob;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,8 @@ final class TestControls implements TestControl {
   /** The thread that has reported the failure of its running JUnit 4 test. */
   private volatile @Nullable Thread lastJunit4Failure;
 
-  TestControls(List<String> patterns, BiConsumer<Notice.Kind, String> notices, TestExtension extension) {
+  TestControls(
+      List<String> patterns, BiConsumer<Notice.Kind, String> notices, TestExtension extension) {
     this.extension = extension;
     this.notices = notices;
     this.patterns = patterns;
@@ -48,8 +49,7 @@ final class TestControls implements TestControl {
         unobserved(
             t -> {
               if (!type(result, FrameworkObjects.DESCRIPTOR).isInstance(node)
-                  || Boolean.TRUE.equals(result.getClass().getMethod("isSkipped").invoke(result))
-                  ) {
+                  || Boolean.TRUE.equals(result.getClass().getMethod("isSkipped").invoke(result))) {
                 return null;
               }
               boolean selected = !extension.skipsNode(node) && !anyOf(node, extension::skipsMethod);
@@ -58,7 +58,10 @@ final class TestControls implements TestControl {
               } else if (selected) {
                 noteSkippedNodes(node);
               }
-              return result.getClass().getMethod("skip", String.class).invoke(null, selected ? REASON : NOT_SELECTED);
+              return result
+                  .getClass()
+                  .getMethod("skip", String.class)
+                  .invoke(null, selected ? REASON : NOT_SELECTED);
             });
     if (skipped instanceof TestExtension.NotRun notRun) {
       throw notRun;
@@ -69,7 +72,9 @@ final class TestControls implements TestControl {
   private boolean isDisabledNode(Object node) throws ReflectiveOperationException {
     Boolean disabled = testSource(node, this::isDisabled);
     // The platform is older than 1.7, or the engine's tests are not Java methods.
-    return disabled == null ? matches(String.valueOf(FrameworkObjects.platformName(node))) : disabled;
+    return disabled == null
+        ? matches(String.valueOf(FrameworkObjects.platformName(node)))
+        : disabled;
   }
 
   private static boolean anyOf(Object node, BiPredicate<Class<?>, @Nullable Method> condition)
@@ -78,7 +83,8 @@ final class TestControls implements TestControl {
   }
 
   /** Tests the class and the method of a node, and returns null if they cannot be resolved. */
-  private static @Nullable Boolean testSource(Object node, BiPredicate<Class<?>, @Nullable Method> condition)
+  private static @Nullable Boolean testSource(
+      Object node, BiPredicate<Class<?>, @Nullable Method> condition)
       throws ReflectiveOperationException {
     Object source = orNull(call(node, FrameworkObjects.DESCRIPTOR, "getSource"));
     String kind = source == null ? "" : source.getClass().getName();
@@ -151,7 +157,8 @@ final class TestControls implements TestControl {
   /** Returns true if a TestNG result belongs to a test, and not to a configuration method. */
   static boolean isTestNgTest(Object result) throws ReflectiveOperationException {
     Object method = call(result, RESULT, "getMethod");
-    return method != null && Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"));
+    return method != null
+        && Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"));
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.redflag.agent.tests;
 
 import dev.redflag.analysis.finding.Finding;
-import java.util.List;
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.thread.TestCase;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds to what happens around each test. The arguments are a {@code TestDescriptor} of the JUnit
@@ -44,7 +44,9 @@ public interface TestExtension {
     return false;
   }
 
-  /** Returns true if a node of the JUnit Platform passes without running, unless an error is added. */
+  /**
+   * Returns true if a node of the JUnit Platform passes without running, unless an error is added.
+   */
   default boolean replaces(Object descriptor) {
     return false;
   }

@@ -139,7 +139,8 @@ public final class TestFailures {
         .findFirst()
         .ifPresent(
             race -> {
-              StackTraceElement[] trace = race.record() == null ? traceOf(test.name()) : traceOf(race.record(), test);
+              StackTraceElement[] trace =
+                  race.record() == null ? traceOf(test.name()) : traceOf(race.record(), test);
               boolean full = error.toString().contains("\n");
               error.setStackTrace(
                   Arrays.copyOfRange(trace, full ? 0 : trace.length - 1, trace.length));

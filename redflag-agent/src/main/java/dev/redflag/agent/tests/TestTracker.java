@@ -51,7 +51,10 @@ final class TestTracker implements TestListener {
     unobserved(
         t ->
             start(
-                t, descriptor, descriptor, FrameworkObjects.platformName(descriptor),
+                t,
+                descriptor,
+                descriptor,
+                FrameworkObjects.platformName(descriptor),
                 !FrameworkObjects.isTest(descriptor)));
   }
 
@@ -93,7 +96,8 @@ final class TestTracker implements TestListener {
       unobserved(
           t -> {
             finish(t, t, null);
-            return result != null && start(t, t, result, FrameworkObjects.testNgName(result), false);
+            return result != null
+                && start(t, t, result, FrameworkObjects.testNgName(result), false);
           });
     }
   }
@@ -106,11 +110,15 @@ final class TestTracker implements TestListener {
             t -> {
               Running test = running.get(t);
               boolean isTest = test != null && TestControls.isTestNgTest(test.source());
-              return finish(t, t, (test != null && isTest) ? FrameworkObjects.testNgPassed(test.source()) : null);
+              return finish(
+                  t,
+                  t,
+                  (test != null && isTest) ? FrameworkObjects.testNgPassed(test.source()) : null);
             });
   }
 
-  private boolean start(ThreadState t, Object key, Object source, @Nullable String name, boolean container) {
+  private boolean start(
+      ThreadState t, Object key, Object source, @Nullable String name, boolean container) {
     if (name == null) {
       return false;
     }

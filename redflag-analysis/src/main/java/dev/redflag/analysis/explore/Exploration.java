@@ -37,7 +37,13 @@ public record Exploration(
   public static Exploration of(
       ExploredTest test, long seed, List<Failure> failures, Map<String, String> raceSchedules) {
     return new Exploration(
-        test.schedules(), test.distinct(), test.uncontrolled(), seed, failures, raceSchedules, List.of(test));
+        test.schedules(),
+        test.distinct(),
+        test.uncontrolled(),
+        seed,
+        failures,
+        raceSchedules,
+        List.of(test));
   }
 
   /** Returns the failures that fail the run: they are neither suppressed nor only suspected. */
@@ -71,7 +77,8 @@ public record Exploration(
         failures.merge(
             failure.id(),
             failure,
-            (kept, next) -> (!kept.suspected() && (kept.replayable() || next.suspected())) ? kept : next);
+            (kept, next) ->
+                (!kept.suspected() && (kept.replayable() || next.suspected())) ? kept : next);
       }
       part.raceSchedules.forEach(raceSchedules::putIfAbsent);
       for (ExploredTest test : part.tests) {

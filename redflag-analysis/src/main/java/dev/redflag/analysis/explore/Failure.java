@@ -1,8 +1,8 @@
 package dev.redflag.analysis.explore;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,20 +108,59 @@ public record Failure(
   /** Returns this failure with another suppression. */
   public Failure withSuppression(@Nullable String other) {
     return new Failure(
-        id, kind, test, message, location, details, schedule, replayable, steps, output, other, needs, notes, suspected);
+        id,
+        kind,
+        test,
+        message,
+        location,
+        details,
+        schedule,
+        replayable,
+        steps,
+        output,
+        other,
+        needs,
+        notes,
+        suspected);
   }
 
   /** Returns this failure with its schedule file. */
   public Failure withSchedule(@Nullable String file, boolean reproduces) {
     boolean usable = reproduces && file != null;
     return new Failure(
-        id, kind, test, message, location, details, file, usable, steps, output, suppression, needs, notes, suspected);
+        id,
+        kind,
+        test,
+        message,
+        location,
+        details,
+        file,
+        usable,
+        steps,
+        output,
+        suppression,
+        needs,
+        notes,
+        suspected);
   }
 
   /** Returns this failure as one that does not fail the run, with a sentence that says why. */
   public Failure asSuspected(String why) {
     List<String> more = Stream.concat(notes.stream(), Stream.of(why)).toList();
     return new Failure(
-        id, kind, test, message, location, details, schedule, replayable, steps, output, suppression, needs, more, true);
+        id,
+        kind,
+        test,
+        message,
+        location,
+        details,
+        schedule,
+        replayable,
+        steps,
+        output,
+        suppression,
+        needs,
+        more,
+        true);
   }
 }

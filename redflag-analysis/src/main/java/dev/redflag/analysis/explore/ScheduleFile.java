@@ -1,17 +1,15 @@
 package dev.redflag.analysis.explore;
 
-import java.util.Locale;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
-import java.util.Set;
-import java.util.TreeSet;
-import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Everything that a replay needs. The file is text, so that it can be committed and compared:
@@ -31,9 +29,9 @@ import java.util.Map;
  *
  * A "step" line numbers an operation at a point. An "in" line names the call of project code in
  * which that step lies, and an "enters" line does so for the first step of the call. A "turn" line
- * lists the consecutive steps of one thread, where {@code 2*3} repeats step 2 three times. The "end"
- * line holds the total number of steps. The lines "points", "must-end" and "tolerates" hold the
- * {@link Rules}. Version 1 has neither rules nor calls.
+ * lists the consecutive steps of one thread, where {@code 2*3} repeats step 2 three times. The
+ * "end" line holds the total number of steps. The lines "points", "must-end" and "tolerates" hold
+ * the {@link Rules}. Version 1 has neither rules nor calls.
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points
@@ -114,6 +112,13 @@ public record ScheduleFile(
 
   private static String define(int number, Entry step) {
     String call = (step.entersCall ? "enters " : "in ") + number + " " + step.call + "\n";
-    return "step " + number + " " + step.operation + " " + step.point + "\n" + (step.call.isEmpty() ? "" : call);
+    return "step "
+        + number
+        + " "
+        + step.operation
+        + " "
+        + step.point
+        + "\n"
+        + (step.call.isEmpty() ? "" : call);
   }
 }

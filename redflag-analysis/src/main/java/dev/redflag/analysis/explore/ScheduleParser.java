@@ -1,9 +1,8 @@
 package dev.redflag.analysis.explore;
 
-import java.util.Locale;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.text.Line;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
@@ -17,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -57,7 +57,8 @@ final class ScheduleParser {
     } catch (TextException e) {
       throw new IOException(e.getMessage(), e);
     }
-    for (String keyword : List.of(ScheduleFile.MAGIC, "subject", "seed", "clock", "points", "end")) {
+    for (String keyword :
+        List.of(ScheduleFile.MAGIC, "subject", "seed", "clock", "points", "end")) {
       if (!keywords.contains(keyword) && !(keyword.equals("points") && version == 1)) {
         throw new IOException(
             "the schedule file '" + file + "' is incomplete: it has no line '" + keyword + "'");
@@ -89,11 +90,15 @@ final class ScheduleParser {
     switch (keyword) {
       case ScheduleFile.MAGIC -> {
         version = Integer.parseInt(value);
-        require(version >= 1 && version <= ScheduleFile.VERSION, "version " + value + " needs a newer Redflag");
+        require(
+            version >= 1 && version <= ScheduleFile.VERSION,
+            "version " + value + " needs a newer Redflag");
       }
       case "points" -> {
         String[] parts = fields(value, 2);
-        require(parts[0].equals("fine") || parts[0].equals("coarse"), "the points must be fine or coarse");
+        require(
+            parts[0].equals("fine") || parts[0].equals("coarse"),
+            "the points must be fine or coarse");
         granularity = Rules.Granularity.valueOf(parts[0].toUpperCase(Locale.ROOT));
         endlessAfter = Long.parseLong(parts[1]);
       }
@@ -121,14 +126,16 @@ final class ScheduleParser {
   private void define(String[] fields) {
     require(isPoint(fields[2]) && isOperation(fields[1]), "the step is damaged");
     definitions.put(
-        Integer.parseInt(fields[0]), new Entry("", Operation.valueOf(fields[1]), fields[2], "", false));
+        Integer.parseInt(fields[0]),
+        new Entry("", Operation.valueOf(fields[1]), fields[2], "", false));
   }
 
   private void addCall(String[] fields, boolean enters) {
     Entry step = defined(fields[0]);
     require(isPoint(fields[1]), "the call is damaged");
     definitions.put(
-        Integer.parseInt(fields[0]), new Entry("", step.operation(), step.point(), fields[1], enters));
+        Integer.parseInt(fields[0]),
+        new Entry("", step.operation(), step.point(), fields[1], enters));
   }
 
   private Entry defined(String number) {
@@ -154,8 +161,7 @@ final class ScheduleParser {
       Entry defined = defined(run[0]);
       int repeats = run.length == 1 ? 1 : Integer.parseInt(run[1]);
       require(repeats > 0 && repeats <= MAX_STEPS - steps.size(), "a count is out of range");
-      steps.addAll(
-          Collections.nCopies(repeats, defined.by(words[0])));
+      steps.addAll(Collections.nCopies(repeats, defined.by(words[0])));
     }
   }
 

@@ -85,8 +85,8 @@ public final class Baseline {
   private static Set<String> lines(Collection<Finding> findings, Collection<Failure> failures) {
     Set<String> lines = new TreeSet<>();
     failures.stream()
-.filter(failure -> !failure.suspected())
-.forEach(failure -> lines.add(line(Kind.FINDING, failure.id())));
+        .filter(failure -> !failure.suspected())
+        .forEach(failure -> lines.add(line(Kind.FINDING, failure.id())));
     for (Finding f : findings) {
       String jar = f.context().jar();
       if (f.context().origin() == Origin.DEPENDENCY && jar != null) {

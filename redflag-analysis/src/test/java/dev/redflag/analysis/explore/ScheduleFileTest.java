@@ -3,14 +3,14 @@ package dev.redflag.analysis.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.redflag.runtime.mode.explore.schedule.Rules;
-import java.util.Set;
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class ScheduleFileTest {
           -42,
           1000,
           1767225600000L,
-ScheduleFile.VERSION_1,
+          ScheduleFile.VERSION_1,
           List.of("a.Cart.total"),
           List.of(
               new Entry("main.1", Operation.START, "START;;", "", false),
@@ -69,13 +69,16 @@ ScheduleFile.VERSION_1,
             1,
             2,
             3,
-            new Rules(Rules.Granularity.COARSE, 50_000, Set.of("main.1:my worker-"), Set.of("a.Stop")),
+            new Rules(
+                Rules.Granularity.COARSE, 50_000, Set.of("main.1:my worker-"), Set.of("a.Stop")),
             List.of(),
             List.of(
                 new Entry("main", Operation.READ, READ, call, true),
                 new Entry("main", Operation.READ, READ, call, false),
                 new Entry("main.1", Operation.TIMEOUT, READ, "", false)));
-    assertThat(schedule.text()).startsWith("redflag-schedule 2\n").contains("points coarse 50000\n");
+    assertThat(schedule.text())
+        .startsWith("redflag-schedule 2\n")
+        .contains("points coarse 50000\n");
     assertThat(read(schedule.text())).isEqualTo(schedule);
   }
 

@@ -51,7 +51,7 @@ class ExploreIT {
     assertStatus(found, 66);
     assertThat(found.stderr())
         .contains("WARNING: FAILED SCHEDULE", "invariant is broken")
-.containsPattern("Bugs\\.\\w+:\\d+ writes Bugs.plain");
+        .containsPattern("Bugs\\.\\w+:\\d+ writes Bugs.plain");
     Run run = user.run();
     Failure failure = run.failures().get(0);
     assertThat(failure.replayable()).isTrue();

@@ -1,19 +1,19 @@
 package dev.redflag.cli.explore;
 
-import java.util.stream.Collectors;
 import dev.redflag.analysis.explore.ExploredTest;
-import java.io.File;
-import java.nio.file.Files;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs {@code redflag explore} in a directory, on the programs of the test resources. */
@@ -38,7 +38,10 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   /** Returns the jars of JUnit and Redflag's annotations, from the class path of these tests. */
   static String junit() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .filter(entry -> entry.matches(".*(junit-(platform|jupiter)|opentest4j|apiguardian|redflag-junit).*"))
+        .filter(
+            entry ->
+                entry.matches(
+                    ".*(junit-(platform|jupiter)|opentest4j|apiguardian|redflag-junit).*"))
         .collect(Collectors.joining(File.pathSeparator));
   }
 
@@ -46,7 +49,8 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   Outcome test(String options, String classNames) {
     List<String> words = new ArrayList<>(List.of("run", "--json", "run.json"));
     words.addAll(Stream.of(options.split(" ", -1)).filter(word -> !word.isEmpty()).toList());
-    words.addAll(List.of("--", jdk.java().toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    words.addAll(
+        List.of("--", jdk.java().toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     List<String> given = List.of(classNames.split(" ", -1));
     words.addAll(given.stream().filter(word -> word.startsWith("-")).toList());
     words.addAll(List.of("-cp", classes + File.pathSeparator + junit(), "RunTests"));

@@ -2,22 +2,22 @@ package dev.redflag.cli.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.redflag.analysis.explore.Failure;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.redflag.testkit.jvm.Outcome;
-import dev.redflag.testkit.jvm.Jdk;
-import org.junit.jupiter.api.Test;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each kind of bug is found, explained and replayed, and correct programs pass. */
 @Tag("full")
@@ -83,20 +83,40 @@ class KindsOfBugIT {
 
   @ParameterizedTest
   @CsvSource({
-    "SocketTimeout, 3", "ElapsedOutside select, 3", "ElapsedOutside queue, 3", "CalendarClock, 3", "SlowHolder, 20",
-    "Endless pingPong, 12", "Endless longButFinite, 2", "ParkOnce fixed, 100", "AwaitOnce fixed, 100", "InitCycle fixed, 50",
-    "InitializerAndLock fixed, 50", "InsideTheMap fixed, 100", "StreamAndLock fixed, 50", "FileCheck fixed, 50",
-    "Polls fixed, 100", "Polls sleep, 100"
+    "SocketTimeout, 3",
+    "ElapsedOutside select, 3",
+    "ElapsedOutside queue, 3",
+    "CalendarClock, 3",
+    "SlowHolder, 20",
+    "Endless pingPong, 12",
+    "Endless longButFinite, 2",
+    "ParkOnce fixed, 100",
+    "AwaitOnce fixed, 100",
+    "InitCycle fixed, 50",
+    "InitializerAndLock fixed, 50",
+    "InsideTheMap fixed, 100",
+    "StreamAndLock fixed, 50",
+    "FileCheck fixed, 50",
+    "Polls fixed, 100",
+    "Polls sleep, 100"
   })
   void aCorrectProgramPassesUnderControl(String program, int schedules) throws IOException {
     Outcome outcome = user().explore("--seed 1 --schedules " + schedules, program);
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
     assertThat(user().run().failures()).isEmpty();
-    assertThat(user().tests()).singleElement().matches(t -> t.schedules() == schedules && t.uncontrolled() == 0);
+    assertThat(user().tests())
+        .singleElement()
+        .matches(t -> t.schedules() == schedules && t.uncontrolled() == 0);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ElapsedOutside process", "GcWakeUp finalize", "GcWakeUp poll", "GcWakeUp cleaner"})
+  @ValueSource(
+      strings = {
+        "ElapsedOutside process",
+        "GcWakeUp finalize",
+        "GcWakeUp poll",
+        "GcWakeUp cleaner"
+      })
   void whatWakesAThreadFromOutsideIsAwaited(String program) throws IOException {
     Outcome outcome = user().explore("--seed 1 --schedules 5", program);
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
@@ -118,7 +138,20 @@ class KindsOfBugIT {
     Path input = Files.writeString(directory.resolve("input"), "a\nb\n");
     String java = Jdk.running().java().toString();
     Process process =
-        new ProcessBuilder(java, "-jar", Exploring.JAR, "explore", "--seed", "2", "--json", "run.json", "--", java, "-cp", classes.toString(), "ReadsStdin")
+        new ProcessBuilder(
+                java,
+                "-jar",
+                Exploring.JAR,
+                "explore",
+                "--seed",
+                "2",
+                "--json",
+                "run.json",
+                "--",
+                java,
+                "-cp",
+                classes.toString(),
+                "ReadsStdin")
             .directory(directory.toFile())
             .redirectInput(input.toFile())
             .redirectErrorStream(true)
@@ -132,6 +165,8 @@ class KindsOfBugIT {
   void aSearchStopsWhenNothingIsNew() throws IOException {
     Outcome outcome = user().explore("--seed 1", "Polls sleep");
     assertThat(outcome.stderr()).contains("the search stopped early");
-    assertThat(user().tests()).singleElement().matches(t -> t.stopped() == Stopped.NOTHING_NEW && t.schedules() < 100);
+    assertThat(user().tests())
+        .singleElement()
+        .matches(t -> t.stopped() == Stopped.NOTHING_NEW && t.schedules() < 100);
   }
 }

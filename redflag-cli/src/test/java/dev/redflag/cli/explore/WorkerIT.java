@@ -1,29 +1,29 @@
 package dev.redflag.cli.explore;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
-import java.io.File;
-import java.nio.file.Files;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
 import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import dev.redflag.testkit.jvm.Outcome;
-import dev.redflag.testkit.jvm.Jdk;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests are explored in worker JVMs, which neither harm other tests nor give a wrong verdict. */
 class WorkerIT {
@@ -68,11 +68,16 @@ class WorkerIT {
     assertThat(outcome.stderr()).contains("explored 2 of 2 tests", "in 1 JVM");
     assertThat(onlyFailure().output()).containsExactly("NOISE with a count of 1");
     assertThat(onlyFailure().replayable()).isTrue();
-    assertThat(user.tests()).extracting(ExploredTest::stopped).containsExactlyInAnyOrder(Stopped.FAILURE, Stopped.NOTHING_NEW);
-    assertThat(directory.resolve("out/index.html")).content().contains("Samples$Noisy#passes", "no new schedules");
+    assertThat(user.tests())
+        .extracting(ExploredTest::stopped)
+        .containsExactlyInAnyOrder(Stopped.FAILURE, Stopped.NOTHING_NEW);
+    assertThat(directory.resolve("out/index.html"))
+        .content()
+        .contains("Samples$Noisy#passes", "no new schedules");
 
     Outcome replayed = user.test("--replay=" + onlyFailure().schedule(), "Samples$Noisy");
-    assertThat(replayed.stdout()).contains("NOISE with a count of 1", "fails() FAILED", "passes() SKIPPED");
+    assertThat(replayed.stdout())
+        .contains("NOISE with a count of 1", "fails() FAILED", "passes() SKIPPED");
   }
 
   @Tag("full")
@@ -83,10 +88,13 @@ class WorkerIT {
     "'', -Dfixed=true Samples$LeftBehind, 1",
     "--explore, BusyTimerTest LeftoverTimerTest, 7"
   })
-  void correctTestsPassUnderControl(String options, String classNames, int explored) throws IOException {
+  void correctTestsPassUnderControl(String options, String classNames, int explored)
+      throws IOException {
     assertStatus(0, options, classNames);
     assertThat(user().run().failures()).isEmpty();
-    assertThat(user().tests()).hasSize(explored).allMatch(test -> test.isExplored() && test.uncontrolled() == 0);
+    assertThat(user().tests())
+        .hasSize(explored)
+        .allMatch(test -> test.isExplored() && test.uncontrolled() == 0);
   }
 
   @Tag("full")
@@ -100,7 +108,9 @@ class WorkerIT {
   void noFailureIsMissed(String classNames, int count, String message) throws IOException {
     Outcome outcome = assertStatus(66, "--schedules 500 --seed 1", classNames);
     assertThat(outcome.stdout()).doesNotContain("SUCCESSFUL");
-    assertThat(user().run().failures()).hasSize(count).allMatch(f -> f.replayable() && f.message().contains(message));
+    assertThat(user().run().failures())
+        .hasSize(count)
+        .allMatch(f -> f.replayable() && f.message().contains(message));
   }
 
   @Tag("full")
@@ -113,7 +123,8 @@ class WorkerIT {
     }
     Exploring user = new Exploring(jdk, directory, newer);
     Outcome outcome = user.test("--explore --seed 1", "VirtualSuiteTest");
-    assertThat(outcome.stdout()).contains("a_virtual() FAILED", "b_virtual() FAILED", "c_platformAndCorrect() SUCCESSFUL");
+    assertThat(outcome.stdout())
+        .contains("a_virtual() FAILED", "b_virtual() FAILED", "c_platformAndCorrect() SUCCESSFUL");
     // The ordinary run of such a test may lose its update too, and is then not explored.
     assertThat(user.tests()).noneMatch(test -> "it uses no second thread".equals(test.reason()));
   }
@@ -121,8 +132,10 @@ class WorkerIT {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"'', Samples$FifthRun", "--explore, Samples$SpuriousInTest"})
-  void aSuspectedFailureNeitherFailsNorEntersABaseline(String options, String className) throws IOException {
-    assertThat(assertStatus(0, options, className).stderr()).contains("SUSPECTED FAILURE", "1 suspected");
+  void aSuspectedFailureNeitherFailsNorEntersABaseline(String options, String className)
+      throws IOException {
+    assertThat(assertStatus(0, options, className).stderr())
+        .contains("SUSPECTED FAILURE", "1 suspected");
     assertThat(onlyFailure().suspected()).isTrue();
     user().redflag("baseline", "known.txt", "run.json");
     assertThat(directory.resolve("known.txt")).content().doesNotContain(onlyFailure().id());
@@ -139,7 +152,10 @@ class WorkerIT {
 
     String former = FindingId.hash("Samples$TwoHangs#hangs", "hang", "");
     Files.writeString(directory.resolve("former.txt"), "Finding " + former + "\n");
-    assertThat(assertStatus(0, "--baseline former.txt --schedules 20 --seed 1", "Samples$TwoHangs").stdout()).contains("SUCCESSFUL");
+    assertThat(
+            assertStatus(0, "--baseline former.txt --schedules 20 --seed 1", "Samples$TwoHangs")
+                .stdout())
+        .contains("SUCCESSFUL");
     assertThat(onlyFailure().suppressed()).isTrue();
   }
 
@@ -147,7 +163,8 @@ class WorkerIT {
   @Test
   void aWorkerThatHangsIsKilledAndReplaced() throws IOException {
     Outcome outcome = assertStatus(0, "--schedules 5 --for 4s", "Samples$Harmful");
-    assertThat(outcome.stderr()).contains("explored 1 of 2 tests", "a_blocksForGood was not explored: no schedule ended");
+    assertThat(outcome.stderr())
+        .contains("explored 1 of 2 tests", "a_blocksForGood was not explored: no schedule ended");
   }
 
   @Tag("full")
@@ -158,7 +175,8 @@ class WorkerIT {
       port = free.getLocalPort();
     }
     Outcome outcome = assertStatus(0, "", "-Dport=" + port + " Samples$FixedPort");
-    assertThat(outcome.stderr()).contains("explored 0 of 1 tests", "failed in a worker JVM (java.net.BindException");
+    assertThat(outcome.stderr())
+        .contains("explored 0 of 1 tests", "failed in a worker JVM (java.net.BindException");
   }
 
   @Tag("full")
@@ -175,6 +193,7 @@ class WorkerIT {
   @Tag("full")
   @Test
   void anotherDetectorRunsAMarkedTestOnceAndSaysSo() {
-    assertThat(assertStatus(0, "--mode fast", "BackwardsClockTest").stderr()).contains("tests with @Explore run only once");
+    assertThat(assertStatus(0, "--mode fast", "BackwardsClockTest").stderr())
+        .contains("tests with @Explore run only once");
   }
 }

@@ -3,26 +3,26 @@ package dev.redflag.it.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.report.text.FailureText;
-import java.io.File;
-import java.io.IOException;
-import dev.redflag.report.json.JsonInput;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.report.text.FailureText;
+import dev.redflag.testkit.jvm.Jdk;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Explores the test suites in {@code src/real/explored.txt}. Every failure needs a verdict in {@code
- * failures.tsv}, and in a suite whose name ends with "-bugs" every test must fail. {@code
+ * Explores the test suites in {@code src/real/explored.txt}. Every failure needs a verdict in
+ * {@code failures.tsv}, and in a suite whose name ends with "-bugs" every test must fail. {@code
  * -Dredflag.real=a,b} selects suites.
  */
 @Tag("real")
@@ -45,14 +45,25 @@ class ExploredRealIT {
       options.add("project-code=" + jarsOfLibrary(subject));
     }
     RealRun.watched(subject, jdk, "explored", options.toArray(new String[0]));
-    Exploration result = JsonInput.read(RealRun.left(subject, jdk, "explored", "findings.json")).exploration();
-    System.out.println(subject.name() + ": " + FailureText.ofTests(result.tests()) + " " + FailureText.summary(result));
+    Exploration result =
+        JsonInput.read(RealRun.left(subject, jdk, "explored", "findings.json")).exploration();
+    System.out.println(
+        subject.name()
+            + ": "
+            + FailureText.ofTests(result.tests())
+            + " "
+            + FailureText.summary(result));
 
     assertThat(result.tests()).anyMatch(ExploredTest::isExplored);
-    assertThat(testsThatFail(result)).as("tests without a verdict").allMatch(test -> judgements.accepts(subject.name(), test));
-    assertThat(100 * result.uncontrolled()).as("uncontrolled schedules").isLessThanOrEqualTo(2 * result.schedules());
+    assertThat(testsThatFail(result))
+        .as("tests without a verdict")
+        .allMatch(test -> judgements.accepts(subject.name(), test));
+    assertThat(100 * result.uncontrolled())
+        .as("uncontrolled schedules")
+        .isLessThanOrEqualTo(2 * result.schedules());
     if (subject.name().endsWith("-bugs")) {
-      assertThat(testsThatFail(result)).containsAll(result.tests().stream().map(ExploredTest::test).toList());
+      assertThat(testsThatFail(result))
+          .containsAll(result.tests().stream().map(ExploredTest::test).toList());
     }
   }
 
@@ -60,7 +71,9 @@ class ExploredRealIT {
   private static List<String> testsThatFail(Exploration result) {
     return Stream.concat(
             result.openFailures().stream().map(Failure::test),
-            result.tests().stream().filter(test -> ORDINARY_FAILURE.equals(test.reason())).map(ExploredTest::test))
+            result.tests().stream()
+                .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
+                .map(ExploredTest::test))
         .toList();
   }
 

@@ -1,13 +1,13 @@
 package dev.redflag.report.html;
 
-import java.util.Comparator;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.report.text.FailureText;
+import dev.redflag.text.Plural;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
-import dev.redflag.text.Plural;
 
 /** Lists how far each test was explored. Those that were not explored come last. */
 @NullMarked
@@ -58,6 +58,8 @@ final class ExploredTestsTable {
         Long.toString(test.distinct()),
         String.format(Locale.ROOT, "%.1f", test.millis() / 1000.0),
         stopped + (test.reason() == null ? "" : ": " + test.reason()),
-        test.outside() == null ? "" : Plural.of(test.uncontrolled(), "schedule") + ": " + test.outside());
+        test.outside() == null
+            ? ""
+            : Plural.of(test.uncontrolled(), "schedule") + ": " + test.outside());
   }
 }

@@ -1,12 +1,12 @@
 package dev.redflag.report.html;
 
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.report.source.SourceRoots;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.report.source.Excerpt;
-import dev.redflag.report.source.Frame;
 import dev.redflag.analysis.explore.Failure.Step;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.report.source.Excerpt;
+import dev.redflag.report.source.Frame;
+import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -67,7 +67,9 @@ final class FailureSection {
         html.text("... " + Plural.of(step.number() - previous - 1, "step")).markup("</td></tr>\n");
       }
       if (step.critical()) {
-        html.markup("<tr class=\"critical\">" + across).text(FailureText.CRITICAL).markup("</td></tr>\n");
+        html.markup("<tr class=\"critical\">" + across)
+            .text(FailureText.CRITICAL)
+            .markup("</td></tr>\n");
       }
       previous = step.number();
       html.markup("<tr><th scope=\"row\">" + step.number() + "</th>");

@@ -1,12 +1,12 @@
 package dev.redflag.report.json;
 
-import dev.redflag.analysis.explore.ExploredTest;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Run;
@@ -137,7 +137,9 @@ public final class ExplorationJson {
         required(counts, "seed").getAsLong(),
         objects(root, "failures").stream().map(ExplorationJson::failure).toList(),
         schedules,
-        counts.has("tests") ? objects(counts, "tests").stream().map(ExplorationJson::test).toList() : List.of());
+        counts.has("tests")
+            ? objects(counts, "tests").stream().map(ExplorationJson::test).toList()
+            : List.of());
   }
 
   private static ExploredTest test(JsonObject o) {

@@ -1,10 +1,10 @@
 package dev.redflag.report.text;
 
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.Failure.Step;
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.text.Plural;
@@ -39,12 +39,17 @@ public final class FailureText {
       }
     }
     String tests = ofTests(exploration.tests());
-    return out + (tests.isEmpty() ? "" : "Redflag: " + tests + "\n") + "Redflag: " + summary(exploration) + "\n";
+    return out
+        + (tests.isEmpty() ? "" : "Redflag: " + tests + "\n")
+        + "Redflag: "
+        + summary(exploration)
+        + "\n";
   }
 
   /** Returns the sentence that says how many tests were explored, or nothing for a program. */
   public static String ofTests(List<ExploredTest> tests) {
-    long exhausted = tests.stream().filter(test -> test.stopped() == ExploredTest.Stopped.NOTHING_NEW).count();
+    long exhausted =
+        tests.stream().filter(test -> test.stopped() == ExploredTest.Stopped.NOTHING_NEW).count();
     if (tests.stream().allMatch(ExploredTest::isProgram)) {
       return exhausted == 0 ? "" : "the search stopped early, because it found no new schedules.";
     }
@@ -112,14 +117,21 @@ public final class FailureText {
     Step previous = null;
     for (Step step : steps) {
       if (previous == null || step.critical() || !step.thread().equals(previous.thread())) {
-        lines.add("Thread \"" + step.thread() + "\"" + (step.critical() ? "  <-- " + CRITICAL : ""));
+        lines.add(
+            "Thread \"" + step.thread() + "\"" + (step.critical() ? "  <-- " + CRITICAL : ""));
       } else if (step.number() > previous.number() + 1) {
         lines.add("       ...");
       }
       String number = Integer.toString(step.number());
       String place = step.location().isEmpty() ? "" : placeOf(step.location()) + " ";
       String folded = step.librarySteps() < 2 ? "" : " (" + step.librarySteps() + " library steps)";
-      lines.add(" ".repeat(Math.max(1, 5 - number.length())) + number + ". " + place + step.action() + folded);
+      lines.add(
+          " ".repeat(Math.max(1, 5 - number.length()))
+              + number
+              + ". "
+              + place
+              + step.action()
+              + folded);
       previous = step;
     }
     if (!steps.isEmpty()) {

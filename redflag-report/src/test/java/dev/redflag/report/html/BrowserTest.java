@@ -3,12 +3,11 @@ package dev.redflag.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
-import java.util.Map;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.redflag.report.Samples;
 import dev.redflag.report.source.SourceRoots;
 import java.io.File;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -77,17 +77,51 @@ class BrowserTest {
   }
 
   @Test
-  void aFailureShowsSourceLinesInLanesAndLibraryStepsOnAClick(@TempDir Path sources) throws Exception {
+  void aFailureShowsSourceLinesInLanesAndLibraryStepsOnAClick(@TempDir Path sources)
+      throws Exception {
     Files.createDirectories(sources.resolve("a"));
-    Files.writeString(sources.resolve("a/Coupons.java"), "if (used.contains(code)) {\n  used.add(code);\n");
+    Files.writeString(
+        sources.resolve("a/Coupons.java"), "if (used.contains(code)) {\n  used.add(code);\n");
     List<Failure.Step> steps =
         List.of(
-            new Failure.Step(1, "one", "calls Cache.contains", "a.Coupons.redeem(Coupons.java:1)", false, 2, List.of("Cache.get:3 reads Cache.table", "Cache.get:4 enters a monitor")),
-            new Failure.Step(2, "two", "calls Cache.add", "a.Coupons.redeem(Coupons.java:2)", true, 0, List.of()));
+            new Failure.Step(
+                1,
+                "one",
+                "calls Cache.contains",
+                "a.Coupons.redeem(Coupons.java:1)",
+                false,
+                2,
+                List.of("Cache.get:3 reads Cache.table", "Cache.get:4 enters a monitor")),
+            new Failure.Step(
+                2,
+                "two",
+                "calls Cache.add",
+                "a.Coupons.redeem(Coupons.java:2)",
+                true,
+                0,
+                List.of()));
     Failure failure =
-        new Failure("f1", Failure.Kind.EXCEPTION, "a.T#t", "it throws", "", List.of(), null, false, steps, List.of(), null, List.of(), List.of(), false);
-    ExploredTest test = new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null);
-    HtmlReport.write(Samples.run().withExploration(Exploration.of(test, 1, List.of(failure), Map.of())), SourceRoots.of(List.of(sources)), folder);
+        new Failure(
+            "f1",
+            Failure.Kind.EXCEPTION,
+            "a.T#t",
+            "it throws",
+            "",
+            List.of(),
+            null,
+            false,
+            steps,
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            false);
+    ExploredTest test =
+        new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null);
+    HtmlReport.write(
+        Samples.run().withExploration(Exploration.of(test, 1, List.of(failure), Map.of())),
+        SourceRoots.of(List.of(sources)),
+        folder);
     String probe =
         """
         <script>
@@ -102,8 +136,11 @@ class BrowserTest {
             document.querySelector('.explored td').innerText].join('|');
         </script>
         """;
-    Files.writeString(folder.resolve("probed.html"), Files.readString(folder.resolve("index.html")).replace("</body>", probe + "</body>"));
-    assertThat(dom("probed.html")).contains("seen|false|true|true|used.add(code);|the failure depends on this switch|a.T#t");
+    Files.writeString(
+        folder.resolve("probed.html"),
+        Files.readString(folder.resolve("index.html")).replace("</body>", probe + "</body>"));
+    assertThat(dom("probed.html"))
+        .contains("seen|false|true|true|used.add(code);|the failure depends on this switch|a.T#t");
   }
 
   private static void isUsedByKeyboard(JsonObject seen) {
@@ -167,11 +204,11 @@ class BrowserTest {
             "--headless",
             "--no-sandbox",
             "--disable-gpu",
-"--disable-quic",
-"--no-first-run",
-"--disable-background-networking",
-"--disable-component-update",
-"--disable-sync",
+            "--disable-quic",
+            "--no-first-run",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
             "--enable-logging=stderr",
             "--virtual-time-budget=5000",
             "--user-data-dir=" + folder.resolve("profile"),

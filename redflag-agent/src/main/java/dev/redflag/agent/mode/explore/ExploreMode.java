@@ -1,30 +1,28 @@
 package dev.redflag.agent.mode.explore;
 
-import dev.redflag.agent.mode.explore.worker.ControlledJvm;
-import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.runtime.mode.explore.hook.IoHooks;
-import dev.redflag.agent.mode.explore.program.MainCommand;
-import dev.redflag.agent.options.Option;
-import dev.redflag.agent.mode.explore.story.ProjectCode;
-import dev.redflag.agent.mode.explore.worker.Results;
-import dev.redflag.agent.schedule.ScheduleAnalyses;
-import dev.redflag.agent.schedule.Steering;
-import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.lifecycle.Debugger;
-import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.explore.program.MainCommand;
 import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.agent.mode.explore.story.ProjectCode;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.mode.full.FullMode;
+import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
-import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.schedule.ScheduleAnalyses;
+import dev.redflag.agent.schedule.Steering;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
+import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Watchdog;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
@@ -48,7 +46,9 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     ExploreOptions explore = options.explore();
     return explore.worker()
         || explore.replay() != null
-        || (explore.all() && (Steering.isScheduled(options.launch()) || (explore.program() && MainCommand.mayBeProgram())));
+        || (explore.all()
+            && (Steering.isScheduled(options.launch())
+                || (explore.program() && MainCommand.mayBeProgram())));
   }
 
   @Override
@@ -92,7 +92,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     instrumentation.addTransformer(new PointTransformer(true, loaded, project), true);
     weaveLoadedJdkClasses(instrumentation);
     OwnThread.start("Redflag scheduler watchdog", new Watchdog(Debugger.isPresent()));
-    
+
     return finish;
   }
 

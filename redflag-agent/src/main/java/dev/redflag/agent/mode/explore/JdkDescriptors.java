@@ -1,18 +1,24 @@
 package dev.redflag.agent.mode.explore;
 
-import java.io.FileDescriptor;
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
+import java.io.FileDescriptor;
 import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
+import org.jspecify.annotations.Nullable;
 
 /** Polls and configures file descriptors with the JDK's internal methods. */
 final class JdkDescriptors implements IoHooks.Descriptors {
   private @Nullable Methods methods;
 
   /** The methods are looked up on first use, because most programs need none of them. */
-  private record Methods(Method poll, Method localPort, Method setOption, Method configure, Method newDescriptor, int input) {}
+  private record Methods(
+      Method poll,
+      Method localPort,
+      Method setOption,
+      Method configure,
+      Method newDescriptor,
+      int input) {}
 
   private synchronized Methods methods() {
     if (methods == null) {
@@ -23,7 +29,8 @@ final class JdkDescriptors implements IoHooks.Descriptors {
             new Methods(
                 find(net, "poll", FileDescriptor.class, int.class, long.class),
                 find(net, "localPort", FileDescriptor.class),
-                find(net, "setSocketOption", FileDescriptor.class, SocketOption.class, Object.class),
+                find(
+                    net, "setSocketOption", FileDescriptor.class, SocketOption.class, Object.class),
                 find(util, "configureBlocking", FileDescriptor.class, boolean.class),
                 find(util, "newFD", int.class),
                 net.getField("POLLIN").getShort(null));
@@ -48,7 +55,8 @@ final class JdkDescriptors implements IoHooks.Descriptors {
 
   @Override
   public boolean isReady(Object descriptor, int event) {
-    Object wrapped = descriptor instanceof Integer ? call(methods().newDescriptor(), descriptor) : descriptor;
+    Object wrapped =
+        descriptor instanceof Integer ? call(methods().newDescriptor(), descriptor) : descriptor;
     boolean closed = !(wrapped instanceof FileDescriptor open) || !open.valid();
     return closed || !Integer.valueOf(0).equals(call(methods().poll(), wrapped, event, 0L));
   }
@@ -66,7 +74,9 @@ final class JdkDescriptors implements IoHooks.Descriptors {
     return call(methods().localPort(), descriptor) instanceof Integer port ? port : -1;
   }
 
-  /** Returns null if the descriptor is closed or of another kind. The JDK's own call reports that. */
+  /**
+   * Returns null if the descriptor is closed or of another kind. The JDK's own call reports that.
+   */
   private static @Nullable Object call(Method method, @Nullable Object... arguments) {
     try {
       return method.invoke(null, arguments);

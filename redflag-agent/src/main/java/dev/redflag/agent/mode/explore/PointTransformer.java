@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.explore;
 
-import dev.redflag.agent.mode.explore.story.ProjectCode;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.mode.explore.program.ScheduleLoader;
+import dev.redflag.agent.mode.explore.story.ProjectCode;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.run.Notice;
@@ -10,7 +10,6 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.explore.Declarations;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
-import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.ThreadState;
@@ -31,8 +30,6 @@ final class PointTransformer implements ClassFileTransformer {
   private static final Prefixes BUILD_TOOLS =
       Prefixes.of(
           "org/apache/maven/surefire/", "org/gradle/", "worker/org/gradle/", "com/intellij/");
-
-  
 
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record Woven(byte[] original, byte @Nullable [] result) {}
@@ -94,7 +91,8 @@ final class PointTransformer implements ClassFileTransformer {
     }
   }
 
-  private byte @Nullable [] weaveOrReuse(ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
+  private byte @Nullable [] weaveOrReuse(
+      ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
     if (!(loader instanceof ScheduleLoader)) {
       return weave(loader, name, domain, bytes);
     }
@@ -106,7 +104,8 @@ final class PointTransformer implements ClassFileTransformer {
     return woven.result;
   }
 
-  private byte @Nullable [] weave(ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
+  private byte @Nullable [] weave(
+      ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
     String className = name.replace('/', '.');
     if (OwnPackages.contains(className) || BUILD_TOOLS.match(name)) {
       return null;
@@ -117,10 +116,12 @@ final class PointTransformer implements ClassFileTransformer {
       declarations.put(loader, known);
     }
     boolean hasPoints = scope.of(className) == Scope.Verdict.WHOLE;
-    return weave(className, bytes, hasPoints ? project.roleOf(className, domain) : Role.FRAMEWORK, known);
+    return weave(
+        className, bytes, hasPoints ? project.roleOf(className, domain) : Role.FRAMEWORK, known);
   }
 
-  private static byte @Nullable [] weave(String className, byte[] bytes, Role role, Declarations known) {
+  private static byte @Nullable [] weave(
+      String className, byte[] bytes, Role role, Declarations known) {
     try {
       return ExploreWeaver.weave(bytes, role, known);
     } catch (ExploreWeaver.TooLargeException e) {
@@ -128,7 +129,9 @@ final class PointTransformer implements ClassFileTransformer {
       if (reduced == null) {
         throw e;
       } else if (reduced == Role.FRAMEWORK) {
-        RunNotices.add(Notice.Kind.WARNING, className + " has no scheduling points, because a method would become too large.");
+        RunNotices.add(
+            Notice.Kind.WARNING,
+            className + " has no scheduling points, because a method would become too large.");
       }
       return weave(className, bytes, reduced, known);
     }

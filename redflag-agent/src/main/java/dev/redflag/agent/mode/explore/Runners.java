@@ -1,14 +1,14 @@
 package dev.redflag.agent.mode.explore;
 
-import dev.redflag.agent.mode.explore.worker.ControlledJvm;
-import dev.redflag.agent.mode.explore.tests.ControlledTests;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import dev.redflag.agent.mode.explore.program.ProgramExplorer;
+import dev.redflag.agent.mode.explore.tests.ControlledTests;
 import dev.redflag.agent.mode.explore.tests.ReplayedTests;
-import dev.redflag.runtime.mode.explore.hook.Takeover;
-import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.mode.explore.tests.WorkerTests;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.WorkerChannel;
+import dev.redflag.runtime.mode.explore.hook.Takeover;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Routes the calls of the JVM's launcher and of the test frameworks. */
 record Runners(ProgramExplorer program, ControlledTests tests) implements Takeover {

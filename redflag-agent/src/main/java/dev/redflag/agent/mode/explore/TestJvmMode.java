@@ -1,18 +1,20 @@
 package dev.redflag.agent.mode.explore;
 
 import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.explore.tests.TestExplorer;
+import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.full.FullMode;
-import java.io.IOException;
-import java.lang.instrument.Instrumentation;
-import java.util.Map;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
-import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.analysis.suppress.Suppressions;
-import dev.redflag.agent.mode.explore.tests.TestExplorer;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.util.Map;
 
-/** Full instrumentation without scheduling points. Worker JVMs explore the tests that ask for it. */
+/**
+ * Full instrumentation without scheduling points. Worker JVMs explore the tests that ask for it.
+ */
 public record TestJvmMode(Options options, Map<Option, String> texts) implements AgentMode {
   @Override
   public Installed install(Suppressions suppressions, Instrumentation instrumentation)
@@ -22,7 +24,16 @@ public record TestJvmMode(Options options, Map<Option, String> texts) implements
         full.suppressions(),
         full.recording(),
         context -> {
-          context.tests().extend(new TestExplorer(new Results(options, texts, context.explorations(), context.printer(), full.suppressions())));
+          context
+              .tests()
+              .extend(
+                  new TestExplorer(
+                      new Results(
+                          options,
+                          texts,
+                          context.explorations(),
+                          context.printer(),
+                          full.suppressions())));
           return full.starter().start(context);
         });
   }

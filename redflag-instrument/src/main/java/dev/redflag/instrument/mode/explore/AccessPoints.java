@@ -7,7 +7,6 @@ import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
@@ -15,8 +14,6 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Inserts the points before the accesses, calls and backward jumps of an application method. */
@@ -84,16 +81,30 @@ final class AccessPoints {
   /** The calls that use the file system, which is shared like a variable. */
   private static final Prefixes FILE_CALLS =
       Prefixes.of(
-          "java/nio/file/Files.", "java/nio/channels/FileChannel.", "java/io/RandomAccessFile.",
-          "java/io/FileInputStream.<init>", "java/io/FileOutputStream.<init>", "java/io/FileReader.<init>",
-          "java/io/FileWriter.<init>", "java/io/File.exists", "java/io/File.isFile", "java/io/File.isDirectory",
-          "java/io/File.length", "java/io/File.list", "java/io/File.createNewFile", "java/io/File.mkdir",
-          "java/io/File.renameTo", "java/io/File.delete");
+          "java/nio/file/Files.",
+          "java/nio/channels/FileChannel.",
+          "java/io/RandomAccessFile.",
+          "java/io/FileInputStream.<init>",
+          "java/io/FileOutputStream.<init>",
+          "java/io/FileReader.<init>",
+          "java/io/FileWriter.<init>",
+          "java/io/File.exists",
+          "java/io/File.isFile",
+          "java/io/File.isDirectory",
+          "java/io/File.length",
+          "java/io/File.list",
+          "java/io/File.createNewFile",
+          "java/io/File.mkdir",
+          "java/io/File.renameTo",
+          "java/io/File.delete");
 
   private static final Prefixes RANDOM_CALLS =
       Prefixes.of(
-          "java/util/Random.next", "java/util/concurrent/ThreadLocalRandom.next", "java/lang/Math.random",
-          "java/util/random/", "java/util/Collections.shuffle");
+          "java/util/Random.next",
+          "java/util/concurrent/ThreadLocalRandom.next",
+          "java/lang/Math.random",
+          "java/util/random/",
+          "java/util/Collections.shuffle");
 
   private final MethodCode code;
   private final Sites sites;
@@ -106,7 +117,7 @@ final class AccessPoints {
   }
 
   void weave() {
-    
+
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
@@ -159,7 +170,8 @@ final class AccessPoints {
     Declarations.Field field = declarations.field(insn.owner, insn.name, insn.desc);
     int access = field == null ? 0 : field.access();
     boolean isVolatile = (access & Opcodes.ACC_VOLATILE) != 0;
-    if (isVolatile || ((access & Opcodes.ACC_FINAL) == 0 && !ExploreHooks.isComparison(code.method))) {
+    if (isVolatile
+        || ((access & Opcodes.ACC_FINAL) == 0 && !ExploreHooks.isComparison(code.method))) {
       boolean reads = insn.getOpcode() == Opcodes.GETFIELD || insn.getOpcode() == Opcodes.GETSTATIC;
       insert(
           index,
@@ -174,7 +186,8 @@ final class AccessPoints {
     if (RANDOM_CALLS.match(qualified)) {
       code.before(call, ExploreHooks.call("drawing", "()V"));
     }
-    boolean handle = sites.isProject() && qualified.startsWith("java/lang/invoke/MethodHandle.invoke");
+    boolean handle =
+        sites.isProject() && qualified.startsWith("java/lang/invoke/MethodHandle.invoke");
     if (handle || FILE_CALLS.match(qualified)) {
       code.before(
           call,
@@ -209,7 +222,9 @@ final class AccessPoints {
     }
   }
 
-  /** Returns true if an interface extends one whose instances may be shared collections or locks. */
+  /**
+   * Returns true if an interface extends one whose instances may be shared collections or locks.
+   */
   private boolean mayBeShared(String type) {
     for (String supertype : declarations.jdkSupertypes(type)) {
       if (RECEIVERS.match(supertype) && !UNSHARED.match(supertype)) {

@@ -1,24 +1,22 @@
 package dev.redflag.instrument.mode.explore;
 
-import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
+import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
-import java.util.HashSet;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import java.util.List;
-import dev.redflag.instrument.schedule.MethodCode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import java.util.Set;
 import org.objectweb.asm.tree.TypeInsnNode;
-
 
 /** Reports the instructions that may initialize a class, and the start of initializers. */
 final class ClassUses {

@@ -91,8 +91,8 @@ public final class Declarations {
   }
 
   /**
-   * Returns the names of a class and its superclasses outside the JDK, each followed by a semicolon.
-   * The result is empty if none of them has an initializer.
+   * Returns the names of a class and its superclasses outside the JDK, each followed by a
+   * semicolon. The result is empty if none of them has an initializer.
    */
   String initializationChain(String type) {
     StringBuilder chain = new StringBuilder();

@@ -1,16 +1,13 @@
 package dev.redflag.instrument.mode.explore;
 
-import org.objectweb.asm.tree.MethodNode;
 import dev.redflag.instrument.schedule.MethodCode;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** The instructions that call the explorer's hooks. */
 final class ExploreHooks {

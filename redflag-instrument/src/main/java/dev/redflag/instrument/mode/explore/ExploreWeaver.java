@@ -22,7 +22,9 @@ public final class ExploreWeaver {
     LIBRARY,
     /** Threads stop in it where they block, and at the first monitor of a call. */
     FRAMEWORK,
-    /** Threads stop in it where they block. It may be loaded already, and must keep its modifiers. */
+    /**
+     * Threads stop in it where they block. It may be loaded already, and must keep its modifiers.
+     */
     JDK;
 
     boolean isProject() {
@@ -55,7 +57,9 @@ public final class ExploreWeaver {
     return JdkEvents.concerns(name) || JdkEvents.readsClock(name, bytes);
   }
 
-  /** Returns the role with less code that a class gets if it would be too large, if there is one. */
+  /**
+   * Returns the role with less code that a class gets if it would be too large, if there is one.
+   */
   public static @Nullable Role reduced(Role role) {
     if (role.isProject()) {
       return Role.LIBRARY;
@@ -114,8 +118,8 @@ public final class ExploreWeaver {
       }
       ClassUses.weave(code, declarations);
       if (!ExploreHooks.isComparison(method)) {
- HashOrders.weave(code);
-}
+        HashOrders.weave(code);
+      }
     }
     weaveWaits(code, sites, role, declarations);
     if (role == Role.FRAMEWORK) {
@@ -129,7 +133,7 @@ public final class ExploreWeaver {
     Sites sites = new Sites(code, Role.JDK);
     if (JdkEvents.controlsWaits(code.owner.name)) {
       weaveWaits(code, sites, Role.JDK, declarations);
-      } else if (!JdkEvents.concerns(code.owner.name)) {
+    } else if (!JdkEvents.concerns(code.owner.name)) {
       new BlockingCalls(code, sites, Role.JDK, declarations).weaveClocks();
     }
     JdkEvents.weave(code, sites);

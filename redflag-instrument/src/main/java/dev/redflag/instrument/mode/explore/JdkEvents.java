@@ -3,9 +3,9 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.call;
 
-import java.nio.charset.StandardCharsets;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -55,10 +55,10 @@ final class JdkEvents {
           "java/util/Random",
           "java/util/Date",
           "java/util/Calendar",
-"java/util/GregorianCalendar",
-"sun/util/locale/provider/CalendarProviderImpl",
-"java/net/Socket",
-"java/net/ServerSocket",
+          "java/util/GregorianCalendar",
+          "sun/util/locale/provider/CalendarProviderImpl",
+          "java/net/Socket",
+          "java/net/ServerSocket",
           "sun/misc/Unsafe",
           "sun/launcher/LauncherHelper");
 
@@ -81,11 +81,24 @@ final class JdkEvents {
   /** The packages in which any class that reads a clock gets the virtual one. */
   private static final Prefixes MAY_READ_CLOCKS =
       Prefixes.of(
-          "java/util/", "java/text/", "java/time/", "java/sql/", "java/net/", "java/security/", "javax/",
-          "sun/util/", "sun/net/", "sun/security/ssl/", "sun/security/provider/certpath/", "com/sun/net/");
+          "java/util/",
+          "java/text/",
+          "java/time/",
+          "java/sql/",
+          "java/net/",
+          "java/security/",
+          "javax/",
+          "sun/util/",
+          "sun/net/",
+          "sun/security/ssl/",
+          "sun/security/provider/certpath/",
+          "com/sun/net/");
 
   private static final Prefixes COLLECTIONS =
-      Prefixes.of("java/util/concurrent/ConcurrentLinked", "java/util/concurrent/ConcurrentSkipList", "java/util/concurrent/LinkedTransferQueue");
+      Prefixes.of(
+          "java/util/concurrent/ConcurrentLinked",
+          "java/util/concurrent/ConcurrentSkipList",
+          "java/util/concurrent/LinkedTransferQueue");
 
   private JdkEvents() {}
 
@@ -94,7 +107,9 @@ final class JdkEvents {
   }
 
   static boolean readsClock(String name, byte[] bytes) {
-    if (!MAY_READ_CLOCKS.match(name) || name.startsWith("java/util/zip/") || name.startsWith("java/util/concurrent/")) {
+    if (!MAY_READ_CLOCKS.match(name)
+        || name.startsWith("java/util/zip/")
+        || name.startsWith("java/util/concurrent/")) {
       return false;
     }
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
@@ -133,7 +148,11 @@ final class JdkEvents {
     switch (method) {
       case "java/lang/Thread.exit" -> ExploreHooks.atEntry(code, call("ending", "()V"));
       case "java/util/concurrent/ConcurrentHashMap.tabAt" ->
-          ExploreHooks.atEntry(code, new VarInsnNode(Opcodes.ALOAD, 0), new VarInsnNode(Opcodes.ILOAD, 1), call("bin", "([" + OBJECT + "I)V"));
+          ExploreHooks.atEntry(
+              code,
+              new VarInsnNode(Opcodes.ALOAD, 0),
+              new VarInsnNode(Opcodes.ILOAD, 1),
+              call("bin", "([" + OBJECT + "I)V"));
       case "java/lang/Throwable.fillInStackTrace" ->
           ExploreHooks.atEntry(code, self(), call("created", "(" + THROWABLE + ")V"));
       case "java/lang/ClassLoader.loadClass",

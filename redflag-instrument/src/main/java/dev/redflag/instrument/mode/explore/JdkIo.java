@@ -2,20 +2,19 @@ package dev.redflag.instrument.mode.explore;
 
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
+import dev.redflag.instrument.schedule.MethodCode;
+import java.util.Set;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
-import dev.redflag.instrument.schedule.MethodCode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.Opcodes;
-import java.util.Set;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.FieldNode;
 
 /**
- * Reports the sockets, pipes and selectors of the JDK. Its blocking operations retry after a poll if
- * the descriptor turns out to be non-blocking, so the scheduler needs to intercept only the polls.
+ * Reports the sockets, pipes and selectors of the JDK. Its blocking operations retry after a poll
+ * if the descriptor turns out to be non-blocking, so the scheduler needs to intercept only the
+ * polls.
  */
 final class JdkIo {
   private static final String HOOK = "java/redflag/ExploreIoHook";
@@ -25,9 +24,14 @@ final class JdkIo {
   /** The methods that begin an operation on the field {@code fd}. */
   private static final Set<String> BEGINNINGS =
       Set.of(
-          "NioSocketImpl.beginRead", "NioSocketImpl.beginWrite", "NioSocketImpl.beginAccept",
-          "SocketChannelImpl.beginRead", "SocketChannelImpl.beginWrite", "ServerSocketChannelImpl.begin",
-          "SourceChannelImpl.beginRead", "SinkChannelImpl.beginWrite");
+          "NioSocketImpl.beginRead",
+          "NioSocketImpl.beginWrite",
+          "NioSocketImpl.beginAccept",
+          "SocketChannelImpl.beginRead",
+          "SocketChannelImpl.beginWrite",
+          "ServerSocketChannelImpl.begin",
+          "SourceChannelImpl.beginRead",
+          "SinkChannelImpl.beginWrite");
 
   private JdkIo() {}
 
@@ -53,7 +57,9 @@ final class JdkIo {
           new FieldInsnNode(Opcodes.GETFIELD, code.owner.name, "fd", DESCRIPTOR),
           new InsnNode(method.endsWith("Write") ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
           hook("operating", "(" + OBJECT + "Z)V"));
-    } else if (method.equals("Net.connect") && code.method.desc.endsWith("ProtocolFamily;" + DESCRIPTOR + "Ljava/net/InetAddress;I)I")) {
+    } else if (method.equals("Net.connect")
+        && code.method.desc.endsWith(
+            "ProtocolFamily;" + DESCRIPTOR + "Ljava/net/InetAddress;I)I")) {
       code.before(insn, new VarInsnNode(Opcodes.ILOAD, 3), hook("connecting", "(I)V"));
     } else if (method.equals("UnixDomainSockets.connect")
         || method.equals("DatagramChannelImpl.beginRead")
@@ -66,8 +72,13 @@ final class JdkIo {
     int local = code.method.maxLocals;
     switch (call.owner + '.' + call.name + call.desc) {
       case NIO + "Net.listen(" + DESCRIPTOR + "I)V" -> {
-        code.before(call, new InsnNode(Opcodes.DUP2), new InsnNode(Opcodes.POP), new VarInsnNode(Opcodes.ASTORE, local));
-        code.after(call, new VarInsnNode(Opcodes.ALOAD, local), hook("listening", "(" + OBJECT + ")V"));
+        code.before(
+            call,
+            new InsnNode(Opcodes.DUP2),
+            new InsnNode(Opcodes.POP),
+            new VarInsnNode(Opcodes.ASTORE, local));
+        code.after(
+            call, new VarInsnNode(Opcodes.ALOAD, local), hook("listening", "(" + OBJECT + ")V"));
       }
       case NIO + "Net.poll(" + DESCRIPTOR + "IJ)I" -> {
         if (!method.startsWith("Net.")) {

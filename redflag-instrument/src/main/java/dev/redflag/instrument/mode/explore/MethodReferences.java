@@ -50,7 +50,9 @@ final class MethodReferences {
           String name =
               synchronizes(target)
                   ? target.getName() + "$r" + numbers[0]++
-                  : method.name.replace("<", "").replace(">", "").replace("lambda$", "") + SINCE_VERSION_2 + numbers[1]++;
+                  : method.name.replace("<", "").replace(">", "").replace("lambda$", "")
+                      + SINCE_VERSION_2
+                      + numbers[1]++;
           MethodNode lambda = lambda("lambda$" + name, dynamic);
           writeCall(lambda, target, line);
           lambdas.add(lambda);

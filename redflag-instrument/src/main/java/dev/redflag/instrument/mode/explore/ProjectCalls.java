@@ -4,12 +4,11 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.schedule.MethodCode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.Opcodes;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
-
 
 /**
  * Brackets the calls that project code makes. The scheduler then knows the innermost project frame
@@ -19,11 +18,26 @@ final class ProjectCalls {
   /** The JDK classes whose methods neither synchronize nor call the program. */
   private static final Prefixes PURE =
       Prefixes.of(
-          "java/lang/String.", "java/lang/StringBuilder.", "java/lang/Math.", "java/lang/Integer.",
-          "java/lang/Long.", "java/lang/Double.", "java/lang/Float.", "java/lang/Boolean.",
-          "java/lang/Character.", "java/lang/Byte.", "java/lang/Short.", "java/lang/Enum.",
-          "java/lang/Object.<init>", "java/lang/Object.getClass", "java/lang/Record.",
-          "java/lang/System.arraycopy", "java/util/Objects.", "java/util/Arrays.", "java/redflag/", "[");
+          "java/lang/String.",
+          "java/lang/StringBuilder.",
+          "java/lang/Math.",
+          "java/lang/Integer.",
+          "java/lang/Long.",
+          "java/lang/Double.",
+          "java/lang/Float.",
+          "java/lang/Boolean.",
+          "java/lang/Character.",
+          "java/lang/Byte.",
+          "java/lang/Short.",
+          "java/lang/Enum.",
+          "java/lang/Object.<init>",
+          "java/lang/Object.getClass",
+          "java/lang/Record.",
+          "java/lang/System.arraycopy",
+          "java/util/Objects.",
+          "java/util/Arrays.",
+          "java/redflag/",
+          "[");
 
   private ProjectCalls() {}
 

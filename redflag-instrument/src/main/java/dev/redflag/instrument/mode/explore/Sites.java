@@ -1,18 +1,18 @@
 package dev.redflag.instrument.mode.explore;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
+import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.Map;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import java.util.Map;
-import dev.redflag.instrument.schedule.MethodCode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.Opcodes;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
-import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 
 /** Names the points of one method, and knows which of them lie in loops. */
 final class Sites {

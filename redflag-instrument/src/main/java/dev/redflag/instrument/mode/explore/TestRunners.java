@@ -3,21 +3,21 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.RUN_OWNER;
 
+import dev.redflag.instrument.schedule.MethodCode;
 import java.util.ArrayList;
-import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.LdcInsnNode;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.tree.TypeInsnNode;
-import dev.redflag.instrument.schedule.MethodCode;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Lets the explorer take over where a test framework runs one test. */
@@ -107,7 +107,8 @@ final class TestRunners {
             new MethodInsnNode(Opcodes.INVOKESTATIC, RUN_OWNER, "testNg", descriptor, false),
             new InsnNode(Opcodes.DUP),
             new JumpInsnNode(Opcodes.IFNULL, original),
-            new TypeInsnNode(Opcodes.CHECKCAST, Type.getReturnType(code.method.desc).getInternalName()),
+            new TypeInsnNode(
+                Opcodes.CHECKCAST, Type.getReturnType(code.method.desc).getInternalName()),
             new InsnNode(Opcodes.ARETURN),
             original,
             entryFrame(code, "java/lang/Object"),

@@ -15,22 +15,34 @@ public final class Launchers {
     Class<?> type = load(test.className());
     return switch (test.framework()) {
       case JUPITER -> runJupiter(type);
-      case JUNIT4 -> firstOf(Reflective.get(create("org.junit.runner.JUnitCore"), "run", (Object) new Class<?>[] {type}));
+      case JUNIT4 ->
+          firstOf(
+              Reflective.get(
+                  create("org.junit.runner.JUnitCore"), "run", (Object) new Class<?>[] {type}));
       case TESTNG -> runTestNg(type);
     };
   }
 
   private static @Nullable Throwable runJupiter(Class<?> type) throws ReflectiveOperationException {
     Object selector =
-        load(PLATFORM + "engine.discovery.DiscoverySelectors").getMethod("selectClass", Class.class).invoke(null, type);
+        load(PLATFORM + "engine.discovery.DiscoverySelectors")
+            .getMethod("selectClass", Class.class)
+            .invoke(null, type);
     Object engines =
-        load(PLATFORM + "launcher.EngineFilter").getMethod("includeEngines", List.class).invoke(null, List.of("junit-jupiter"));
-    Object builder = load(PLATFORM + "launcher.core.LauncherDiscoveryRequestBuilder").getMethod("request").invoke(null);
+        load(PLATFORM + "launcher.EngineFilter")
+            .getMethod("includeEngines", List.class)
+            .invoke(null, List.of("junit-jupiter"));
+    Object builder =
+        load(PLATFORM + "launcher.core.LauncherDiscoveryRequestBuilder")
+            .getMethod("request")
+            .invoke(null);
     Reflective.call(builder, "selectors", List.of(selector));
     Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", engines));
-    Reflective.call(builder, "configurationParameter", "junit.jupiter.execution.parallel.enabled", "false");
+    Reflective.call(
+        builder, "configurationParameter", "junit.jupiter.execution.parallel.enabled", "false");
     Object summary = create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
-    Object launcher = load(PLATFORM + "launcher.core.LauncherFactory").getMethod("create").invoke(null);
+    Object launcher =
+        load(PLATFORM + "launcher.core.LauncherFactory").getMethod("create").invoke(null);
     Class<?> request = load(PLATFORM + "launcher.LauncherDiscoveryRequest");
     Object listeners = arrayOf(PLATFORM + "launcher.TestExecutionListener", summary);
     load(PLATFORM + "launcher.Launcher")
@@ -48,7 +60,10 @@ public final class Launchers {
     Object testNg = load("org.testng.TestNG").getConstructor(boolean.class).newInstance(false);
     Object results = create("org.testng.TestListenerAdapter");
     Reflective.call(testNg, "setTestClasses", (Object) new Class<?>[] {type});
-    testNg.getClass().getMethod("addListener", load("org.testng.ITestNGListener")).invoke(testNg, results);
+    testNg
+        .getClass()
+        .getMethod("addListener", load("org.testng.ITestNGListener"))
+        .invoke(testNg, results);
     Reflective.call(testNg, "run");
     List<?> failures = (List<?>) Reflective.get(results, "getConfigurationFailures");
     return failures.isEmpty() ? null : (Throwable) Reflective.call(failures.get(0), "getThrowable");

@@ -1,13 +1,15 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.annotation.Annotation;
-import java.util.HashSet;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Finds {@code @Explore}, also inside other annotations, on supertypes and on enclosing classes. */
+/**
+ * Finds {@code @Explore}, also inside other annotations, on supertypes and on enclosing classes.
+ */
 final class Marks {
   private static final String ANNOTATION = "dev.redflag.junit.Explore";
 

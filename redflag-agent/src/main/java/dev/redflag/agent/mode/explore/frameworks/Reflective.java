@@ -1,13 +1,13 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
-import java.lang.reflect.Modifier;
-import java.util.Optional;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the test frameworks, whose classes the agent cannot see. */
@@ -54,7 +54,8 @@ final class Reflective {
   }
 
   /** Calls a method of any visibility by its name and number of parameters. */
-  static @Nullable Object callDeclared(Object receiver, String name, @Nullable Object... arguments) {
+  static @Nullable Object callDeclared(
+      Object receiver, String name, @Nullable Object... arguments) {
     Method method = declared(receiver.getClass(), name, arguments.length);
     if (method == null) {
       throw new NoSuchMethodError(receiver.getClass().getName() + "." + name);
@@ -78,7 +79,9 @@ final class Reflective {
   static @Nullable Object field(Object holder, String name) {
     for (Class<?> owner = holder.getClass(); owner != null; owner = owner.getSuperclass()) {
       for (Field field : owner.getDeclaredFields()) {
-        if (field.getName().equals(name) && !field.getType().isPrimitive() && !Modifier.isStatic(field.getModifiers())) {
+        if (field.getName().equals(name)
+            && !field.getType().isPrimitive()
+            && !Modifier.isStatic(field.getModifiers())) {
           return Memory.U.getReference(holder, Memory.U.objectFieldOffset(field));
         }
       }

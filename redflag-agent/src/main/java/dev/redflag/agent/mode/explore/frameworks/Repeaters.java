@@ -1,15 +1,15 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
-import dev.redflag.agent.output.StandardError;
 import java.util.WeakHashMap;
-import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
+import org.jspecify.annotations.Nullable;
 
 /** Knows how each test framework runs one test again. The scheduler controls the calling thread. */
 public final class Repeaters {
@@ -19,9 +19,11 @@ public final class Repeaters {
   private final TestHandler handler;
 
   /** By Jupiter descriptor, the context from which its test can be prepared again. */
-  private final Map<Object, Object> parentContexts = Collections.synchronizedMap(new WeakHashMap<>());
+  private final Map<Object, Object> parentContexts =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
-  private final Map<String, Integer> testNgInvocations = Collections.synchronizedMap(new HashMap<>());
+  private final Map<String, Integer> testNgInvocations =
+      Collections.synchronizedMap(new HashMap<>());
   private volatile boolean skipsTestNgMethod;
 
   public Repeaters(TestHandler handler) {
@@ -46,7 +48,8 @@ public final class Repeaters {
   }
 
   /** Runs a Jupiter test if the handler takes it, and returns false otherwise. */
-  public boolean tryRunJupiter(Object descriptor, Object context, Object executor) throws Throwable {
+  public boolean tryRunJupiter(Object descriptor, Object context, Object executor)
+      throws Throwable {
     if (!Schedules.isInSetUp() || !TestFinder.isTest(descriptor)) {
       return false;
     }
@@ -86,15 +89,19 @@ public final class Repeaters {
     boolean taken = Schedules.isInSetUp() && handler.takes(id);
     Object method = taken ? childOf(runner, description) : null;
     // Before JUnit 4.13, and in some runners, a statement keeps its instance of the test class.
-    run(id, () -> {
-      Object fresh = method == null ? null : Reflective.callDeclared(runner, "methodBlock", method);
-      Reflective.call(fresh == null ? statement : fresh, "evaluate");
-    });
+    run(
+        id,
+        () -> {
+          Object fresh =
+              method == null ? null : Reflective.callDeclared(runner, "methodBlock", method);
+          Reflective.call(fresh == null ? statement : fresh, "evaluate");
+        });
   }
 
   private static @Nullable Object childOf(Object runner, Object description) {
     if (Reflective.declared(runner.getClass(), "methodBlock", 1) != null
-        && Reflective.callDeclared(runner, "getFilteredChildren") instanceof Collection<?> children) {
+        && Reflective.callDeclared(runner, "getFilteredChildren")
+            instanceof Collection<?> children) {
       for (Object child : children) {
         if (description.equals(Reflective.callDeclared(runner, "describeChild", child))) {
           return child;
@@ -107,7 +114,9 @@ public final class Repeaters {
   /** Runs a JUnit 3 test. */
   public void runJunit3(Object testCase) throws Throwable {
     String name = String.valueOf(Reflective.call(testCase, "getName"));
-    run(TestId.ofJunit4(testCase.getClass().getName(), name), () -> Reflective.call(testCase, "runBare"));
+    run(
+        TestId.ofJunit4(testCase.getClass().getName(), name),
+        () -> Reflective.call(testCase, "runBare"));
   }
 
   private void run(TestId id, Test body) throws Throwable {
@@ -125,16 +134,20 @@ public final class Repeaters {
    *
    * @return the last result, or null if the caller must run the test
    */
-  public @Nullable Object tryRunTestNg(Object invoker, @Nullable Object[] arguments) throws Throwable {
+  public @Nullable Object tryRunTestNg(Object invoker, @Nullable Object[] arguments)
+      throws Throwable {
     if (!Schedules.isInSetUp()) {
       return null;
     }
     Object first = Objects.requireNonNull(arguments[0]);
     // TestNG 7 passes one object with all arguments, and TestNG 6 the instance and the method.
     boolean bundled = first.getClass().getName().endsWith(".TestMethodArguments");
-    Object method = bundled ? Reflective.get(first, "getTestMethod") : Objects.requireNonNull(arguments[1]);
-    Class<?> type = (Class<?>) Reflective.get(Reflective.get(method, "getTestClass"), "getRealClass");
-    TestId id = TestId.ofTestNg(type, (String) Reflective.get(method, "getMethodName"), testNgInvocations);
+    Object method =
+        bundled ? Reflective.get(first, "getTestMethod") : Objects.requireNonNull(arguments[1]);
+    Class<?> type =
+        (Class<?>) Reflective.get(Reflective.get(method, "getTestClass"), "getRealClass");
+    TestId id =
+        TestId.ofTestNg(type, (String) Reflective.get(method, "getMethodName"), testNgInvocations);
     boolean taken = handler.takes(id);
     skipsTestNgMethod = !taken && handler.skipsOthers();
     if (!taken) {
@@ -153,9 +166,10 @@ public final class Repeaters {
     return last[0];
   }
 
-  private static void invokeTestNg(Object invoker, @Nullable Object[] arguments, @Nullable Object[] last)
-      throws Throwable {
-    Object result = Objects.requireNonNull(Reflective.callDeclared(invoker, "invokeMethod", arguments));
+  private static void invokeTestNg(
+      Object invoker, @Nullable Object[] arguments, @Nullable Object[] last) throws Throwable {
+    Object result =
+        Objects.requireNonNull(Reflective.callDeclared(invoker, "invokeMethod", arguments));
     last[0] = result;
     if (!Reflective.get(result, "getStatus").equals(TESTNG_SUCCESS)) {
       throw Reflective.call(result, "getThrowable") instanceof Throwable thrown

@@ -1,17 +1,19 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the objects with which the frameworks report their tests in the test JVM. */
 public final class TestFinder {
-  /** The settings of Jupiter that change how a class runs. A build tool may pass them to it alone. */
+  /**
+   * The settings of Jupiter that change how a class runs. A build tool may pass them to it alone.
+   */
   private static final List<String> JUPITER_SETTINGS =
       List.of(
           "junit.jupiter.testinstance.lifecycle.default",
@@ -20,17 +22,23 @@ public final class TestFinder {
           "junit.jupiter.testmethod.order.default",
           "junit.jupiter.tempdir.scope");
 
-  private final Map<String, Integer> testNgInvocations = Collections.synchronizedMap(new HashMap<>());
+  private final Map<String, Integer> testNgInvocations =
+      Collections.synchronizedMap(new HashMap<>());
 
-  /** Returns true if a descriptor of the JUnit Platform is a test of Jupiter that has {@code @Explore}. */
+  /**
+   * Returns true if a descriptor of the JUnit Platform is a test of Jupiter that has
+   * {@code @Explore}.
+   */
   public static boolean isMarkedJupiterTest(Object descriptor) {
     return isJupiterTest(descriptor) && marksOfJupiter(descriptor) > 0;
   }
 
   /** Returns true if an object is the descriptor of a test class that no other class encloses. */
   public static boolean isOutermostClass(Object source) {
-    Object parent = isDescriptor(source) ? Reflective.orNull(Reflective.call(source, "getParent")) : null;
-    return parent != null && Reflective.get(parent, "getUniqueId").toString().matches(".*\\[engine:[^]]*]");
+    Object parent =
+        isDescriptor(source) ? Reflective.orNull(Reflective.call(source, "getParent")) : null;
+    return parent != null
+        && Reflective.get(parent, "getUniqueId").toString().matches(".*\\[engine:[^]]*]");
   }
 
   /** Returns true if the object that a framework has reported is a test, and not a container. */
@@ -47,18 +55,22 @@ public final class TestFinder {
     if (isJupiterTest(source)) {
       Object method = TestId.methodDescriptor(source);
       Class<?> type = (Class<?>) Reflective.get(method, "getTestClass");
-      return new FoundTest(TestId.ofJupiter(source), type, null, marksOfJupiter(source), settingsOf(method));
+      return new FoundTest(
+          TestId.ofJupiter(source), type, null, marksOfJupiter(source), settingsOf(method));
     } else if (isDescriptor(source)) {
       return ofOtherEngine(source, name);
     } else if (source.getClass().getName().startsWith("org.junit.")) {
       return ofJunit4(source);
     }
-    Class<?> type = (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass");
-    return ofTestNg(type, (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName"));
+    Class<?> type =
+        (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass");
+    return ofTestNg(
+        type, (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName"));
   }
 
   private static boolean isDescriptor(Object source) {
-    return Stream.of(source.getClass().getMethods()).anyMatch(m -> m.getName().equals("getUniqueId"));
+    return Stream.of(source.getClass().getMethods())
+        .anyMatch(m -> m.getName().equals("getUniqueId"));
   }
 
   /** Returns true if the object that a framework has reported is a test of Jupiter. */
@@ -68,14 +80,19 @@ public final class TestFinder {
 
   private static int marksOfJupiter(Object descriptor) {
     Object method = TestId.methodDescriptor(descriptor);
-    return Marks.schedulesOf((Class<?>) Reflective.get(method, "getTestClass"), (Method) Reflective.get(method, "getTestMethod"));
+    return Marks.schedulesOf(
+        (Class<?>) Reflective.get(method, "getTestClass"),
+        (Method) Reflective.get(method, "getTestMethod"));
   }
 
   private static Map<String, String> settingsOf(Object descriptor) {
     Map<String, String> settings = new HashMap<>();
     Object configuration = Reflective.field(descriptor, "configuration");
     for (String key : configuration == null ? List.<String>of() : JUPITER_SETTINGS) {
-      Object value = configuration == null ? null : Reflective.call(configuration, "getRawConfigurationParameter", key);
+      Object value =
+          configuration == null
+              ? null
+              : Reflective.call(configuration, "getRawConfigurationParameter", key);
       if (Reflective.orNull(value) instanceof String text) {
         settings.put(key, text);
       }
@@ -84,12 +101,17 @@ public final class TestFinder {
   }
 
   private FoundTest ofOtherEngine(Object descriptor, String name) {
-    String engine = Reflective.get(descriptor, "getUniqueId").toString().replaceFirst(".*\\[engine:([^]]*)].*", "$1");
+    String engine =
+        Reflective.get(descriptor, "getUniqueId")
+            .toString()
+            .replaceFirst(".*\\[engine:([^]]*)].*", "$1");
     Object source = Reflective.orNull(Reflective.call(descriptor, "getSource"));
     if (engine.equals("junit-vintage")) {
       return ofJunit4(Reflective.get(descriptor, "getDescription"));
     } else if (engine.equals("testng") && source != null) {
-      return ofTestNg((Class<?>) Reflective.get(source, "getJavaClass"), (String) Reflective.get(source, "getMethodName"));
+      return ofTestNg(
+          (Class<?>) Reflective.get(source, "getJavaClass"),
+          (String) Reflective.get(source, "getMethodName"));
     }
     TestId id = TestId.ofJunit4(name.replaceFirst("#.*", ""), name.replaceFirst("^[^#]*#", ""));
     return new FoundTest(id, null, "the test engine " + engine + " is not supported", 0, Map.of());
@@ -100,9 +122,14 @@ public final class TestFinder {
     Class<?> type = (Class<?>) Reflective.call(description, "getTestClass");
     boolean repeatable =
         Stream.of(new Throwable().getStackTrace())
-            .anyMatch(frame -> frame.getMethodName().equals("runLeaf") || frame.getClassName().equals("junit.framework.TestResult"));
-    String unsupported = (repeatable && type != null) ? null : "the runner " + runnerOf(type) + " is not supported";
-    return new FoundTest(id, type, unsupported, marksOf(type, id.key().replaceFirst("[\\[(].*", "")), Map.of());
+            .anyMatch(
+                frame ->
+                    frame.getMethodName().equals("runLeaf")
+                        || frame.getClassName().equals("junit.framework.TestResult"));
+    String unsupported =
+        (repeatable && type != null) ? null : "the runner " + runnerOf(type) + " is not supported";
+    return new FoundTest(
+        id, type, unsupported, marksOf(type, id.key().replaceFirst("[\\[(].*", "")), Map.of());
   }
 
   private static String runnerOf(@Nullable Class<?> type) {
@@ -115,14 +142,23 @@ public final class TestFinder {
   }
 
   private FoundTest ofTestNg(Class<?> type, String method) {
-    return new FoundTest(TestId.ofTestNg(type, method, testNgInvocations), type, null, marksOf(type, method), Map.of());
+    return new FoundTest(
+        TestId.ofTestNg(type, method, testNgInvocations),
+        type,
+        null,
+        marksOf(type, method),
+        Map.of());
   }
 
   private static int marksOf(@Nullable Class<?> type, String methodName) {
     if (type == null) {
       return 0;
     }
-    Method method = Stream.of(type.getMethods()).filter(m -> m.getName().equals(methodName)).findFirst().orElse(null);
+    Method method =
+        Stream.of(type.getMethods())
+            .filter(m -> m.getName().equals(methodName))
+            .findFirst()
+            .orElse(null);
     return Marks.schedulesOf(type, method);
   }
 }

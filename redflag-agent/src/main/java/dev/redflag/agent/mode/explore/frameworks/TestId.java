@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
-import java.util.Map;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -22,7 +22,9 @@ public record TestId(Framework framework, String className, String name, String 
     TESTNG
   }
 
-  /** Returns the id of a Jupiter descriptor that is a test method, an invocation or a dynamic test. */
+  /**
+   * Returns the id of a Jupiter descriptor that is a test method, an invocation or a dynamic test.
+   */
   static TestId ofJupiter(Object descriptor) {
     Object method = methodDescriptor(descriptor);
     String key = jupiterKey(descriptor);
@@ -32,7 +34,8 @@ public record TestId(Framework framework, String className, String name, String 
     String numbered = key.substring(key.replaceFirst("(/\\[[a-z-]+:#\\d+])*$", "").length());
     name.append(numbered.replaceAll("/\\[[a-z-]+:#", "["));
     String classSegment = key.split("/", -1)[1];
-    String className = classSegment.substring(classSegment.indexOf(':') + 1, classSegment.length() - 1);
+    String className =
+        classSegment.substring(classSegment.indexOf(':') + 1, classSegment.length() - 1);
     return new TestId(Framework.JUPITER, className, name.toString(), key);
   }
 
@@ -67,7 +70,11 @@ public record TestId(Framework framework, String className, String name, String 
    */
   static TestId ofTestNg(Class<?> type, String method, Map<String, Integer> invocations) {
     String name = type.getName() + "#" + method;
-    return new TestId(Framework.TESTNG, type.getName(), name, method + "#" + invocations.merge(name, 1, Integer::sum));
+    return new TestId(
+        Framework.TESTNG,
+        type.getName(),
+        name,
+        method + "#" + invocations.merge(name, 1, Integer::sum));
   }
 
   /** Returns true if this test is a descriptor of the JUnit Platform, or lies within it. */

@@ -1,10 +1,10 @@
 package dev.redflag.agent.mode.explore.program;
 
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
-import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.agent.mode.explore.search.Subject;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
+import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Settings;

@@ -1,31 +1,29 @@
 package dev.redflag.agent.mode.explore.program;
 
-import dev.redflag.agent.mode.explore.worker.ControlledJvm;
-import dev.redflag.runtime.mode.explore.model.Dice;
-import dev.redflag.analysis.explore.Exploration;
-import java.io.FileInputStream;
 import dev.redflag.agent.mode.explore.search.Forcing;
 import dev.redflag.agent.mode.explore.search.Limits;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import dev.redflag.runtime.thread.OwnPackages;
-import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.search.SearchResult;
-import java.util.Set;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
-import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.report.text.Colors;
-import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
+import dev.redflag.runtime.mode.explore.model.Dice;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +80,11 @@ public final class ProgramExplorer {
     Class<?> claimed = Objects.requireNonNull(mainClass);
     WorkerChannel channel = jvm.channel();
     ProgramInput input =
-        new ProgramInput(channel == null ? System.in : ControlledJvm.unobserved(() -> new FileInputStream(channel.directory().input().toFile())));
+        new ProgramInput(
+            channel == null
+                ? System.in
+                : ControlledJvm.unobserved(
+                    () -> new FileInputStream(channel.directory().input().toFile())));
     Program program = new Program(claimed, arguments, input);
     System.exit(ControlledJvm.unobserved(() -> run(program, List.of(arguments), input)));
   }
@@ -109,16 +111,25 @@ public final class ProgramExplorer {
     results.investigate(
         program.name(),
         null,
-        new Limits(share, options.schedules() > 0, 0, options.millis(), seed, false, Set.of(), Set.of()),
+        new Limits(
+            share, options.schedules() > 0, 0, options.millis(), seed, false, Set.of(), Set.of()),
         limits -> jvm.explorer().search(program, limits, result -> onProgress(result, total)),
-        () -> Worker.start(results.command(MainCommand.words(program.name(), arguments), Map.of(), input.consumed()), run -> {}));
+        () ->
+            Worker.start(
+                results.command(
+                    MainCommand.words(program.name(), arguments), Map.of(), input.consumed()),
+                run -> {}));
     if (showsProgress) {
       StandardError.write("\r" + " ".repeat(60) + "\r");
     }
   }
 
   private boolean onProgress(SearchResult result, int total) {
-    results.log().update(Exploration.of(result.test(), results.seed(), result.settled(), result.raceSchedules()));
+    results
+        .log()
+        .update(
+            Exploration.of(
+                result.test(), results.seed(), result.settled(), result.raceSchedules()));
     if (result.suspect() != null && options.jobs() > 1) {
       tryCreate("stop");
     }

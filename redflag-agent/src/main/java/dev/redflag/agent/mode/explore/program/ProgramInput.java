@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.explore.program;
 
-import java.util.Arrays;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.BufferedInputStream;
+import java.util.Arrays;
 
 /** Gives every schedule of a program the same standard input. */
 final class ProgramInput {

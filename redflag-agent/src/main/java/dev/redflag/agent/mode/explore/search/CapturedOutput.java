@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.explore.search;
 
-import java.nio.charset.Charset;
-import java.util.List;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.util.List;
 
 /** Keeps the end of what the running schedule prints. */
 public final class CapturedOutput {

@@ -1,13 +1,13 @@
 package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.runtime.mode.explore.schedule.Ending;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /** What the passing schedules of a subject show to be normal. Later schedules are judged by it. */
@@ -55,7 +55,9 @@ final class Experience {
   /** Returns true if a schedule was only cut off, because nothing shows that it is too long. */
   boolean tryExcuse(Outcome outcome) {
     boolean cutOff =
-        passes == 0 && outcome.ending() instanceof Ending.Hang hang && hang.cause() == Ending.Cause.OVERRUN;
+        passes == 0
+            && outcome.ending() instanceof Ending.Hang hang
+            && hang.cause() == Ending.Cause.OVERRUN;
     cuts += cutOff ? 1 : 0;
     endlessAfter *= (cutOff && cuts % CUTS_PER_LENGTH == 0) ? 8 : 1;
     return cutOff;
@@ -77,7 +79,8 @@ final class Experience {
       if (survivals.merge(id, 1, Integer::sum) >= POOL_SIZE) {
         leaks.add(id);
       }
-    } else if (id.startsWith(Roster.ROOT + '.') && !limits.stillAlive().contains(Rules.stemOf(thread.getName()))) {
+    } else if (id.startsWith(Roster.ROOT + '.')
+        && !limits.stillAlive().contains(Rules.stemOf(thread.getName()))) {
       mustEnd.add(Rules.keyOf(id, thread));
     }
   }

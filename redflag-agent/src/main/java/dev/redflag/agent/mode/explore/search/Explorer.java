@@ -1,17 +1,17 @@
 package dev.redflag.agent.mode.explore.search;
 
-import java.util.ArrayList;
 import dev.redflag.agent.mode.explore.story.Diagnosis;
-import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.suppress.Suppressions;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
 import java.util.Set;
-import dev.redflag.analysis.suppress.Suppressions;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Runs schedules in this JVM, for one subject at a time. Callers have the detector's hooks off. */
 public final class Explorer {
@@ -53,13 +53,12 @@ public final class Explorer {
   }
 
   /** Returns the id of the suppression that covers a failure of a subject, if there is one. */
-  public static @Nullable String suppressionOf(Failure failure, String subject, Suppressions suppressions) {
+  public static @Nullable String suppressionOf(
+      Failure failure, String subject, Suppressions suppressions) {
     String id = suppressions.coveringId(failure.id());
     boolean hang = failure.kind() == Failure.Kind.HANG;
     return (id == null && hang) ? suppressions.coveringId(Diagnosis.formerHangId(subject)) : id;
   }
-
-  
 
   /** Returns the ids of the open findings since the last call, whose accesses are now points. */
   List<String> takeNewFindings() {

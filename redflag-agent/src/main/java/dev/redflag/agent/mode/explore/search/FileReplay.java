@@ -1,18 +1,18 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.agent.mode.explore.story.Failures;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.strategy.Replay;
-import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.agent.mode.explore.story.Story;
 import dev.redflag.agent.mode.explore.story.ThreadNames;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.strategy.Replay;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the schedule of a file, and names the first step that differs if the code has changed. */
 public record FileReplay(Subject subject, ScheduleFile file) {
@@ -52,12 +52,18 @@ public record FileReplay(Subject subject, ScheduleFile file) {
     String outside = outcome.outsideCause();
     ExploredTest test =
         new ExploredTest(
-            subject.name(), 1, 1, outside == null ? 0 : 1,
+            subject.name(),
+            1,
+            1,
+            outside == null ? 0 : 1,
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start),
-            failed ? ExploredTest.Stopped.FAILURE : ExploredTest.Stopped.SCHEDULES, null, outside);
+            failed ? ExploredTest.Stopped.FAILURE : ExploredTest.Stopped.SCHEDULES,
+            null,
+            outside);
     if (failed) {
       Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
-      return new Result(test, Failures.describe(subject.name(), outcome, subject.output()), error, null);
+      return new Result(
+          test, Failures.describe(subject.name(), outcome, subject.output()), error, null);
     }
     String text = difference == null ? null : describe(difference, steps.size(), outcome);
     if (outcome.ending() instanceof Ending.Abandoned given) {

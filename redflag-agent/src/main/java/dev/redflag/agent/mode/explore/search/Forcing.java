@@ -1,11 +1,11 @@
 package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.agent.mode.explore.story.Diagnosis;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.agent.schedule.Steering;
 import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
@@ -49,7 +49,8 @@ public record Forcing(Steering steering, Subject subject) {
       } else if (!isControlled(steered)) {
         return;
       } else if (!deadlock && !met.isEmpty()) {
-        steering.report(new SteeringResult(true, difference(steered, plan.run(strategy(i), MILLIS))));
+        steering.report(
+            new SteeringResult(true, difference(steered, plan.run(strategy(i), MILLIS))));
         return;
       } else if (steered.ending().isFailure() || System.nanoTime() - end > 0) {
         return;
@@ -70,9 +71,7 @@ public record Forcing(Steering steering, Subject subject) {
 
   /** The first schedules switch threads only when they must, so that they expose no other bug. */
   private static Strategy strategy(int schedule) {
-    return schedule < 2
-        ? Guided.withoutPreemptions()
-        : new PartialOrderSampling(schedule);
+    return schedule < 2 ? Guided.withoutPreemptions() : new PartialOrderSampling(schedule);
   }
 
   private static boolean isControlled(Outcome outcome) {

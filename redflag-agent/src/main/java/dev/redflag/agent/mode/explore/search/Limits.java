@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.analysis.explore.ExploredTest;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Dice;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one search may spend, and what it knows beforehand.
@@ -39,6 +39,7 @@ public record Limits(
       return null;
     }
     long time = millis == 0 ? 0 : millis - done.millis();
-    return new Limits((int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, failures, stillAlive);
+    return new Limits(
+        (int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, failures, stillAlive);
   }
 }

@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.explore.search;
 
-import java.util.HashSet;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import java.util.HashSet;
 import java.util.Set;
 
 /** Notices when the schedules of a search stop being new. */

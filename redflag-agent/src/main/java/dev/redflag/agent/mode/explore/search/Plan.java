@@ -1,20 +1,20 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.runtime.mode.explore.model.Dice;
-import java.util.List;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Points;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
-import dev.redflag.analysis.explore.ScheduleFile;
-import java.util.Set;
-import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.explore.schedule.Settings;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
-import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The inputs that a schedule shares with its replays. The clock's start applies only to programs,
@@ -37,14 +37,27 @@ record Plan(
   private static final long NANOS_ORIGIN = 1_000_000_000_000L;
 
   static Plan of(
-      Subject subject, long seed, Rules rules, Set<String> racy, boolean patient, Set<String> leaks) {
+      Subject subject,
+      long seed,
+      Rules rules,
+      Set<String> racy,
+      boolean patient,
+      Set<String> leaks) {
     long nanos = NANOS_ORIGIN + (Dice.mix(seed) >>> 34);
     return new Plan(subject, seed, nanos, System.currentTimeMillis(), rules, racy, patient, leaks);
   }
 
   static Plan of(Subject subject, ScheduleFile file) {
     Set<String> racy = Set.copyOf(file.racy());
-    return new Plan(subject, file.seed(), file.startNanos(), file.startMillis(), file.rules(), racy, false, Set.of());
+    return new Plan(
+        subject,
+        file.seed(),
+        file.startNanos(),
+        file.startMillis(),
+        file.rules(),
+        racy,
+        false,
+        Set.of());
   }
 
   Plan withPatience() {
@@ -52,7 +65,9 @@ record Plan(
   }
 
   Plan coarse() {
-    Rules other = new Rules(Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
+    Rules other =
+        new Rules(
+            Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
     return new Plan(subject, seed, startNanos, startMillis, other, racy, patient, leaks);
   }
 
@@ -98,7 +113,11 @@ record Plan(
   private static ScheduleFile.Entry entryOf(Step step) {
     boolean inCall = step.call() != Point.NONE;
     return new ScheduleFile.Entry(
-        step.thread(), step.operation(), step.point().text, inCall ? step.call().text : "", inCall && step.entersCall());
+        step.thread(),
+        step.operation(),
+        step.point().text,
+        inCall ? step.call().text : "",
+        inCall && step.entersCall());
   }
 
   static List<Step> stepsOf(ScheduleFile file) {

@@ -1,17 +1,16 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Postponing;
+import dev.redflag.runtime.mode.explore.strategy.Postponing.Place;
 import dev.redflag.runtime.mode.explore.strategy.PriorityChanges;
 import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
-import dev.redflag.runtime.mode.explore.strategy.Postponing.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,11 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Alternates the strategies and the granularity, and aims them with what earlier schedules showed. */
+/**
+ * Alternates the strategies and the granularity, and aims them with what earlier schedules showed.
+ */
 final class Rotation {
   private static final int MAX_DEPTH = 3;
 
-  /** One schedule in this many has spurious wake-ups. It shares no factor with the other periods. */
+  /**
+   * One schedule in this many has spurious wake-ups. It shares no factor with the other periods.
+   */
   private static final int SPURIOUS_PERIOD = 7;
 
   /** The kind of one schedule. */

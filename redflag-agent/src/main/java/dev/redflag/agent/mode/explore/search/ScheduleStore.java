@@ -1,13 +1,13 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.analysis.explore.Failure;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.redflag.analysis.run.Notice;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.analysis.run.Notice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** The directory of the schedule files. */
 public record ScheduleStore(Path directory) {
@@ -17,7 +17,8 @@ public record ScheduleStore(Path directory) {
   public Failure save(String subject, Suspect.FailedSchedule schedule, boolean reproduces) {
     Failure failure = schedule.failure();
     String text = schedule.file();
-    return failure.withSchedule(text == null ? null : save(subject, failure.id(), text), reproduces);
+    return failure.withSchedule(
+        text == null ? null : save(subject, failure.id(), text), reproduces);
   }
 
   /** Writes the schedule that shows a failure or a finding, and returns its path if it could. */

@@ -1,28 +1,28 @@
 package dev.redflag.agent.mode.explore.search;
 
-import java.util.ArrayList;
 import dev.redflag.agent.mode.explore.story.Diagnosis;
+import dev.redflag.agent.mode.explore.story.Failures;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.agent.mode.explore.story.Failures;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
+import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.redflag.analysis.run.Notice;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import java.util.function.Predicate;
-import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
-import dev.redflag.agent.output.RunNotices;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import java.util.concurrent.TimeUnit;
-import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Runs schedules of one subject until one fails or a limit is reached. */
 final class Search {
@@ -88,7 +88,8 @@ final class Search {
   }
 
   private @Nullable ExploredTest checkLimits() {
-    boolean extended = schedules < limits.schedules() + limits.extraSchedules() && novelty.showsNewOrders();
+    boolean extended =
+        schedules < limits.schedules() + limits.extraSchedules() && novelty.showsNewOrders();
     if (schedules >= limits.schedules() && !extended) {
       return entry(Stopped.SCHEDULES, null);
     } else if (!limits.exact() && novelty.isExhausted()) {
@@ -110,8 +111,10 @@ final class Search {
       strategy = configure(choice.strategy());
     }
     Rules rules = experience.rules(granularity);
-    Plan plan = Plan.of(subject, seed, rules, explorer.racy.triggers(), patient, experience.leaks());
-    long limit = limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
+    Plan plan =
+        Plan.of(subject, seed, rules, explorer.racy.triggers(), patient, experience.leaks());
+    long limit =
+        limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
     Outcome outcome = plan.run(strategy, limit);
     saveNewRaces(plan, outcome);
     if (subject.isSkipped()) {
@@ -152,7 +155,8 @@ final class Search {
   private @Nullable ExploredTest onAbandoned(String reason, Outcome outcome) {
     damaged = true;
     if (limits.millis() > 0 && reason.equals(Ending.Abandoned.TIME_LIMIT)) {
-      boolean endless = millis() / (schedules + 1) < GRACE_MILLIS / 10; // The others were much shorter.
+      boolean endless =
+          millis() / (schedules + 1) < GRACE_MILLIS / 10; // The others were much shorter.
       if (outcome.outsideCause() != null || completed == 0) {
         count(outcome.outsideCause());
       }
@@ -165,11 +169,14 @@ final class Search {
   private @Nullable ExploredTest onPassed(Plan plan, Outcome outcome) {
     experience.onPassed(outcome);
     verifier.onPassed(plan, outcome);
-    boolean alone = outcome.trace().steps().stream().allMatch(step -> step.thread().equals(Roster.ROOT));
+    boolean alone =
+        outcome.trace().steps().stream().allMatch(step -> step.thread().equals(Roster.ROOT));
     if (limits.inSuite() && schedules == 1 && alone) {
       return ExploredTest.notExplored(subject.name(), Explorer.NO_SECOND_THREAD);
     }
-    unfinished = outcome.threads().keySet().stream().filter(id -> id.startsWith(Roster.OLDER)).count() > MAX_OLDER_THREADS;
+    unfinished =
+        outcome.threads().keySet().stream().filter(id -> id.startsWith(Roster.OLDER)).count()
+            > MAX_OLDER_THREADS;
     return unfinished ? entry(Stopped.TIME, "it leaves too many threads behind") : null;
   }
 
@@ -179,7 +186,8 @@ final class Search {
     boolean contaminated = !subject.isProgram() && (damaged || explorer.hasRunOthers(subject));
     damaged = true;
     boolean known =
-        limits.known().contains(failure.id()) || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
+        limits.known().contains(failure.id())
+            || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
     String suppression = Explorer.suppressionOf(failure, subject.name(), explorer.suppressions);
     listener.test(resultOf(entry(Stopped.TIME, null), true));
     if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis)) {
@@ -189,13 +197,19 @@ final class Search {
     } else if (!known) {
       suspect = verifier.firstEvidence(plan, outcome, failure, experience.passes(), contaminated);
       listener.test(resultOf(entry(Stopped.FAILURE, null), true));
-      Verifier.Analysis analysis = verifier.analyze(plan, outcome, diagnosis, suspect, limits.inSuite());
+      Verifier.Analysis analysis =
+          verifier.analyze(plan, outcome, diagnosis, suspect, limits.inSuite());
       saveNewRaces(analysis.shown().plan(), analysis.shown().outcome());
       suspect = analysis.suspect();
-      if (!limits.inSuite() || !Failures.wakesTestCodeSpuriously(analysis.shown().outcome().trace())) {
+      if (!limits.inSuite()
+          || !Failures.wakesTestCodeSpuriously(analysis.shown().outcome().trace())) {
         return entry(Stopped.FAILURE, null);
       }
-      settled.add(explorer.store.save(subject.name(), suspect.schedules().get(0), false).asSuspected("The wait is in test code, so this does not fail the run."));
+      settled.add(
+          explorer
+              .store
+              .save(subject.name(), suspect.schedules().get(0), false)
+              .asSuspected("The wait is in test code, so this does not fail the run."));
       suspect = null;
       spurious = false;
     }
@@ -221,12 +235,28 @@ final class Search {
 
   private ExploredTest entry(Stopped stopped, @Nullable String reason) {
     ExploredTest test =
-        new ExploredTest(subject.name(), schedules, novelty.distinct(), uncontrolled, millis(), stopped, reason, outside);
-    return completed > 0 ? test : test.stoppedBy(Stopped.NOT_EXPLORED, "no schedule ended within its limits");
+        new ExploredTest(
+            subject.name(),
+            schedules,
+            novelty.distinct(),
+            uncontrolled,
+            millis(),
+            stopped,
+            reason,
+            outside);
+    return completed > 0
+        ? test
+        : test.stoppedBy(Stopped.NOT_EXPLORED, "no schedule ended within its limits");
   }
 
   private SearchResult resultOf(ExploredTest test, boolean analyzing) {
     return new SearchResult(
-        test, List.copyOf(settled), suspect, Map.copyOf(raceSchedules), unfinished, damaged || unfinished, analyzing);
+        test,
+        List.copyOf(settled),
+        suspect,
+        Map.copyOf(raceSchedules),
+        unfinished,
+        damaged || unfinished,
+        analyzing);
   }
 }

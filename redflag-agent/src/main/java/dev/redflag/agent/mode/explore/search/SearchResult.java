@@ -27,7 +27,8 @@ public record SearchResult(
 
   /** Returns the result of a search that has run no schedule. */
   public static SearchResult notExplored(String test, String reason) {
-    return new SearchResult(ExploredTest.notExplored(test, reason), List.of(), null, Map.of(), false, true, false);
+    return new SearchResult(
+        ExploredTest.notExplored(test, reason), List.of(), null, Map.of(), false, true, false);
   }
 
   /** Returns this result with another entry for its test, after the end of its JVM. */

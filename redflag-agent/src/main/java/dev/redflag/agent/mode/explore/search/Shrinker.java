@@ -1,17 +1,14 @@
 package dev.redflag.agent.mode.explore.search;
 
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
-import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.Guided.Turn;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Simplifies a failed schedule by experiment, and finds the races that it needs. */
 final class Shrinker {
@@ -77,7 +76,8 @@ final class Shrinker {
   }
 
   /** Runs some turns, and returns the outcome if it is the same failure. */
-  private @Nullable Outcome tryFail(List<Turn> turns, Outcome model, Map<String, WakeUp.Kind> early) {
+  private @Nullable Outcome tryFail(
+      List<Turn> turns, Outcome model, Map<String, WakeUp.Kind> early) {
     runs++;
     Outcome outcome = runner.apply(new Guided(turns, notifiedIn(model.trace()), early));
     return failsAlike.test(outcome) ? outcome : null;
@@ -88,7 +88,8 @@ final class Shrinker {
   }
 
   private static long cost(Trace trace) {
-    return ((long) (trace.preemptions() + trace.earlyWakeUps().size()) << 32) + turnsOf(trace, Set.of()).size();
+    return ((long) (trace.preemptions() + trace.earlyWakeUps().size()) << 32)
+        + turnsOf(trace, Set.of()).size();
   }
 
   /**
@@ -101,8 +102,7 @@ final class Shrinker {
     List<Turn> turns = turnsOf(failed.trace(), Set.of());
     for (String trigger : racy) {
       List<Turn> later = turnsOf(failed.trace(), Set.of(trigger));
-      if (!later.equals(turns)
-          && isAvoided(later, failed)) {
+      if (!later.equals(turns) && isAvoided(later, failed)) {
         harmful.add(trigger);
       }
     }
@@ -116,7 +116,8 @@ final class Shrinker {
   }
 
   private boolean isAvoided(List<Turn> turns, Outcome failed) {
-    Outcome outcome = runner.apply(new Guided(turns, notifiedIn(failed.trace()), earlyIn(failed.trace())));
+    Outcome outcome =
+        runner.apply(new Guided(turns, notifiedIn(failed.trace()), earlyIn(failed.trace())));
     return outcome != null && !failsAlike.test(outcome);
   }
 

@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.explore.search;
 
-import java.util.List;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import java.util.List;
 
 /** A program or a test that can run many times. */
 public interface Subject {

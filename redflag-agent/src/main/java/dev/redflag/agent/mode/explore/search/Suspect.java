@@ -2,8 +2,8 @@ package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.analysis.explore.Failure;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A failure that a new JVM has yet to confirm, and the evidence from the JVM that found it.

@@ -1,21 +1,21 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.runtime.mode.explore.model.Step;
-import java.util.ArrayList;
+import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
 import dev.redflag.agent.mode.explore.story.Diagnosis;
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.agent.mode.explore.story.Failures;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Replay;
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the evidence about a failure that its own JVM can give, within {@link
@@ -55,23 +55,33 @@ final class Verifier {
 
   /** Returns true if a failure needed time to advance faster than it really does. */
   boolean isCausedByVirtualTime(Plan plan, Outcome failed, Diagnosis diagnosis) {
-    boolean timeless = failed.ending() instanceof Ending.Hang hang && hang.cause() != Ending.Cause.BLOCKED;
+    boolean timeless =
+        failed.ending() instanceof Ending.Hang hang && hang.cause() != Ending.Cause.BLOCKED;
     if (failed.haste() == Outcome.Haste.NONE || timeless) {
       return false;
     }
     boolean yielding = failed.haste() == Outcome.Haste.WHILE_YIELDING;
-    Outcome again = run(plan.withPatience(), Shrinker.following(failed.trace()), yielding ? YIELDING_MILLIS : RUN_MILLIS);
-    return !(yielding && again != null && again.ending() instanceof Ending.Abandoned) && !failsAlike(again, diagnosis);
+    Outcome again =
+        run(
+            plan.withPatience(),
+            Shrinker.following(failed.trace()),
+            yielding ? YIELDING_MILLIS : RUN_MILLIS);
+    return !(yielding && again != null && again.ending() instanceof Ending.Abandoned)
+        && !failsAlike(again, diagnosis);
   }
 
   /** Returns false if a failure has left the subject unable to pass. */
   boolean mayGoOn() {
-    return passed == null || millis() >= Limits.ANALYSIS_MILLIS || passesAgain(passed.plan.seed() + nanos);
+    return passed == null
+        || millis() >= Limits.ANALYSIS_MILLIS
+        || passesAgain(passed.plan.seed() + nanos);
   }
 
   /** Returns what is known about a failure without running anything. */
-  Suspect firstEvidence(Plan plan, Outcome failed, Failure failure, int passes, boolean contaminated) {
-    return new Suspect(List.of(scheduleOf(plan, failed, failure)), passes, false, false, contaminated, Set.of());
+  Suspect firstEvidence(
+      Plan plan, Outcome failed, Failure failure, int passes, boolean contaminated) {
+    return new Suspect(
+        List.of(scheduleOf(plan, failed, failure)), passes, false, false, contaminated, Set.of());
   }
 
   /**
@@ -79,32 +89,48 @@ final class Verifier {
    *
    * @param mustPass whether a passing schedule is searched for if none is known
    */
-  Analysis analyze(Plan plan, Outcome failed, Diagnosis diagnosis, Suspect first, boolean mustPass) {
+  Analysis analyze(
+      Plan plan, Outcome failed, Diagnosis diagnosis, Suspect first, boolean mustPass) {
     for (int i = 1; mustPass && passed == null && i <= SCHEDULES_TO_PASS; i++) {
       Plan other = plan.withSeed(plan.seed() + i);
       Outcome outcome = run(other, new PartialOrderSampling(other.seed()), RUN_MILLIS);
-      passed = (outcome != null && outcome.ending() instanceof Ending.Passed) ? new Run(other, outcome) : null;
+      passed =
+          (outcome != null && outcome.ending() instanceof Ending.Passed)
+              ? new Run(other, outcome)
+              : null;
     }
     int passes = Math.max(first.passes(), passed == null ? 0 : 1);
     // Two runs in a row rule out state that alternates. The failure's own seed also reveals state
     // that only its random numbers collide with.
     boolean intact = passesAgain(plan.seed()) && passesAgain(~plan.seed());
-    boolean shrinks = intact || passed == null || (subject.isProgram() && passesAgain(passed.plan.seed()));
+    boolean shrinks =
+        intact || passed == null || (subject.isProgram() && passesAgain(passed.plan.seed()));
     Outcome again = shrinks ? replay(plan, failed) : null;
-    if (again == null || !failsAlike(again, diagnosis) || !failsAlike(replay(plan, failed), diagnosis)) {
-      return new Analysis(new Suspect(first.schedules(), passes, intact, false, first.contaminated(), Set.of()), new Run(plan, failed));
+    if (again == null
+        || !failsAlike(again, diagnosis)
+        || !failsAlike(replay(plan, failed), diagnosis)) {
+      return new Analysis(
+          new Suspect(first.schedules(), passes, intact, false, first.contaminated(), Set.of()),
+          new Run(plan, failed));
     }
     Run simplest = intact ? coarsen(new Run(plan, again), diagnosis) : new Run(plan, again);
     Plan simple = simplest.plan;
-    Shrinker shrinker = new Shrinker(strategy -> run(simple, strategy, RUN_MILLIS), other -> failsAlike(other, diagnosis));
+    Shrinker shrinker =
+        new Shrinker(
+            strategy -> run(simple, strategy, RUN_MILLIS), other -> failsAlike(other, diagnosis));
     Outcome shown = shrinker.shrink(simplest.outcome);
     List<FailedSchedule> schedules = new ArrayList<>(first.schedules());
     if (failsAlike(replay(simple, shown), diagnosis)) {
-      schedules.add(0, scheduleOf(simple, shown, Failures.describe(subject.name(), shown, subject.output())));
+      schedules.add(
+          0, scheduleOf(simple, shown, Failures.describe(subject.name(), shown, subject.output())));
     }
-    Set<String> harmful = shrinker.harmfulRaces(shown, plan.racy(), Diagnosis.of(subject.name(), shown).threadId());
-    boolean alone = shown.trace().steps().stream().noneMatch(step -> step.thread().startsWith(Roster.OLDER));
-    return new Analysis(new Suspect(schedules, passes, intact, alone, first.contaminated(), harmful), new Run(simple, shown));
+    Set<String> harmful =
+        shrinker.harmfulRaces(shown, plan.racy(), Diagnosis.of(subject.name(), shown).threadId());
+    boolean alone =
+        shown.trace().steps().stream().noneMatch(step -> step.thread().startsWith(Roster.OLDER));
+    return new Analysis(
+        new Suspect(schedules, passes, intact, alone, first.contaminated(), harmful),
+        new Run(simple, shown));
   }
 
   /**
@@ -116,8 +142,11 @@ final class Verifier {
     boolean inLibrary = steps.stream().anyMatch(step -> step.isAtPoint() && !step.isDecisive());
     Plan coarse = fine.plan.coarse();
     long end = millis() + COARSE_MILLIS;
-    for (int i = 0; inLibrary && !coarse.equals(fine.plan) && i < COARSE_SCHEDULES && millis() < end; i++) {
-      Strategy strategy = i == 0 ? new Replay(steps, false) : new PartialOrderSampling(coarse.seed() + i);
+    for (int i = 0;
+        inLibrary && !coarse.equals(fine.plan) && i < COARSE_SCHEDULES && millis() < end;
+        i++) {
+      Strategy strategy =
+          i == 0 ? new Replay(steps, false) : new PartialOrderSampling(coarse.seed() + i);
       Outcome outcome = run(coarse, strategy, RUN_MILLIS);
       if (outcome != null && failsAlike(outcome, diagnosis)) {
         return new Run(coarse, outcome);
@@ -129,7 +158,8 @@ final class Verifier {
   }
 
   private static FailedSchedule scheduleOf(Plan plan, Outcome outcome, Failure failure) {
-    return new FailedSchedule(failure, outcome.trace().isTruncated() ? null : plan.fileOf(outcome.trace()).text());
+    return new FailedSchedule(
+        failure, outcome.trace().isTruncated() ? null : plan.fileOf(outcome.trace()).text());
   }
 
   private boolean passesAgain(long seed) {
@@ -151,6 +181,8 @@ final class Verifier {
   }
 
   private boolean failsAlike(@Nullable Outcome outcome, Diagnosis diagnosis) {
-    return outcome != null && outcome.ending().isFailure() && Diagnosis.of(subject.name(), outcome).isLike(diagnosis);
+    return outcome != null
+        && outcome.ending().isFailure()
+        && Diagnosis.of(subject.name(), outcome).isLike(diagnosis);
   }
 }

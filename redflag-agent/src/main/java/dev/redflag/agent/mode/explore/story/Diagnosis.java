@@ -1,16 +1,14 @@
 package dev.redflag.agent.mode.explore.story;
 
-import java.util.stream.IntStream;
 import dev.redflag.analysis.explore.Failure.Kind;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
  * What went wrong in a failed schedule.
@@ -23,7 +21,7 @@ public record Diagnosis(
 
   private static final int MAX_FRAMES = 3;
   private static final int MAX_CAUSES = 4;
-  
+
   private static final int MAX_MESSAGE = 300;
 
   /** Describes a schedule that has failed. */
@@ -43,7 +41,9 @@ public record Diagnosis(
     return HangText.diagnose(subject, (Ending.Hang) outcome.ending(), names);
   }
 
-  /** Returns the id that release 0.3.0 gave to every hang of a subject. Baselines may contain it. */
+  /**
+   * Returns the id that release 0.3.0 gave to every hang of a subject. Baselines may contain it.
+   */
   public static String formerHangId(String subject) {
     return FindingId.hash(subject, "hang", "");
   }
@@ -116,5 +116,4 @@ public record Diagnosis(
     }
     return kept == 0 ? frames : frames.subList(0, kept);
   }
-
-  }
+}

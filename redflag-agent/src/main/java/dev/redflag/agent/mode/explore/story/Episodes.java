@@ -1,12 +1,12 @@
 package dev.redflag.agent.mode.explore.story;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Folds a trace into episodes: one for each thing that a thread does at a line of the project. */
 final class Episodes {
@@ -29,7 +29,9 @@ final class Episodes {
 
   private Episodes() {}
 
-  /** Returns the episodes. A turn without project code has one, and any other turn only those in it. */
+  /**
+   * Returns the episodes. A turn without project code has one, and any other turn only those in it.
+   */
   static List<Episode> of(Trace trace) {
     List<Step> steps = trace.steps();
     List<Episode> episodes = new ArrayList<>();
@@ -40,7 +42,8 @@ final class Episodes {
       }
       List<Episode> turn = ofTurn(trace, first, end);
       if (turn.isEmpty()) {
-        turn.add(new Episode(steps.get(first), first, end, trace.preempts(first), trace.target(first)));
+        turn.add(
+            new Episode(steps.get(first), first, end, trace.preempts(first), trace.target(first)));
       }
       episodes.addAll(turn);
     }

@@ -1,19 +1,19 @@
 package dev.redflag.agent.mode.explore.story;
 
-import java.util.EnumMap;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Failure.Need;
 import dev.redflag.report.text.FailureText;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.concurrent.TimeUnit;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
-import dev.redflag.runtime.mode.explore.strategy.WakeUp;
-import dev.redflag.analysis.explore.Failure.Need;
-import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
 
 /** Turns a failed schedule into the failure that reports show. */
 public final class Failures {
@@ -42,7 +42,8 @@ public final class Failures {
 
   /** Returns true if a wait in test code has returned spuriously. */
   public static boolean wakesTestCodeSpuriously(Trace trace) {
-    return trace.steps().stream().anyMatch(s -> s.operation() == Operation.SPURIOUS && s.call().test);
+    return trace.steps().stream()
+        .anyMatch(s -> s.operation() == Operation.SPURIOUS && s.call().test);
   }
 
   /** Returns one sentence for each kind of need. */
@@ -56,14 +57,25 @@ public final class Failures {
       if (early.kind() == WakeUp.Kind.SPURIOUS) {
         needs.put(
             Need.SPURIOUS_WAKEUP,
-            "This needs a spurious wake-up of " + woken.call().subject + at(woken)
+            "This needs a spurious wake-up of "
+                + woken.call().subject
+                + at(woken)
                 + ", which Java allows. Wait in a loop that checks the condition.");
       } else if (stalled != null && early.nanos() > 0) {
-        long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(stalls.merge(stalled, early.nanos(), Long::sum)));
+        long millis =
+            Math.max(
+                1, TimeUnit.NANOSECONDS.toMillis(stalls.merge(stalled, early.nanos(), Long::sum)));
         needs.put(
             early.polls() ? Need.STALL : Need.EARLY_TIMEOUT,
-            "This needs " + names.quoted(stalled.thread()) + " to stall for " + millis + " ms" + at(stalled)
-                + ", while " + names.quoted(woken.thread()) + (early.polls() ? " polls." : " sleeps or times out."));
+            "This needs "
+                + names.quoted(stalled.thread())
+                + " to stall for "
+                + millis
+                + " ms"
+                + at(stalled)
+                + ", while "
+                + names.quoted(woken.thread())
+                + (early.polls() ? " polls." : " sleeps or times out."));
       }
     }
     return needs;

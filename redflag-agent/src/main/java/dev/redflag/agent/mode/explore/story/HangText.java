@@ -1,20 +1,20 @@
 package dev.redflag.agent.mode.explore.story;
 
-import java.util.ArrayList;
-import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
-import dev.redflag.runtime.mode.explore.schedule.Initializers;
-import java.util.List;
 import dev.redflag.analysis.finding.NormalizedNames;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.text.Plural;
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.model.Step;
-import java.util.TreeSet;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
+import dev.redflag.runtime.mode.explore.schedule.Initializers;
+import dev.redflag.text.Plural;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Puts a hang into words, and gives it an id that depends on where its threads are stuck. */
 final class HangText {
@@ -45,14 +45,15 @@ final class HangText {
     return new Diagnosis(id, Failure.Kind.HANG, "", messageOf(hang), location, details);
   }
 
-  
-
   /**
-   * Returns the kind of hang, and the methods in which it arises. The threads that only wait for its
-   * result are left out if there are others, because they vary between schedules.
+   * Returns the kind of hang, and the methods in which it arises. The threads that only wait for
+   * its result are left out if there are others, because they vary between schedules.
    */
   private static String fingerprintOf(Ending.Hang hang) {
-    List<Stuck> causes = hang.threads().stream().filter(t -> t.kind() == Stuck.Kind.LOOP || t.owner() != null).toList();
+    List<Stuck> causes =
+        hang.threads().stream()
+            .filter(t -> t.kind() == Stuck.Kind.LOOP || t.owner() != null)
+            .toList();
     if (causes.isEmpty()) {
       causes = hang.threads().stream().filter(t -> !(t.awaited() instanceof Thread)).toList();
     }
@@ -60,7 +61,8 @@ final class HangText {
     for (Stuck thread : causes.isEmpty() ? hang.threads() : causes) {
       String location = thread.step().location();
       String type = NormalizedNames.className(Frames.className(location));
-      String method = Frames.method(location).substring(Frames.method(location).lastIndexOf('.') + 1);
+      String method =
+          Frames.method(location).substring(Frames.method(location).lastIndexOf('.') + 1);
       // A loop may be interrupted in any of the methods that it calls.
       places.add(
           thread.kind() == Stuck.Kind.LOOP
@@ -111,7 +113,9 @@ final class HangText {
     if (thread.kind() == Stuck.Kind.LOOP) {
       return "repeats the same steps";
     } else if (awaited instanceof Wait.Resource resource) {
-      return "waits for " + resource.description() + (owner == null ? "" : " by " + names.quoted(owner));
+      return "waits for "
+          + resource.description()
+          + (owner == null ? "" : " by " + names.quoted(owner));
     } else if (thread.kind() == Stuck.Kind.WAIT) {
       return awaited instanceof Thread joined
           ? "waits for the end of " + names.quoted(joined)

@@ -1,18 +1,18 @@
 package dev.redflag.agent.mode.explore.story;
 
-import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.context.CodeLocation;
-import java.security.CodeSource;
-import java.util.Collections;
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.analysis.finding.Frames;
+import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.security.ProtectionDomain;
 import java.util.Set;
-import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which classes are the project's, whose code the search and the story concentrate on. */
 public final class ProjectCode {

@@ -1,21 +1,19 @@
 package dev.redflag.agent.mode.explore.story;
 
+import dev.redflag.agent.mode.explore.story.Episodes.Episode;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.report.text.FailureText;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.report.text.FailureText;
-import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.model.Point;
-import java.util.Set;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
-import dev.redflag.agent.mode.explore.story.Episodes.Episode;
+import java.util.stream.IntStream;
 
 /** Selects the steps that explain a failure, and puts them into words. */
 public final class Story {
@@ -51,7 +49,9 @@ public final class Story {
       return;
     }
     if (ending instanceof Ending.Hang hang) {
-      hang.threads().stream().limit(MAX_RELATED).forEach(stuck -> selectLastOf(stuck.step().thread()));
+      hang.threads().stream()
+          .limit(MAX_RELATED)
+          .forEach(stuck -> selectLastOf(stuck.step().thread()));
     } else {
       selectLastOf(episodes.get(size - 1).thread());
     }
@@ -70,7 +70,8 @@ public final class Story {
 
   private void selectLastOf(String thread) {
     int last = episodes.size() - 1;
-    while (last >= 0 && !(episodes.get(last).isInProject() && episodes.get(last).thread().equals(thread))) {
+    while (last >= 0
+        && !(episodes.get(last).isInProject() && episodes.get(last).thread().equals(thread))) {
       last--;
     }
     if (last >= 0) {
@@ -100,7 +101,8 @@ public final class Story {
             .sorted(Comparator.comparingInt(i -> -relevance(episodes.get(i), neighbours)))
             .toList();
     for (int i : intervening.subList(0, Math.min(MAX_RELATED, intervening.size()))) {
-      shown.set(i, i == intervening.get(0) || shown.get(i) || relevance(episodes.get(i), neighbours) > 0);
+      shown.set(
+          i, i == intervening.get(0) || shown.get(i) || relevance(episodes.get(i), neighbours) > 0);
     }
     if (intervening.isEmpty()) {
       shown.set(switched);
@@ -136,12 +138,22 @@ public final class Story {
         Step step = episode.step();
         List<Step> inner =
             trace.steps().subList(episode.first(), episode.end()).stream()
-                .filter(other -> other.isAtPoint() && !other.isInProject() && !other.point().subject.equals(other.call().subject))
+                .filter(
+                    other ->
+                        other.isAtPoint()
+                            && !other.isInProject()
+                            && !other.point().subject.equals(other.call().subject))
                 .toList();
         String location = episode.isInProject() ? step.site().location : libraryLocation(step);
         steps.add(
             new Failure.Step(
-                i + 1, names.of(step.thread()), action(step), location, critical, inner.size(), linesOf(inner)));
+                i + 1,
+                names.of(step.thread()),
+                action(step),
+                location,
+                critical,
+                inner.size(),
+                linesOf(inner)));
         critical = false;
       }
     }
@@ -158,7 +170,9 @@ public final class Story {
     for (int i = 0; i < inner.size(); i++) {
       if (i < LIBRARY_LINES / 2 || i >= inner.size() - LIBRARY_LINES / 2) {
         String location = libraryLocation(inner.get(i));
-        lines.add((location.isEmpty() ? "" : FailureText.placeOf(location) + " ") + operationOf(inner.get(i)));
+        lines.add(
+            (location.isEmpty() ? "" : FailureText.placeOf(location) + " ")
+                + operationOf(inner.get(i)));
       } else if (i == LIBRARY_LINES / 2) {
         lines.add("...");
       }

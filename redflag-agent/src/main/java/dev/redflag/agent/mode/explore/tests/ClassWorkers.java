@@ -1,27 +1,27 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import dev.redflag.agent.context.CodeLocation;
-import java.util.Deque;
-import dev.redflag.analysis.explore.Exploration;
-import java.redflag.ExploreMain;
-import java.io.File;
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import java.util.HashMap;
-import java.io.IOException;
 import dev.redflag.agent.mode.explore.search.Limits;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Properties;
-import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.search.SearchResult;
+import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.mode.explore.worker.Worker;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.finding.Finding;
+import java.io.File;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import dev.redflag.agent.mode.explore.worker.Worker;
+import java.redflag.ExploreMain;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps one worker JVM for the class whose tests are being explored. Callers synchronize. */
 final class ClassWorkers {
@@ -50,7 +50,8 @@ final class ClassWorkers {
 
   /** Explores a test in the worker of its class. */
   Exploration explore(FoundTest test, Limits limits) {
-    return results.investigate(test.id().name(), test.id(), limits, next -> search(test, next), () -> start(test));
+    return results.investigate(
+        test.id().name(), test.id(), limits, next -> search(test, next), () -> start(test));
   }
 
   /** Returns the findings since the last call. */
@@ -88,10 +89,13 @@ final class ClassWorkers {
     main.addAll(List.of("-cp", classPathOf(type), ExploreMain.class.getName()));
     Map<String, String> all = new HashMap<>(properties);
     all.putAll(test.configuration());
-    return Worker.start(results.command(main, all, new byte[0]), run -> findings.addAll(results.takeNew(run)));
+    return Worker.start(
+        results.command(main, all, new byte[0]), run -> findings.addAll(results.takeNew(run)));
   }
 
-  /** Returns this JVM's class path, and that of the loaders that a runner has created for a class. */
+  /**
+   * Returns this JVM's class path, and that of the loaders that a runner has created for a class.
+   */
   private String classPathOf(Class<?> type) {
     Deque<String> entries = new ArrayDeque<>();
     for (ClassLoader loader = type.getClassLoader(); loader != null; loader = loader.getParent()) {
@@ -113,7 +117,9 @@ final class ClassWorkers {
     }
   }
 
-  /** Ends the worker. The tear-down of its class does not run, because it might harm later tests. */
+  /**
+   * Ends the worker. The tear-down of its class does not run, because it might harm later tests.
+   */
   void close() {
     Worker current = worker;
     worker = null;

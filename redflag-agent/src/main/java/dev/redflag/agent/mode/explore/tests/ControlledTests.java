@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.mode.explore.frameworks.Repeaters;
-import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.mode.explore.frameworks.TestHandler;
+import dev.redflag.agent.tests.TestExtension;
 
 /** Runs the tests of a JVM whose classes have scheduling points. */
 public interface ControlledTests extends TestHandler, TestExtension {

@@ -1,21 +1,21 @@
 package dev.redflag.agent.mode.explore.tests;
 
+import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
-import dev.redflag.agent.mode.explore.worker.ControlledJvm;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Forcing;
-import java.io.IOException;
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
-import java.util.stream.Stream;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tests under the scheduler in the test JVM itself, where a debugger can stop them. It does so
@@ -25,7 +25,7 @@ public final class ReplayedTests implements ControlledTests {
   private final ControlledJvm jvm;
   private final @Nullable String replayed;
   private final Repeaters repeaters = new Repeaters(this);
-  
+
   private boolean failed;
 
   public ReplayedTests(ControlledJvm jvm) {
@@ -61,7 +61,9 @@ public final class ReplayedTests implements ControlledTests {
       return hasTests(type) && !(classOf(replayed) + '$').startsWith(type.getName() + '$');
     }
     String name = replayed.substring(replayed.indexOf('#') + 1);
-    return !name.equals(method.getName()) && !name.startsWith(method.getName() + '[') && !name.startsWith(method.getName() + '(');
+    return !name.equals(method.getName())
+        && !name.startsWith(method.getName() + '[')
+        && !name.startsWith(method.getName() + '(');
   }
 
   private static boolean hasTests(Class<?> type) {
@@ -83,7 +85,10 @@ public final class ReplayedTests implements ControlledTests {
     Schedules.endSetUp();
     AssertionError error;
     try {
-      error = ControlledJvm.unobserved(() -> run(new TestSubject(test.name(), body, new CapturedOutput()))).orElse(null);
+      error =
+          ControlledJvm.unobserved(
+                  () -> run(new TestSubject(test.name(), body, new CapturedOutput())))
+              .orElse(null);
     } finally {
       Schedules.beginSetUp(0);
     }

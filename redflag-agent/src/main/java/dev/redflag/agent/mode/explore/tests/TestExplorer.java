@@ -1,28 +1,28 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import java.util.Collections;
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.agent.mode.explore.frameworks.TestFinder;
 import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.agent.mode.explore.search.Limits;
+import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.runtime.thread.TestCase;
+import java.util.Collections;
 import java.util.IdentityHashMap;
-import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.mode.explore.search.Limits;
 import java.util.List;
 import java.util.Map;
-import dev.redflag.analysis.run.Notice;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
-import dev.redflag.agent.mode.explore.worker.Results;
-import dev.redflag.agent.output.RunNotices;
 import java.util.Set;
-import dev.redflag.runtime.thread.TestCase;
-import dev.redflag.agent.tests.TestExtension;
-import dev.redflag.agent.mode.explore.frameworks.TestFinder;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has worker JVMs explore the tests of this one, which itself has no scheduling points. A marked
@@ -45,8 +45,10 @@ public final class TestExplorer implements TestExtension {
   /** Guards the workers and the saved schedules. Tests that only run need not wait for it. */
   private final ReentrantLock exploring = new ReentrantLock();
 
-  private final Map<Object, ThreadUse> running = Collections.synchronizedMap(new IdentityHashMap<>());
-  private final Map<Object, Explored> exploredEarly = Collections.synchronizedMap(new IdentityHashMap<>());
+  private final Map<Object, ThreadUse> running =
+      Collections.synchronizedMap(new IdentityHashMap<>());
+  private final Map<Object, Explored> exploredEarly =
+      Collections.synchronizedMap(new IdentityHashMap<>());
   private volatile @Nullable ThreadUse ofRunner;
   private long savedSchedules;
 
@@ -58,7 +60,6 @@ public final class TestExplorer implements TestExtension {
     this.results = results;
     this.options = results.options();
     this.workers = new ClassWorkers(results);
-    
   }
 
   @Override
@@ -100,7 +101,8 @@ public final class TestExplorer implements TestExtension {
     ThreadUse use = running.remove(test);
     Explored explored = exploredEarly.remove(test);
     if (explored == null) {
-      explored = TestFinder.isTest(test) ? exploreLate(test, execution, passed, use) : Explored.NOTHING;
+      explored =
+          TestFinder.isTest(test) ? exploreLate(test, execution, passed, use) : Explored.NOTHING;
     }
     if (TestFinder.isOutermostClass(test) && exploring.tryLock()) {
       try {
@@ -111,10 +113,12 @@ public final class TestExplorer implements TestExtension {
     }
     Failure failure = explored.failures().stream().filter(Failure::fails).findFirst().orElse(null);
     return new Addition(
-        (failure != null && options.failsTests()) ? TestSubject.errorOf(failure) : null, results.report(explored.findings()));
+        (failure != null && options.failsTests()) ? TestSubject.errorOf(failure) : null,
+        results.report(explored.findings()));
   }
 
-  private Explored exploreLate(Object source, TestCase execution, boolean passed, @Nullable ThreadUse use) {
+  private Explored exploreLate(
+      Object source, TestCase execution, boolean passed, @Nullable ThreadUse use) {
     if (use == null && TestFinder.isJupiterTest(source)) {
       return Explored.NOTHING; // Its mark has been looked for.
     }
@@ -125,7 +129,9 @@ public final class TestExplorer implements TestExtension {
     } else if (!passed) {
       results.addQuietly(ExploredTest.notExplored(name, "its ordinary run did not pass"));
       return Explored.NOTHING;
-    } else if (use != null && !test.isMarked() && !use.isConcurrent(execution, Objects.requireNonNull(ofRunner))) {
+    } else if (use != null
+        && !test.isMarked()
+        && !use.isConcurrent(execution, Objects.requireNonNull(ofRunner))) {
       results.addQuietly(ExploredTest.notExplored(name, Explorer.NO_SECOND_THREAD));
       return Explored.NOTHING;
     }
@@ -134,8 +140,12 @@ public final class TestExplorer implements TestExtension {
 
   private Explored explore(FoundTest test, Set<String> stillAlive) {
     if (!options.supported() || test.unsupported() != null) {
-      String reason = options.supported() ? String.valueOf(test.unsupported()) : "exploration needs the default detector in precise mode";
-      String who = options.supported() ? "the tests of " + test.id().className() : "tests with @Explore";
+      String reason =
+          options.supported()
+              ? String.valueOf(test.unsupported())
+              : "exploration needs the default detector in precise mode";
+      String who =
+          options.supported() ? "the tests of " + test.id().className() : "tests with @Explore";
       RunNotices.add(Notice.Kind.WARNING, who + " run only once, because " + reason + ".");
       results.addQuietly(ExploredTest.notExplored(test.id().name(), reason));
       return Explored.NOTHING;
@@ -145,7 +155,8 @@ public final class TestExplorer implements TestExtension {
       Limits limits = limitsOf(test, stillAlive);
       Exploration exploration = workers.explore(test, limits);
       if (limits.inSuite()) {
-        boolean exhausted = exploration.tests().get(0).stopped() == ExploredTest.Stopped.NOTHING_NEW;
+        boolean exhausted =
+            exploration.tests().get(0).stopped() == ExploredTest.Stopped.NOTHING_NEW;
         long saved = limits.schedules() - exploration.schedules();
         savedSchedules += (exhausted || saved < 0) ? saved : 0;
       }

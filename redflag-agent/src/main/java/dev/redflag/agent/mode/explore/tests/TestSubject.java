@@ -1,18 +1,18 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.runtime.mode.explore.hook.FailureHooks;
-import dev.redflag.report.text.FailureText;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.agent.mode.explore.search.Subject;
 import dev.redflag.agent.tests.RaceFailure;
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.report.text.FailureText;
+import dev.redflag.runtime.mode.explore.hook.FailureHooks;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
-import dev.redflag.agent.mode.explore.search.Subject;
-import dev.redflag.agent.tests.TestFailures;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A test that its framework can run again. */
 final class TestSubject implements Subject {

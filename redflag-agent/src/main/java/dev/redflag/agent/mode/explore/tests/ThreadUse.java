@@ -1,17 +1,19 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.List;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
-import java.util.Set;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
-/** Finds out from the detector's own records whether the ordinary run of a test used other threads. */
+/**
+ * Finds out from the detector's own records whether the ordinary run of a test used other threads.
+ */
 final class ThreadUse {
   /** The time in which the threads that a test has told to stop are expected to end. */
   private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -28,7 +30,10 @@ final class ThreadUse {
   boolean isConcurrent(TestCase test, ThreadUse ofRunner) {
     ThreadState me = Threads.current();
     return Threads.forks() != forks
-        || Threads.all().stream().anyMatch(other -> other != me && !ofRunner.before.contains(other) && other.knows(test.start()));
+        || Threads.all().stream()
+            .anyMatch(
+                other ->
+                    other != me && !ofRunner.before.contains(other) && other.knows(test.start()));
   }
 
   /** Returns the stems of the names of the threads that have started since, and that do not end. */
@@ -37,7 +42,9 @@ final class ThreadUse {
     while (!started().isEmpty() && System.nanoTime() - end < 0) {
       Memory.U.park(false, END_NANOS / 20);
     }
-    return started().stream().map(thread -> Rules.stemOf(thread.getName())).collect(Collectors.toSet());
+    return started().stream()
+        .map(thread -> Rules.stemOf(thread.getName()))
+        .collect(Collectors.toSet());
   }
 
   private List<Thread> started() {

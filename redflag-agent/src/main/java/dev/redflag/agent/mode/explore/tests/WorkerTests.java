@@ -1,20 +1,20 @@
 package dev.redflag.agent.mode.explore.tests;
 
+import dev.redflag.agent.mode.explore.frameworks.Launchers;
+import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.Request;
+import dev.redflag.agent.mode.explore.worker.WorkerChannel;
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
-import dev.redflag.agent.mode.explore.frameworks.Launchers;
 import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.redflag.agent.mode.explore.frameworks.Repeaters;
-import dev.redflag.agent.mode.explore.worker.Request;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
-import dev.redflag.agent.output.StandardError;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
-import dev.redflag.agent.mode.explore.worker.WorkerChannel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The main loop of a worker JVM. It runs a test class, skips its tests until it reaches the
@@ -63,7 +63,10 @@ public final class WorkerTests implements ControlledTests {
       repeaters.restart();
       Throwable failure = runClass();
       if (seesWholeClass) {
-        String reason = failure == null ? "a worker JVM did not reach it" : SET_UP_FAILED + " (" + failure.toString().lines().findFirst().orElse("") + ")";
+        String reason =
+            failure == null
+                ? "a worker JVM did not reach it"
+                : SET_UP_FAILED + " (" + failure.toString().lines().findFirst().orElse("") + ")";
         answer(done -> channel.refuse(done, wanted().name(), reason));
       }
     }
@@ -126,7 +129,8 @@ public final class WorkerTests implements ControlledTests {
                 return channel.next();
               });
     } catch (RuntimeException | Error e) {
-      StandardError.write("an internal error occurred: " + e + " at " + e.getStackTrace()[0] + "\n");
+      StandardError.write(
+          "an internal error occurred: " + e + " at " + e.getStackTrace()[0] + "\n");
       Runtime.getRuntime().halt(1); // The framework would take the error for that of the test.
     }
     Schedules.beginSetUp(wanted().key().hashCode());

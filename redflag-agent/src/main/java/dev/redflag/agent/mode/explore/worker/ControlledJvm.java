@@ -1,14 +1,14 @@
 package dev.redflag.agent.mode.explore.worker;
 
 import dev.redflag.agent.mode.explore.search.Explorer;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.agent.mode.explore.story.ProjectCode;
-import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.agent.schedule.Steering;
+import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the scheduler does in a JVM whose classes have scheduling points.

@@ -1,25 +1,25 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.agent.mode.explore.search.ScheduleStore;
 import dev.redflag.agent.mode.explore.search.SearchResult;
-import java.util.Set;
 import dev.redflag.agent.mode.explore.search.Suspect;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Failure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explores one subject to its verdict. A failure counts if a new JVM reproduces it, or if it came
@@ -53,7 +53,11 @@ public final class Investigation {
    * @param test the test, or null for the program, which only this JVM searches
    */
   public Investigation(
-      @Nullable TestId test, Searcher searcher, Workers workers, ScheduleStore store, ExplorationLog log) {
+      @Nullable TestId test,
+      Searcher searcher,
+      Workers workers,
+      ScheduleStore store,
+      ExplorationLog log) {
     this.test = test;
     this.searcher = searcher;
     this.workers = workers;
@@ -73,17 +77,21 @@ public final class Investigation {
       SearchResult result = searcher.search(limits);
       boolean explored = total != null && total.isExplored();
       total = total == null ? result.test() : total.followedBy(result.test());
-      total = (explored && !total.isExplored()) ? total.stoppedBy(Stopped.TIME, total.reason()) : total;
+      total =
+          (explored && !total.isExplored()) ? total.stoppedBy(Stopped.TIME, total.reason()) : total;
       failures.addAll(result.settled());
       raceSchedules.putAll(result.raceSchedules());
-      boolean mayRestart = test != null && searches < MAX_SEARCHES && limits.after(result.test(), Set.of()) != null;
+      boolean mayRestart =
+          test != null && searches < MAX_SEARCHES && limits.after(result.test(), Set.of()) != null;
       Suspect suspect = result.suspect();
       boolean goesOn = result.unfinished();
       if (suspect != null) {
         total = judge(suspect, total, limits.inSuite(), mayRestart);
         goesOn = total.stopped() == Stopped.TIME;
       }
-      Limits next = limits.after(result.test(), failures.stream().map(Failure::id).collect(Collectors.toSet()));
+      Limits next =
+          limits.after(
+              result.test(), failures.stream().map(Failure::id).collect(Collectors.toSet()));
       if (!goesOn || !mayRestart || next == null) {
         return Exploration.of(total, seed, failures, raceSchedules);
       }
@@ -92,19 +100,23 @@ public final class Investigation {
   }
 
   /** Records a failure as what it turns out to be, and returns the subject's entry after it. */
-  private ExploredTest judge(Suspect suspect, ExploredTest entry, boolean inSuite, boolean mayRestart)
-      throws IOException {
+  private ExploredTest judge(
+      Suspect suspect, ExploredTest entry, boolean inSuite, boolean mayRestart) throws IOException {
     FailedSchedule simplest = suspect.schedules().get(0);
     String message = " (" + simplest.failure().message() + ")";
     boolean mustRestart = suspect.contaminated() && mayRestart;
     if (inSuite && suspect.passes() == 0) {
-      return mustRestart ? entry.stoppedBy(Stopped.TIME, null) : entry.stoppedBy(Stopped.NOT_EXPLORED, "it passes only without the scheduler" + message);
+      return mustRestart
+          ? entry.stoppedBy(Stopped.TIME, null)
+          : entry.stoppedBy(Stopped.NOT_EXPLORED, "it passes only without the scheduler" + message);
     }
     FailedSchedule confirmed = confirm(suspect);
     // A program that fails in its first schedule has no earlier run to blame.
-    boolean ownEvidence = suspect.repeats() && (suspect.intact() || (test == null && suspect.passes() == 0));
+    boolean ownEvidence =
+        suspect.repeats() && (suspect.intact() || (test == null && suspect.passes() == 0));
     if (confirmed != null || (ownEvidence && !suspect.contaminated())) {
-      Failure failure = store.save(entry.test(), confirmed == null ? simplest : confirmed, confirmed != null);
+      Failure failure =
+          store.save(entry.test(), confirmed == null ? simplest : confirmed, confirmed != null);
       suspect.harmfulRaces().forEach(trigger -> log.addHarm(trigger, failure.message()));
       failures.add(failure);
       return entry.stoppedBy(Stopped.FAILURE, null);
@@ -113,7 +125,10 @@ public final class Investigation {
     } else if (suspect.passes() == 1 && !suspect.intact()) {
       return entry.stoppedBy(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM" + message);
     }
-    failures.add(store.save(entry.test(), simplest, false).asSuspected("A new JVM did not fail in this way, so this does not fail the run."));
+    failures.add(
+        store
+            .save(entry.test(), simplest, false)
+            .asSuspected("A new JVM did not fail in this way, so this does not fail the run."));
     return entry.stoppedBy(mayRestart ? Stopped.TIME : Stopped.FAILURE, "a suspected failure");
   }
 
@@ -128,7 +143,9 @@ public final class Investigation {
         try (Worker worker = workers.start()) {
           Failure again = worker.replay(test, file, test != null && mayRunTwice);
           Failure first = schedule.failure();
-          if (again != null && again.id().equals(first.id()) && (first.kind() == Failure.Kind.HANG || again.location().equals(first.location()))) {
+          if (again != null
+              && again.id().equals(first.id())
+              && (first.kind() == Failure.Kind.HANG || again.location().equals(first.location()))) {
             return schedule;
           }
         }

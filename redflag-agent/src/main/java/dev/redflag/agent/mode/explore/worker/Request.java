@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.explore.worker;
 
+import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import org.jspecify.annotations.Nullable;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 
 /**
  * What a worker JVM is to do: search a test's schedules, or replay one.

@@ -1,34 +1,34 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.agent.mode.explore.search.Explorer;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.agent.mode.explore.search.FileReplay;
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.agent.output.FindingPrinter;
-import java.util.HashSet;
-import java.io.IOException;
 import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Limits;
-import java.util.List;
-import java.util.Map;
-import dev.redflag.analysis.run.Notice;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.agent.mode.explore.search.ScheduleStore;
+import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
-import dev.redflag.analysis.run.Run;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.agent.mode.explore.search.ScheduleStore;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.suppress.Suppressions;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds what explorations and worker JVMs have found to the report of this JVM. */
 public final class Results {
@@ -42,8 +42,15 @@ public final class Results {
   /** The ids of the findings that workers have reported. Guarded by this object. */
   private final Set<String> imported = new HashSet<>();
 
-  /** Creates the results of a JVM, and arranges for a notice if it ends without exploring anything. */
-  public Results(Options options, Map<Option, String> texts, ExplorationLog log, FindingPrinter printer, Suppressions suppressions) {
+  /**
+   * Creates the results of a JVM, and arranges for a notice if it ends without exploring anything.
+   */
+  public Results(
+      Options options,
+      Map<Option, String> texts,
+      ExplorationLog log,
+      FindingPrinter printer,
+      Suppressions suppressions) {
     this.options = options;
     this.texts = texts;
     this.log = log;
@@ -73,9 +80,16 @@ public final class Results {
     return new WorkerCommand(texts, options.reporting().layout(), main, properties, input);
   }
 
-  /** Explores a subject to its verdict, and records the result. An internal error makes the run incomplete. */
+  /**
+   * Explores a subject to its verdict, and records the result. An internal error makes the run
+   * incomplete.
+   */
   public Exploration investigate(
-      String name, @Nullable TestId test, Limits limits, Investigation.Searcher searcher, Investigation.Workers workers) {
+      String name,
+      @Nullable TestId test,
+      Limits limits,
+      Investigation.Searcher searcher,
+      Investigation.Workers workers) {
     ScheduleStore store = new ScheduleStore(options().directory());
     boolean interrupted = Thread.interrupted(); // It would close the files that are being read.
     try {
@@ -94,7 +108,8 @@ public final class Results {
   public Exploration add(Exploration exploration) {
     ExploredTest test = exploration.tests().get(0);
     if (!test.isExplored() && !Explorer.NO_SECOND_THREAD.equals(test.reason())) {
-      RunNotices.add(Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");
+      RunNotices.add(
+          Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");
     }
     log().add(exploration);
     return exploration;
@@ -109,14 +124,19 @@ public final class Results {
 
   /** Replays a schedule file in this JVM, and records the result. */
   public FileReplay.Result replay(Subject subject, ScheduleFile file) {
-    FileReplay.Result result = new FileReplay(subject, file).run(!subject.isProgram(), TimeUnit.MINUTES.toMillis(10));
+    FileReplay.Result result =
+        new FileReplay(subject, file).run(!subject.isProgram(), TimeUnit.MINUTES.toMillis(10));
     Failure failure = result.failure();
     ExploredTest test = result.test();
     if (failure != null) {
-      failure = failure.withSchedule(String.valueOf(options().replay()), true).withSuppression(Explorer.suppressionOf(failure, subject.name(), suppressions));
+      failure =
+          failure
+              .withSchedule(String.valueOf(options().replay()), true)
+              .withSuppression(Explorer.suppressionOf(failure, subject.name(), suppressions));
     } else if (result.difference() != null) {
       RunNotices.add(Notice.Kind.WARNING, result.difference());
-      test = test.stoppedBy(ExploredTest.Stopped.NOT_EXPLORED, "the replay differs from the schedule");
+      test =
+          test.stoppedBy(ExploredTest.Stopped.NOT_EXPLORED, "the replay differs from the schedule");
     }
     log().add(Exploration.of(test, file.seed(), Stream.ofNullable(failure).toList(), Map.of()));
     return new FileReplay.Result(test, failure, result.error(), result.difference());
@@ -129,7 +149,8 @@ public final class Results {
         RunNotices.add(notice.kind(), notice.text());
       }
     }
-    List<Finding> fresh = ofWorker.findings().stream().filter(f -> !imported.contains(f.id())).toList();
+    List<Finding> fresh =
+        ofWorker.findings().stream().filter(f -> !imported.contains(f.id())).toList();
     fresh.forEach(finding -> imported.add(finding.id()));
     return fresh;
   }
@@ -137,7 +158,9 @@ public final class Results {
   /** Reports the findings of workers, and returns those that fail the run. */
   public List<Finding> report(List<Finding> findings) {
     findings.forEach(printer::imported);
-    return findings.stream().filter(f -> !f.suppressed() && options.reporting().policy().fails(f)).toList();
+    return findings.stream()
+        .filter(f -> !f.suppressed() && options.reporting().policy().fails(f))
+        .toList();
   }
 
   private void reportIfIdle() {

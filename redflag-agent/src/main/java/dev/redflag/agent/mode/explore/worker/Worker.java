@@ -1,28 +1,28 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import java.nio.charset.Charset;
-import java.util.function.Consumer;
+import com.google.gson.Gson;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.mode.explore.search.Limits;
+import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.runtime.memory.Memory;
 import java.io.FileInputStream;
-import java.nio.file.Files;
-import com.google.gson.Gson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import dev.redflag.report.json.JsonInput;
-import dev.redflag.agent.mode.explore.search.Limits;
-import java.util.List;
-import dev.redflag.runtime.memory.Memory;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import java.io.Reader;
-import dev.redflag.analysis.run.Run;
-import dev.redflag.agent.mode.explore.search.SearchResult;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A worker JVM, seen from the JVM that has started it. This class starts no thread and trusts the
@@ -30,7 +30,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Worker implements AutoCloseable {
   /** The reason for a test that a worker has not reached in time. */
-  public static final String SET_UP_TOO_LONG = "its set-up took more than two minutes in a worker JVM";
+  public static final String SET_UP_TOO_LONG =
+      "its set-up took more than two minutes in a worker JVM";
 
   /** The time for a worker to start and to run the set-up of a test class. */
   private static final long START_MILLIS = 120_000;
@@ -47,7 +48,7 @@ public final class Worker implements AutoCloseable {
   private final Consumer<Run> reports;
   private final Gson gson = new Gson();
   private int requests;
-  
+
   private int lastFindings;
 
   private Worker(WorkerDirectory directory, Process process, Consumer<Run> reports) {
@@ -77,14 +78,19 @@ public final class Worker implements AutoCloseable {
   }
 
   /** Replays a schedule of a test, or of the program, and returns its failure if it has one. */
-  @Nullable Failure replay(@Nullable TestId test, String schedule, boolean mayRunTwice) throws IOException {
+  @Nullable Failure replay(@Nullable TestId test, String schedule, boolean mayRunTwice)
+      throws IOException {
     Files.writeString(directory.schedule(), schedule);
-    return ask(new Request(++requests, test, null, directory.schedule().toString(), mayRunTwice), "").replayed();
+    return ask(
+            new Request(++requests, test, null, directory.schedule().toString(), mayRunTwice), "")
+        .replayed();
   }
 
   private Reply ask(Request request, String name) throws IOException {
     try {
-      process.getOutputStream().write((gson.toJson(request) + "\n").getBytes(StandardCharsets.UTF_8));
+      process
+          .getOutputStream()
+          .write((gson.toJson(request) + "\n").getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
     } catch (IOException ended) {
       // The loop below reports how the worker has ended.
@@ -108,16 +114,24 @@ public final class Worker implements AutoCloseable {
   private static SearchResult unfinished(
       String name, @Nullable Reply last, Request request, @Nullable String why) {
     if (last == null) {
-      
+
       return SearchResult.notExplored(name, why == null ? SET_UP_TOO_LONG : why);
     }
     ExploredTest test = last.search().test();
     if (why == null && request.limits() != null && !last.search().analyzing()) {
       long millis = Math.max(test.millis(), request.limits().millis());
-      test = test.followedBy(new ExploredTest(name, 0, 0, 0, millis - test.millis(), test.stopped(), test.reason(), null));
+      test =
+          test.followedBy(
+              new ExploredTest(
+                  name, 0, 0, 0, millis - test.millis(), test.stopped(), test.reason(), null));
     }
     boolean keepsReason = why == null && !test.isExplored();
-    return last.search().endedWith(keepsReason ? test : test.stoppedBy(test.stopped(), why == null ? "its last schedule did not end" : why));
+    return last.search()
+        .endedWith(
+            keepsReason
+                ? test
+                : test.stoppedBy(
+                    test.stopped(), why == null ? "its last schedule did not end" : why));
   }
 
   /** Returns the time until the reply after this one is overdue. */
@@ -126,7 +140,10 @@ public final class Worker implements AutoCloseable {
     if (limits == null || reply.search().analyzing()) {
       return Limits.ANALYSIS_MILLIS + GRACE_MILLIS;
     }
-    return GRACE_MILLIS + (limits.millis() == 0 ? Limits.SCHEDULE_MILLIS + GRACE_MILLIS : limits.millis() - reply.search().test().millis());
+    return GRACE_MILLIS
+        + (limits.millis() == 0
+            ? Limits.SCHEDULE_MILLIS + GRACE_MILLIS
+            : limits.millis() - reply.search().test().millis());
   }
 
   private static long after(long millis) {
@@ -148,7 +165,8 @@ public final class Worker implements AutoCloseable {
     }
     Files.move(directory.reply(), taken, StandardCopyOption.ATOMIC_MOVE);
     Reply reply;
-    try (Reader in = new InputStreamReader(new FileInputStream(taken.toFile()), StandardCharsets.UTF_8)) {
+    try (Reader in =
+        new InputStreamReader(new FileInputStream(taken.toFile()), StandardCharsets.UTF_8)) {
       reply = gson.fromJson(in, Reply.class);
     }
     if (reply.done() || reply.findings() != lastFindings) {
@@ -161,7 +179,8 @@ public final class Worker implements AutoCloseable {
   private String endOfLog() throws IOException {
     try (InputStream in = new FileInputStream(directory.log().toFile())) {
       in.skipNBytes(Math.max(0, directory.log().toFile().length() - MAX_LOG_BYTES));
-      String text = new String(in.readAllBytes(), Charset.defaultCharset()).strip().replaceAll("\\s+", " ");
+      String text =
+          new String(in.readAllBytes(), Charset.defaultCharset()).strip().replaceAll("\\s+", " ");
       return text.isEmpty() ? "" : " (" + text + ")";
     }
   }

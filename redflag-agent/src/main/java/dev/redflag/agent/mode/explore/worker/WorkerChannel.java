@@ -1,35 +1,35 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import java.util.ArrayDeque;
-import java.io.BufferedReader;
-import java.util.Deque;
-import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.agent.mode.explore.search.Explorer;
-import dev.redflag.analysis.explore.Failure;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import dev.redflag.agent.mode.explore.search.FileReplay;
-import java.nio.file.Files;
 import com.google.gson.Gson;
 import dev.redflag.agent.lifecycle.Guarded;
+import dev.redflag.agent.lifecycle.OwnThread;
+import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.agent.mode.explore.search.FileReplay;
+import dev.redflag.agent.mode.explore.search.Limits;
+import dev.redflag.agent.mode.explore.search.SearchResult;
+import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.report.json.JsonReport;
+import dev.redflag.runtime.race.Races;
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import dev.redflag.report.json.JsonReport;
-import dev.redflag.agent.mode.explore.search.Limits;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.agent.lifecycle.OwnThread;
-import java.nio.file.Path;
-import dev.redflag.analysis.finding.Printable;
-import java.util.Properties;
-import dev.redflag.runtime.race.Races;
 import java.io.Reader;
-import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.agent.mode.explore.search.SearchResult;
-import java.nio.charset.StandardCharsets;
-import dev.redflag.agent.mode.explore.search.Subject;
-import java.util.concurrent.TimeUnit;
 import java.io.UncheckedIOException;
-import dev.redflag.analysis.file.WholeFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A worker JVM's end of its connection. Callers have the detector's hooks off. */
 public final class WorkerChannel {
@@ -61,7 +61,9 @@ public final class WorkerChannel {
 
   private void receive() {
     try (BufferedReader in =
-        new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8))) {
+        new BufferedReader(
+            new InputStreamReader(
+                new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8))) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         synchronized (lines) {
           lines.add(line);
@@ -103,14 +105,25 @@ public final class WorkerChannel {
 
   /** Runs the search or the replay of a request, and answers it. */
   public void serve(Request request, Subject subject) throws IOException {
-    SearchResult start = SearchResult.notExplored(subject.name(), "no schedule ended within its limits");
+    SearchResult start =
+        SearchResult.notExplored(subject.name(), "no schedule ended within its limits");
     reply(request, false, start, null);
     Limits limits = request.limits();
     if (limits != null) {
-      reply(request, true, explorer.search(subject, limits, result -> progress(request, result)), null);
+      reply(
+          request,
+          true,
+          explorer.search(subject, limits, result -> progress(request, result)),
+          null);
     } else {
       ScheduleFile file = ScheduleFile.read(Path.of(String.valueOf(request.schedule())));
-      reply(request, true, start, new FileReplay(subject, file).run(request.mayRunTwice(), Limits.ANALYSIS_MILLIS / 2).failure());
+      reply(
+          request,
+          true,
+          start,
+          new FileReplay(subject, file)
+              .run(request.mayRunTwice(), Limits.ANALYSIS_MILLIS / 2)
+              .failure());
     }
   }
 
@@ -120,7 +133,8 @@ public final class WorkerChannel {
   }
 
   private boolean progress(Request request, SearchResult result) {
-    boolean due = System.nanoTime() - lastProgress > PROGRESS_NANOS || result.test().schedules() == 1;
+    boolean due =
+        System.nanoTime() - lastProgress > PROGRESS_NANOS || result.test().schedules() == 1;
     if (due || result.analyzing() || wasAnalyzing) {
       reply(request, false, result, null);
     }
@@ -128,7 +142,8 @@ public final class WorkerChannel {
     return true;
   }
 
-  private void reply(Request request, boolean done, SearchResult result, @Nullable Failure replayed) {
+  private void reply(
+      Request request, boolean done, SearchResult result, @Nullable Failure replayed) {
     try {
       int now = Races.tallies().size();
       if (done || now != races) {
@@ -136,7 +151,8 @@ public final class WorkerChannel {
         JsonReport.write(log.report(), directory.report());
       }
       Reply reply = new Reply(request.number(), done, result, replayed, races);
-      WholeFile.write(directory.reply(), out -> out.write(Printable.wellFormed(gson.toJson(reply))));
+      WholeFile.write(
+          directory.reply(), out -> out.write(Printable.wellFormed(gson.toJson(reply))));
       lastProgress = System.nanoTime();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

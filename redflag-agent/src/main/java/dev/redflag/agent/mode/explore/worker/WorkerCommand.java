@@ -1,26 +1,26 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.boot.AgentLoader;
-import java.util.ArrayList;
+import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
-import java.nio.charset.Charset;
-import java.util.EnumMap;
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionReader;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.redflag.agent.options.Option;
-import dev.redflag.agent.options.OptionReader;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import jdk.internal.misc.VM;
-import java.io.Writer;
 
 /**
  * How to start a JVM like this one, without what only one JVM may have.
@@ -47,8 +47,17 @@ public record WorkerCommand(
 
   private static final Set<Option> OWN_OPTIONS =
       Set.of(
-          Option.JSON, Option.RECORD, Option.SESSION, Option.REPORT, Option.HALT_ON_RACE, Option.MBEAN,
-          Option.STATS, Option.VERBOSE, Option.JOBS, Option.DISABLED_TESTS, Option.BACKGROUND_REPORTS);
+          Option.JSON,
+          Option.RECORD,
+          Option.SESSION,
+          Option.REPORT,
+          Option.HALT_ON_RACE,
+          Option.MBEAN,
+          Option.STATS,
+          Option.VERBOSE,
+          Option.JOBS,
+          Option.DISABLED_TESTS,
+          Option.BACKGROUND_REPORTS);
 
   /** The JVM has added the content of these variables to its arguments. */
   private static final Set<String> ARGUMENT_VARIABLES =
@@ -75,8 +84,12 @@ public record WorkerCommand(
     Charset charset = Charset.forName(System.getProperty("native.encoding"));
     Files.write(file, arguments(directory).stream().map(WorkerCommand::quoted).toList(), charset);
     ProcessBuilder builder =
-        new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + file);
-    builder.environment().keySet().removeIf(name -> ARGUMENT_VARIABLES.contains(name) || isOption(name));
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + file);
+    builder
+        .environment()
+        .keySet()
+        .removeIf(name -> ARGUMENT_VARIABLES.contains(name) || isOption(name));
     return builder.redirectErrorStream(true).redirectOutput(directory.log().toFile());
   }
 
@@ -85,7 +98,10 @@ public record WorkerCommand(
   }
 
   private List<String> arguments(WorkerDirectory directory) throws IOException {
-    Path agent = ((AgentLoader) Objects.requireNonNull(WorkerCommand.class.getClassLoader())).file().toPath();
+    Path agent =
+        ((AgentLoader) Objects.requireNonNull(WorkerCommand.class.getClassLoader()))
+            .file()
+            .toPath();
     List<String> arguments = new ArrayList<>();
     String flag = AgentFlag.of(AgentFlag.usableJar(agent, directory.path()), directory.path());
     for (String argument : VM.getRuntimeArguments()) {

@@ -2,9 +2,9 @@ package dev.redflag.agent.mode.explore.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
 
 class WorkerCommandTest {
   @ParameterizedTest
@@ -36,6 +36,7 @@ class WorkerCommandTest {
 
   @Test
   void aWordSurvivesAnArgumentFile() {
-    assertThat(WorkerCommand.quoted("-Da=C:\\my \"x\"\n")).isEqualTo("\"-Da=C:\\\\my \\\"x\\\"\\n\"");
+    assertThat(WorkerCommand.quoted("-Da=C:\\my \"x\"\n"))
+        .isEqualTo("\"-Da=C:\\\\my \\\"x\\\"\\n\"");
   }
 }

@@ -1,15 +1,15 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.schedule.Progress;
-import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
+import dev.redflag.runtime.thread.Threads;
 import jdk.internal.misc.VM;
+import org.jspecify.annotations.Nullable;
 
 /** The clocks and the random seeds, which a replay must reproduce. */
 public final class ClockHooks {

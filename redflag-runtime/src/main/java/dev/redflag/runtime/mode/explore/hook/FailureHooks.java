@@ -1,15 +1,15 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import java.lang.Thread.UncaughtExceptionHandler;
+import org.jspecify.annotations.Nullable;
 
 /** Exceptions, and requests to end the JVM. */
 public final class FailureHooks {
@@ -81,7 +81,9 @@ public final class FailureHooks {
       if (scheduler != null) {
         boolean passes = status == 0 && scheduler.settings().isProgram();
         Point at = me.call == Point.NONE ? me.point : me.call;
-        scheduler.referee().end(passes ? new Ending.Passed() : new Ending.Exited(me.id, status, at));
+        scheduler
+            .referee()
+            .end(passes ? new Ending.Passed() : new Ending.Exited(me.id, status, at));
       }
     } finally {
       SchedulerLock.unlock();

@@ -1,10 +1,10 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.memory.Memory;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives objects identity hash codes that a replay reproduces, so that hash tables keep their order.
@@ -40,7 +40,8 @@ public final class IdentityHashes {
     if (object == null || object instanceof String || object instanceof Number || SHIFT < 0) {
       return;
     }
-    ProgramThread me = isUnhashed(Memory.U.getLong(object, 0L), SHIFT) ? ProgramThreads.current() : null;
+    ProgramThread me =
+        isUnhashed(Memory.U.getLong(object, 0L), SHIFT) ? ProgramThreads.current() : null;
     if (me != null && me.controlled && !me.unstarted && !me.isInRuntime()) {
       tryWrite(object, SHIFT, Math.max(1, Dice.mix(keyOf(object, me)) & HASH_MASK));
     }

@@ -1,20 +1,22 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.mode.explore.schedule.Initializers;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Points;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
-import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Initializers;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+import org.jspecify.annotations.Nullable;
 
 /** The start and the end of class initializers, and the uses of classes that wait for them. */
 public final class InitializerHooks {
   private InitializerHooks() {}
 
-  /** Runs before an instruction that initializes the classes of a {@linkplain Initializers chain}. */
+  /**
+   * Runs before an instruction that initializes the classes of a {@linkplain Initializers chain}.
+   */
   public static void onUse(String chain) {
     ProgramThread me = Initializers.mayBlock(chain) ? PointHooks.controlled() : null;
     while (me != null && me.controlled) {

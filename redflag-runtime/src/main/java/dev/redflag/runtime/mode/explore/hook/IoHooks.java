@@ -1,17 +1,17 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import java.util.BitSet;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
-import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
-import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sockets, pipes and selectors. They stay real, but a controlled thread never blocks in them: its
@@ -137,7 +137,8 @@ public final class IoHooks {
     int wanted = event == 0 ? jdk.inputEvent() : event;
     if (!foreign) {
       long nanos = millis < 0 ? Long.MAX_VALUE : VirtualClock.toNanos(millis);
-      if (WaitHooks.tryBlock(me, Wait.Kind.RESOURCE, new Readiness(jdk, descriptor, wanted), nanos)) {
+      if (WaitHooks.tryBlock(
+          me, Wait.Kind.RESOURCE, new Readiness(jdk, descriptor, wanted), nanos)) {
         WaitHooks.finish(me);
       }
       return 0;

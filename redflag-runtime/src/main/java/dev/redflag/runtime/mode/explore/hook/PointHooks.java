@@ -1,6 +1,5 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Points;
@@ -8,6 +7,7 @@ import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.mode.explore.schedule.Deaths;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import org.jspecify.annotations.Nullable;
@@ -222,8 +222,9 @@ public final class PointHooks {
   }
 
   /**
-   * Runs before {@code monitorenter} in a test framework or a stream of the JDK. The thread stops if
-   * project code has just called it, or if the thread holds another monitor and so risks a deadlock.
+   * Runs before {@code monitorenter} in a test framework or a stream of the JDK. The thread stops
+   * if project code has just called it, or if the thread holds another monitor and so risks a
+   * deadlock.
    */
   public static void onForeignMonitorEnter(@Nullable Object monitor, boolean stopsIfNested) {
     ProgramThread me = monitor == null ? null : controlled();
@@ -235,7 +236,10 @@ public final class PointHooks {
     onMonitorEnter(monitor, null);
   }
 
-  /** Runs at the start of a method that loads or initializes a class, or that the JVM has synchronized. */
+  /**
+   * Runs at the start of a method that loads or initializes a class, or that the JVM has
+   * synchronized.
+   */
   public static void onPin(@Nullable Object monitor) {
     ProgramThread me = ProgramThreads.current();
     if (me != null) {

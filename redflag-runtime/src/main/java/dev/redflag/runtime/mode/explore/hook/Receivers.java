@@ -1,9 +1,9 @@
 package dev.redflag.runtime.mode.explore.hook;
 
 import dev.redflag.runtime.mode.explore.model.Point;
-import java.util.Set;
 import dev.redflag.runtime.thread.Prefixes;
 import java.lang.ref.WeakReference;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies the receivers of calls by the JDK class that implements them. */
@@ -36,11 +36,23 @@ final class Receivers {
       Prefixes.of(
           "java.util.Vector", "java.util.Hashtable", "java.lang.StringBuffer", "java.io.Piped");
 
-  /** The methods of concurrent collections that are not atomic, because they visit many elements. */
+  /**
+   * The methods of concurrent collections that are not atomic, because they visit many elements.
+   */
   private static final Set<String> BULK_METHODS =
       Set.of(
-          "containsValue", "containsAll", "putAll", "addAll", "removeAll", "retainAll", "removeIf",
-          "replaceAll", "forEach", "clear", "toArray", "drainTo");
+          "containsValue",
+          "containsAll",
+          "putAll",
+          "addAll",
+          "removeAll",
+          "retainAll",
+          "removeIf",
+          "replaceAll",
+          "forEach",
+          "clear",
+          "toArray",
+          "drainTo");
 
   private record Entry(WeakReference<Class<?>> type, Kind kind) {}
 

@@ -1,6 +1,5 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
@@ -9,6 +8,7 @@ import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Task;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Deaths;
 import dev.redflag.runtime.mode.explore.schedule.Handover;
 import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;

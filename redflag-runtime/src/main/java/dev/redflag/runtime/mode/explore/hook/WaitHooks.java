@@ -1,21 +1,22 @@
 package dev.redflag.runtime.mode.explore.hook;
 
-import dev.redflag.runtime.mode.explore.schedule.Deaths;
-import dev.redflag.runtime.mode.explore.schedule.Handover;
-import jdk.internal.vm.annotation.Hidden;
 import dev.redflag.runtime.memory.Memory;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Deaths;
+import dev.redflag.runtime.mode.explore.schedule.Handover;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
-import dev.redflag.runtime.mode.explore.model.Wait;
+import jdk.internal.vm.annotation.Hidden;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that block: {@code park}, {@code wait} and {@code sleep}. A controlled thread
- * blocks in the model, and any other thread for real. Whatever must throw is left to the real method.
+ * blocks in the model, and any other thread for real. Whatever must throw is left to the real
+ * method.
  */
 public final class WaitHooks {
   private static final int MAX_NANOS = 999_999;
@@ -119,7 +120,9 @@ public final class WaitHooks {
       boolean permitted = kind == Wait.Kind.PERMIT && me.permit;
       me.permit &= !permitted;
       Scheduler scheduler = Turns.schedulerOf(me);
-      if (scheduler == null || permitted || (kind != Wait.Kind.RESOURCE && Handover.isInterrupted())) {
+      if (scheduler == null
+          || permitted
+          || (kind != Wait.Kind.RESOURCE && Handover.isInterrupted())) {
         return false;
       }
       long deadline = VirtualClock.deadline(scheduler.clock().now(), nanos);

@@ -1,21 +1,21 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
 import java.util.ArrayList;
 import java.util.List;
-import dev.redflag.runtime.memory.Memory;
 import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import dev.redflag.runtime.mode.explore.schedule.Scheduler;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
-import dev.redflag.runtime.mode.explore.schedule.Turns;
-import dev.redflag.runtime.mode.explore.model.Wait;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 
 /**
  * The operations that wake a thread: {@code unpark}, {@code notify} and {@code interrupt}. If a
- * thread outside control wakes a controlled one, the watchdog gives it the turn when no other thread
- * has it.
+ * thread outside control wakes a controlled one, the watchdog gives it the turn when no other
+ * thread has it.
  */
 public final class WakeHooks {
   private static final String WOKEN_FROM_OUTSIDE = "wake-ups by threads of the JVM";
@@ -25,7 +25,9 @@ public final class WakeHooks {
   /** Replaces {@code Unsafe.unpark}. */
   public static void unpark(@Nullable Object thread) {
     boolean explores = Turns.active() != null;
-    if (!explores || !(thread instanceof Thread target) || !tryUnpark(target, PointHooks.controlled())) {
+    if (!explores
+        || !(thread instanceof Thread target)
+        || !tryUnpark(target, PointHooks.controlled())) {
       Memory.U.unpark(thread);
     }
   }

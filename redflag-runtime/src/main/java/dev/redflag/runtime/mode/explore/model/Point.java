@@ -25,8 +25,23 @@ public final class Point {
   /** Calls that a thread can repeat forever without getting closer to the end of its loop. */
   private static final Prefixes IDLE_METHODS =
       Prefixes.of(
-          "lock", "unlock", "try", "acquire", "release", "set", "lazySet", "getAndSet", "compareAnd",
-          "weakCompareAnd", "wait", "await", "signal", "sleep", "park", "unpark", "join",
+          "lock",
+          "unlock",
+          "try",
+          "acquire",
+          "release",
+          "set",
+          "lazySet",
+          "getAndSet",
+          "compareAnd",
+          "weakCompareAnd",
+          "wait",
+          "await",
+          "signal",
+          "sleep",
+          "park",
+          "unpark",
+          "join",
           "interrupted");
 
   private static final String[] READING_METHODS = {
@@ -95,8 +110,6 @@ public final class Point {
     return this == other
         || (subject.equals(other.subject) && methodOf(location).equals(methodOf(other.location)));
   }
-
-  
 
   /**
    * Returns the constant that names a point. The JVM allows no semicolon in a name. A semicolon and

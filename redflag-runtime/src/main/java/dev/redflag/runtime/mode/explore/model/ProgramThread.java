@@ -50,8 +50,6 @@ public final class ProgramThread {
 
   public final Thread thread;
 
-  
-
   /** Written by the thread itself. */
   public final HeldMonitors held = new HeldMonitors();
 
@@ -97,19 +95,29 @@ public final class ProgramThread {
   /** The last point that the thread has reached. Written by the thread itself. */
   public Point point = Point.NONE;
 
-  /** The innermost call that project code has made and that has not returned. Written by the thread itself. */
+  /**
+   * The innermost call that project code has made and that has not returned. Written by the thread
+   * itself.
+   */
   public Point call = Point.NONE;
 
-  /** The {@link #call} that was in progress when the current one began. Written by the thread itself. */
+  /**
+   * The {@link #call} that was in progress when the current one began. Written by the thread
+   * itself.
+   */
   public Point outerCall = Point.NONE;
 
-  /** Whether the thread has not stopped since its {@link #call} began. Written by the thread itself. */
+  /**
+   * Whether the thread has not stopped since its {@link #call} began. Written by the thread itself.
+   */
   public boolean freshCall;
 
   /** Whether the pending operation is the first one of the {@link #call}. */
   public boolean entersCall;
 
-  /** How many more steps the thread may take inside a JDK collection. Written by the thread itself. */
+  /**
+   * How many more steps the thread may take inside a JDK collection. Written by the thread itself.
+   */
   public int innerSteps;
 
   /** The object that the pending operation uses. Operations on different ones do not conflict. */
@@ -148,7 +156,10 @@ public final class ProgramThread {
   /** The first value of {@link #random}. */
   public long seed;
 
-  /** Counts by class the objects that the thread has given a hash code. Written by the thread itself. */
+  /**
+   * Counts by class the objects that the thread has given a hash code. Written by the thread
+   * itself.
+   */
   public int @Nullable [] hashedObjects;
 
   /** How often the thread was aborted. Written by the thread itself. */

@@ -1,8 +1,6 @@
 package dev.redflag.runtime.mode.explore.model;
 
 import dev.redflag.runtime.memory.Memory;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

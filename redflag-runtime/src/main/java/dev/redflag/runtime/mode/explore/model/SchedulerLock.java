@@ -20,8 +20,6 @@ public final class SchedulerLock {
     }
   }
 
-  
-
   /** Releases the lock. */
   public static void unlock() {
     Memory.U.putIntRelease(STATE, Memory.INTS, 0);

@@ -8,7 +8,8 @@ package dev.redflag.runtime.mode.explore.model;
  * @param call the innermost call in progress that project code has made, or {@link Point#NONE}
  * @param entersCall whether this is the first step of that call
  */
-public record Step(String thread, Operation operation, Point point, Point call, boolean entersCall) {
+public record Step(
+    String thread, Operation operation, Point point, Point call, boolean entersCall) {
   /** Returns the step that a thread is about to take. */
   public static Step pendingIn(ProgramThread thread) {
     return new Step(thread.id, thread.operation, thread.point, thread.call, thread.entersCall);

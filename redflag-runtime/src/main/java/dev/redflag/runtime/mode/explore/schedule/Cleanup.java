@@ -1,6 +1,5 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Exit;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
@@ -8,14 +7,15 @@ import dev.redflag.runtime.mode.explore.model.ProgramThread.Task;
 import dev.redflag.runtime.race.Races;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Disposes of the threads that are left when a schedule ends. Callers hold the scheduler's lock.
  *
  * <p>The threads of a program are aborted, as they would be by the JVM's exit. Those of a test stay
- * under control, because later schedules may need them, unless the test hangs or leaks them in every
- * schedule. Idle workers that the schedule has started leave their pool, which starts new ones on
- * demand. A shared pool is therefore in the same state at the start of each schedule.
+ * under control, because later schedules may need them, unless the test hangs or leaks them in
+ * every schedule. Idle workers that the schedule has started leave their pool, which starts new
+ * ones on demand. A shared pool is therefore in the same state at the start of each schedule.
  */
 final class Cleanup {
   private Cleanup() {}

@@ -1,7 +1,7 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

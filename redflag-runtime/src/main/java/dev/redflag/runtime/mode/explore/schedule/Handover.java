@@ -2,7 +2,6 @@ package dev.redflag.runtime.mode.explore.schedule;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.thread.ThreadState;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,6 @@ public final class Handover {
         if (blockOnce(monitor)) {
           me.interruptPending = true;
         }
-        
       }
       me.granted = false;
       if (me.interruptPending) {

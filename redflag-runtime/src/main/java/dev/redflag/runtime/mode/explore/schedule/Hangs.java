@@ -1,17 +1,17 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.redflag.runtime.memory.Memory;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out who waits for what. Callers hold the scheduler's lock. */
 final class Hangs {

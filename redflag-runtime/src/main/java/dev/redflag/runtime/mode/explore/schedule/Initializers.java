@@ -1,21 +1,22 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import java.util.Set;
-import dev.redflag.runtime.mode.explore.model.Wait;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The initialization locks of JLS 12.4.2. A thread that uses a class waits while another one
  * initializes that class or a superclass. The JVM claims a class before it initializes the
- * superclass, so a waiting thread holds the locks of the subclasses. Guarded by the scheduler's lock.
+ * superclass, so a waiting thread holds the locks of the subclasses. Guarded by the scheduler's
+ * lock.
  *
  * <p>A <em>chain</em> lists a class and its superclasses, each followed by a semicolon.
  */
@@ -102,7 +103,9 @@ public final class Initializers {
     claim(me, position < 0 ? List.of(name) : names.subList(0, position + 1), name, exact);
   }
 
-  /** Releases the claims that a thread has held while it ran or awaited the initializer of a class. */
+  /**
+   * Releases the claims that a thread has held while it ran or awaited the initializer of a class.
+   */
   public static void release(ProgramThread me, String name) {
     for (Iterator<Claim> claims = CLAIMS.values().iterator(); claims.hasNext(); ) {
       Claim claim = claims.next();

@@ -1,8 +1,8 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one schedule.

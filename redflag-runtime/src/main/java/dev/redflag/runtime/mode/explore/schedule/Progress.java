@@ -1,16 +1,16 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.BitSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Distinguishes a schedule that is long from one that is endless. Both stop reaching new points. A
- * finite loop also counts something: it computes, reads a clock, draws a random number, or changes a
- * collection. A loop that does so is endless only in comparison with the schedules that end.
+ * finite loop also counts something: it computes, reads a clock, draws a random number, or changes
+ * a collection. A loop that does so is endless only in comparison with the schedules that end.
  * Guarded by the scheduler's lock.
  */
 public final class Progress {
@@ -86,20 +86,24 @@ public final class Progress {
   }
 
   /** Returns why the schedule is endless, or null if it may still end. */
-  Ending.@Nullable Cause endless(long endlessAfter, long step, long now, List<ProgramThread> threads) {
+  Ending.@Nullable Cause endless(
+      long endlessAfter, long step, long now, List<ProgramThread> threads) {
     if (idling.weight > MIN_STEPS && hasTriedAll(idling, step, now, threads)) {
       return Ending.Cause.SPIN;
     }
-    boolean overruns = repeating.weight > endlessAfter && hasTriedAll(repeating, step, now, threads);
+    boolean overruns =
+        repeating.weight > endlessAfter && hasTriedAll(repeating, step, now, threads);
     return overruns ? Ending.Cause.OVERRUN : null;
   }
 
   /** Returns true if no thread that waits for a deadline can be expected to do something new. */
-  private static boolean hasTriedAll(Period period, long step, long now, List<ProgramThread> threads) {
+  private static boolean hasTriedAll(
+      Period period, long step, long now, List<ProgramThread> threads) {
     for (int i = 0; i < threads.size(); i++) {
       ProgramThread thread = threads.get(i);
       boolean timed = thread.wait != null && thread.wait.deadline() != Wait.NEVER;
-      boolean untried = thread.lastStep <= (period.firstStep + step) / 2 || now - period.startNanos < MIN_NANOS;
+      boolean untried =
+          thread.lastStep <= (period.firstStep + step) / 2 || now - period.startNanos < MIN_NANOS;
       if (timed && untried && !thread.isIdleWorker()) {
         return false;
       }

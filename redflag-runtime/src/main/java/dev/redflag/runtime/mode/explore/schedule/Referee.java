@@ -1,10 +1,10 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when a schedule ends, and how. Guarded by the scheduler's lock. */
 public final class Referee {
@@ -139,7 +139,8 @@ public final class Referee {
       ending = ending == null ? how : ending;
       survivors = roster.survivors();
       trace.close(Integer.MAX_VALUE, progress.longest());
-      Cleanup.assignExits(settings, how, returned == null ? roster.all.get(0) : returned, roster.all);
+      Cleanup.assignExits(
+          settings, how, returned == null ? roster.all.get(0) : returned, roster.all);
     }
   }
 

@@ -1,16 +1,16 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.ArrayList;
 import dev.redflag.runtime.mode.explore.model.Dice;
+import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.Point;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import java.util.Set;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import org.jspecify.annotations.Nullable;
 
 /** The threads of one schedule, and their names. Guarded by the scheduler's lock. */
 public final class Roster {

@@ -1,18 +1,18 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.ArrayList;
 import dev.redflag.runtime.mode.explore.model.Dice;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
+import dev.redflag.runtime.mode.explore.strategy.Pollers;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.strategy.Pollers;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
-import dev.redflag.runtime.mode.explore.model.Wait;
-import dev.redflag.runtime.mode.explore.strategy.WakeUp;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
-import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 
 /**
  * The model of one schedule: which threads can run, and which one has the turn. It never blocks or
@@ -128,7 +128,10 @@ public final class Scheduler {
    * @param monitor the monitor that must be free for the operation
    */
   public void arrive(
-      ProgramThread thread, Operation operation, @Nullable Object target, @Nullable Object monitor) {
+      ProgramThread thread,
+      Operation operation,
+      @Nullable Object target,
+      @Nullable Object monitor) {
     thread.monitor = monitor;
     stop(thread, Status.READY, operation, target);
     if (thread.repetitions.count(thread.point, target, weight(operation), spinLimit)) {
@@ -269,7 +272,8 @@ public final class Scheduler {
     if (spurious || ready.isEmpty()) {
       trace.addEarlyWakeUp(early.kind(), null, 0, false);
     } else {
-      ProgramThread stalled = (previous != null && ready.contains(previous)) ? previous : ready.get(0);
+      ProgramThread stalled =
+          (previous != null && ready.contains(previous)) ? previous : ready.get(0);
       long nanos = thread.deadline() - clock.now();
       trace.addEarlyWakeUp(early.kind(), Step.pendingIn(stalled), nanos, Pollers.polls(thread));
     }

@@ -1,16 +1,16 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.ArrayList;
-import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Exit;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,8 @@ public final class Schedules {
 
   /** Puts the current thread under control, and with it every thread that it starts. */
   public static void beginSetUp(long seed) {
-    begin(new Scheduler(Settings.ofSetUp(seed), Guided.withoutPreemptions()), Thread.currentThread());
+    begin(
+        new Scheduler(Settings.ofSetUp(seed), Guided.withoutPreemptions()), Thread.currentThread());
   }
 
   /** Returns true if the current thread runs a set-up, and not a test or a program. */
@@ -63,7 +64,9 @@ public final class Schedules {
     return scheduler != null && scheduler.settings().isSetUp();
   }
 
-  /** Runs the other threads of a set-up until they block. They stay there until the next schedule. */
+  /**
+   * Runs the other threads of a set-up until they block. They stay there until the next schedule.
+   */
   public static void endSetUp() {
     ProgramThread me = ProgramThreads.current();
     Scheduler scheduler = Turns.schedulerOf(me);

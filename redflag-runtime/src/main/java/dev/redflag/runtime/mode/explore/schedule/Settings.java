@@ -36,7 +36,14 @@ public record Settings(
     long nanos = VirtualClock.nextStart();
     Rules rules = new Rules(Rules.Granularity.COARSE, Long.MAX_VALUE, Set.of(), Set.of());
     return new Settings(
-        Kind.SET_UP, seed, nanos, VirtualClock.toMillis(nanos), rules, true, Long.MAX_VALUE, Set.of());
+        Kind.SET_UP,
+        seed,
+        nanos,
+        VirtualClock.toMillis(nanos),
+        rules,
+        true,
+        Long.MAX_VALUE,
+        Set.of());
   }
 
   public boolean isProgram() {

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers at which step the latest exceptions were created. A test reports its exception only
- * after its tear-down, whose steps do not explain the failure. Only the thread that has the turn uses it.
+ * after its tear-down, whose steps do not explain the failure. Only the thread that has the turn
+ * uses it.
  */
 final class Throwables {
   private static final int CAPACITY = 256;

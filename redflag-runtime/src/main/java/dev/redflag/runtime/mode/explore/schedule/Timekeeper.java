@@ -1,16 +1,16 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.List;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Outcome.Haste;
+import java.util.List;
 
 /**
  * Decides when the time of a schedule advances. Time jumps to the next deadline if no thread can
- * run, and accelerates while threads only repeat their steps. It follows the real time instead while
- * something outside control may still wake a thread. Guarded by the scheduler's lock.
+ * run, and accelerates while threads only repeat their steps. It follows the real time instead
+ * while something outside control may still wake a thread. Guarded by the scheduler's lock.
  */
 final class Timekeeper {
   /** Deadlines this close to each other expire together, as they may on a real system. */

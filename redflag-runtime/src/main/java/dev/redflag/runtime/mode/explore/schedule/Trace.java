@@ -1,15 +1,15 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
-import java.util.ArrayList;
-import java.util.BitSet;
 import dev.redflag.runtime.mode.explore.model.Dice;
-import java.util.HashSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Point;
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.strategy.WakeUp;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of one schedule, up to its failure. Read it only after the schedule has ended. */
 public final class Trace {
@@ -26,7 +26,8 @@ public final class Trace {
    * @param nanos how far the clock advanced
    * @param polls whether the woken thread polls
    */
-  public record EarlyWakeUp(int step, WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {}
+  public record EarlyWakeUp(
+      int step, WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {}
 
   private final List<Step> steps = new ArrayList<>();
   private final List<@Nullable Object> targets = new ArrayList<>();
@@ -51,7 +52,7 @@ public final class Trace {
       return;
     }
     hash = Dice.mix(hash + 31L * step.thread().hashCode() + step.point().number);
-    
+
     truncated |= steps.size() == MAX_STEPS;
     if (!truncated) {
       preempting.set(steps.size(), preempts);

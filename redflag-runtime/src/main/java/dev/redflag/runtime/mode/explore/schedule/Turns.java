@@ -4,7 +4,6 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Exit;
-import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;

@@ -1,8 +1,8 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
 import dev.redflag.runtime.memory.Memory;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time of one schedule, from which all of Java's clocks are derived. It stands still while

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a schedule moving when the model cannot. It takes the turn from a thread that blocks in I/O
- * or native code, resumes a schedule that waits for something outside, and enforces the
-  * time limit. It detects a stall by counting its own ticks and not the elapsed time, so a debugger or
- * a long garbage collection does not alarm it.
+ * or native code, resumes a schedule that waits for something outside, and enforces the time limit.
+ * It detects a stall by counting its own ticks and not the elapsed time, so a debugger or a long
+ * garbage collection does not alarm it.
  */
 public final class Watchdog implements Runnable {
   private static final long TICK = 2 * VirtualClock.NANOS_PER_MILLI;
@@ -140,7 +140,8 @@ public final class Watchdog implements Runnable {
     } else if (scheduler.hasOutsideWork()) {
       scheduler
           .referee()
-          .markUncontrolled(scheduler.outside().hasChildProcess() ? "a child process" : "blocking I/O");
+          .markUncontrolled(
+              scheduler.outside().hasChildProcess() ? "a child process" : "blocking I/O");
       if (quietTicks > OUTSIDE_TICKS && !scheduler.hasDeadline()) {
         scheduler.referee().end(new Ending.Abandoned("I/O or native calls that did not return"));
       }

@@ -1,7 +1,7 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
-import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +102,10 @@ public class Guided implements Strategy {
     return run(best(candidates));
   }
 
-  /** Lets a spinning thread take extra steps until the thread of the next turn can run, and wakes no poller on its own. */
+  /**
+   * Lets a spinning thread take extra steps until the thread of the next turn can run, and wakes no
+   * poller on its own.
+   */
   public final Guided waitingForTurns() {
     patient = true;
     return this;
@@ -121,7 +124,7 @@ public class Guided implements Strategy {
   }
 
   private boolean isBetter(ProgramThread one, ProgramThread other) {
-    
+
     return one.priority > other.priority || (one == last && one.priority == other.priority);
   }
 
@@ -147,8 +150,6 @@ public class Guided implements Strategy {
   public void demote(ProgramThread thread) {
     thread.priority = --lowest;
   }
-
-  
 
   /** Returns the thread with an id, if it is in the list. */
   protected static @Nullable ProgramThread find(List<ProgramThread> threads, String id) {

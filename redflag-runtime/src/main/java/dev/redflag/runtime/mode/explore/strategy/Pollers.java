@@ -1,10 +1,10 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wakes the threads that poll, so that they see intermediate states. Without this, a sleep would
@@ -29,7 +29,9 @@ public final class Pollers {
   private int wakeUps;
   private int busySteps;
 
-  /** Returns true if a thread sleeps in a polling loop of the project, or inside a library's method. */
+  /**
+   * Returns true if a thread sleeps in a polling loop of the project, or inside a library's method.
+   */
   public static boolean polls(ProgramThread thread) {
     if (!thread.awaits(Wait.Kind.TIME)) {
       return false;
@@ -71,7 +73,9 @@ public final class Pollers {
     return new WakeUp(poller, brief ? WakeUp.Kind.TIMEOUT : WakeUp.Kind.HASTY);
   }
 
-  /** Returns the thread with the earliest deadline if it polls. Threads of a set-up do not count. */
+  /**
+   * Returns the thread with the earliest deadline if it polls. Threads of a set-up do not count.
+   */
   private static @Nullable ProgramThread next(List<ProgramThread> waiting) {
     ProgramThread first = null;
     for (int i = 0; i < waiting.size(); i++) {

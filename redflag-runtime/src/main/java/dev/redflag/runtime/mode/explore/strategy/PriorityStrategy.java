@@ -1,10 +1,10 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
-import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the candidate with the highest priority. Normal priorities lie between 0 and 1. A demoted

@@ -1,12 +1,12 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.Step;
 
 /**
  * Repeats recorded steps. It keeps the order of the {@linkplain Step#isDecisive decisive} ones, and
@@ -132,7 +132,8 @@ public final class Replay extends Guided {
       } else if (script.isDecisive(expected) && tryRecast(expected, actor, candidates)) {
         continue;
       }
-      ProgramThread extra = extraSteps < MAX_EXTRA_STEPS ? toward(expected, actor, candidates) : null;
+      ProgramThread extra =
+          extraSteps < MAX_EXTRA_STEPS ? toward(expected, actor, candidates) : null;
       if (extra != null) {
         extraSteps++;
         if (extra == actor && pending != null && script.isDecisive(pending)) {

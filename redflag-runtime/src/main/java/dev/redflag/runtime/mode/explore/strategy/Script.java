@@ -1,10 +1,10 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
+import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.redflag.runtime.mode.explore.model.Step;
 
 /** The recorded steps that a {@link Replay} has not yet repeated or given up. */
 final class Script {

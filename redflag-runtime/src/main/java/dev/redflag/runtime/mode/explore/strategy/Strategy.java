@@ -1,8 +1,8 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the decisions of one schedule. The scheduler calls it under its lock. */
 public interface Strategy {

@@ -9,7 +9,9 @@ public record WakeUp(ProgramThread thread, Kind kind) {
   public enum Kind {
     /** The clock advances to its deadline, while the other threads stall. */
     TIMEOUT,
-    /** The clock advances to its deadline, because the other threads have worked for a long time. */
+    /**
+     * The clock advances to its deadline, because the other threads have worked for a long time.
+     */
     HASTY,
     /** Its wait returns without a reason, as the specification allows. */
     SPURIOUS

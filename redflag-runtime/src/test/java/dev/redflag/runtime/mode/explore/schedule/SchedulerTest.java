@@ -2,16 +2,16 @@ package dev.redflag.runtime.mode.explore.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import dev.redflag.runtime.mode.explore.strategy.Guided;
-import java.util.List;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.race.Races;
-import java.util.Set;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.strategy.Guided;
+import dev.redflag.runtime.race.Races;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The scheduler's model of blocking, time and hangs. */
@@ -28,7 +28,8 @@ class SchedulerTest {
 
   @Test
   void threadsAreNamedByTheirParentAndTheirOrder() {
-    assertThat(List.of(stage.start("a").id, stage.start("b").id)).containsExactly("main.1", "main.2");
+    assertThat(List.of(stage.start("a").id, stage.start("b").id))
+        .containsExactly("main.1", "main.2");
   }
 
   @Test
@@ -64,7 +65,9 @@ class SchedulerTest {
     assertThat(stage.lock(main, b)).isSameAs(other);
     assertThat(stage.lock(other, a)).isNull();
     assertThat(stage.hang().cause()).isEqualTo(Ending.Cause.CYCLE);
-    assertThat(stage.hang().threads()).extracting(t -> t.step().thread()).containsExactly("main", "main.1");
+    assertThat(stage.hang().threads())
+        .extracting(t -> t.step().thread())
+        .containsExactly("main", "main.1");
     assertThat(stage.millis()).isZero();
   }
 
@@ -146,7 +149,8 @@ class SchedulerTest {
   @Test
   void aThreadLeftBlockedFailsOnlyIfOtherSchedulesEndIt() {
     assertThat(leaveBlocked(stage)).isInstanceOf(Ending.Passed.class);
-    Stage strict = new Stage(Guided.withoutPreemptions(), Long.MAX_VALUE, Set.of("main.1:service-"));
+    Stage strict =
+        new Stage(Guided.withoutPreemptions(), Long.MAX_VALUE, Set.of("main.1:service-"));
     assertThat(((Ending.Hang) leaveBlocked(strict)).cause()).isEqualTo(Ending.Cause.LEFT_BEHIND);
   }
 
@@ -177,6 +181,8 @@ class SchedulerTest {
     stage.scheduler.referee().onCreated(error);
     stage.reach(main, Stage.inProject(Operation.CALL, "ExecutorService.shutdown"));
     stage.scheduler.referee().fail(main, error);
-    assertThat(stage.scheduler.outcome().trace().steps()).extracting(Step::point).containsExactly(READ);
+    assertThat(stage.scheduler.outcome().trace().steps())
+        .extracting(Step::point)
+        .containsExactly(READ);
   }
 }

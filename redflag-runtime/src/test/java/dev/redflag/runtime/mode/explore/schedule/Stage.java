@@ -4,9 +4,9 @@ import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Points;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import java.util.Set;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import java.util.Set;
 
 /** Plays the hooks' part for a scheduler whose threads never really run. */
 final class Stage {
@@ -21,7 +21,10 @@ final class Stage {
 
   Stage(Strategy strategy, long endlessAfter, Set<String> mustEnd) {
     Rules rules = new Rules(Rules.Granularity.FINE, endlessAfter, mustEnd, Set.of());
-    scheduler = new Scheduler(new Settings(Settings.Kind.TEST, 1, 0, 0, rules, false, Long.MAX_VALUE, Set.of()), strategy);
+    scheduler =
+        new Scheduler(
+            new Settings(Settings.Kind.TEST, 1, 0, 0, rules, false, Long.MAX_VALUE, Set.of()),
+            strategy);
     scheduler.addRoot(main);
   }
 

@@ -2,15 +2,15 @@ package dev.redflag.runtime.mode.explore.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.mode.explore.strategy.Guided;
-import java.util.List;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
-import dev.redflag.runtime.mode.explore.strategy.Postponing;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.strategy.Replay;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.strategy.Guided;
+import dev.redflag.runtime.mode.explore.strategy.Postponing;
+import dev.redflag.runtime.mode.explore.strategy.Replay;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Holds, stalls and replays, under the scheduler's model. */
@@ -39,7 +39,11 @@ class StrategiesTest {
     assertThat(stage.reach(sleepIn(stage, POLL, 100), ACT)).isSameAs(stage.main);
     assertThat(stage.scheduler.outcome().trace().earlyWakeUps())
         .singleElement()
-        .matches(early -> early.polls() && early.nanos() == 100 * Stage.MILLI && early.stalled().point() == ACT);
+        .matches(
+            early ->
+                early.polls()
+                    && early.nanos() == 100 * Stage.MILLI
+                    && early.stalled().point() == ACT);
   }
 
   @Test
