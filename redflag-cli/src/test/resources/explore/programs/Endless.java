@@ -106,8 +106,9 @@ public class Endless {
 
   /** Correct: a long computation, and a timer that ends a spin after an hour. */
   static void longButFinite() throws Exception {
+    java.util.stream.IntStream.range(0, 60_000).forEach(i -> spoon = i);
     long sum = 0;
-    for (int i = 0; i < 200_000; i++) sum += spoon + i;
+    for (int i = 0; i < 60_000; i++) sum += spoon + i;
     new java.util.Timer(true)
         .schedule(
             new java.util.TimerTask() {

@@ -13,6 +13,7 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Names the points of one method, and knows which of them lie in loops. */
 final class Sites {
@@ -23,7 +24,7 @@ final class Sites {
   /** The instructions inside loops that wait for a condition. */
   private final BitSet polling = new BitSet();
 
-  /** The backward jumps, and those of them whose loops compute something. */
+  /** The backward jumps, and those of them whose loops count. */
   private final BitSet backward = new BitSet();
 
   private final BitSet counting = new BitSet();
@@ -61,9 +62,10 @@ final class Sites {
   private void inspectLoop(int first, int last, Map<LabelNode, Integer> labels) {
     int exits = code.original[last].getOpcode() == Opcodes.GOTO ? 0 : 1;
     boolean enumerates = false;
+    counting.set(last, carriesState(first, last));
     for (int i = first; i < last; i++) {
       AbstractInsnNode insn = code.original[i];
-      counting.set(last, counting.get(last) || isArithmetic(insn));
+
       enumerates |=
           (insn.getOpcode() == Opcodes.IINC && i >= last - 2)
               || (insn instanceof MethodInsnNode call && call.name.equals("hasNext"));
@@ -72,6 +74,23 @@ final class Sites {
     if (exits > (enumerates ? 1 : 0)) {
       polling.set(first, last);
     }
+  }
+
+  /** Returns true if a loop computes, or passes a local variable on to its next iteration. */
+  private boolean carriesState(int first, int last) {
+    BitSet stored = new BitSet();
+    BitSet inherited = new BitSet();
+    for (int i = first; i < last; i++) {
+      if (isArithmetic(code.original[i])) {
+        return true;
+      } else if (code.original[i] instanceof VarInsnNode local
+          && local.getOpcode() >= Opcodes.ISTORE) {
+        stored.set(local.var);
+      } else if (code.original[i] instanceof VarInsnNode local && !stored.get(local.var)) {
+        inherited.set(local.var);
+      }
+    }
+    return stored.intersects(inherited);
   }
 
   /** Returns true for an instruction with which code can count. */
@@ -88,7 +107,7 @@ final class Sites {
     return backward.get(index);
   }
 
-  /** Returns true if the loop that a backward jump closes computes something. */
+  /** Returns true if the loop that a backward jump closes may count towards its end. */
   boolean counts(int index) {
     return counting.get(index);
   }

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.explore.program;
 
 import dev.redflag.agent.mode.explore.search.Forcing;
 import dev.redflag.agent.mode.explore.search.Limits;
+import dev.redflag.agent.mode.explore.search.SearchListener;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.Results;
@@ -28,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Explores the JVM's main class, alone or as one of several jobs that share a directory. */
-public final class ProgramExplorer {
+public final class ProgramExplorer implements SearchListener {
   private static final int SCHEDULES = 1_000;
   private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -39,6 +40,7 @@ public final class ProgramExplorer {
   private @Nullable Class<?> mainClass;
   private long lastProgress = System.nanoTime();
   private boolean showsProgress;
+  private boolean cancelled;
 
   /**
    * Creates an explorer for the class that the launcher loads.
@@ -104,7 +106,7 @@ public final class ProgramExplorer {
 
   private void explore(Program program, List<String> arguments, ProgramInput input) {
     int job = claimJob();
-    int total = options.schedules() == 0 ? SCHEDULES : options.schedules();
+    int total = total();
     int share = (total + options.jobs() - 1 - job) / options.jobs();
     showsProgress = job == 0 && Colors.isTerminal(2);
     long seed = job == 0 ? results.seed() : Dice.mix(Dice.mix(results.seed()) + job);
@@ -113,7 +115,7 @@ public final class ProgramExplorer {
         null,
         new Limits(
             share, options.schedules() > 0, 0, options.millis(), seed, false, Set.of(), Set.of()),
-        limits -> jvm.explorer().search(program, limits, result -> onProgress(result, total)),
+        limits -> jvm.explorer().search(program, limits, this),
         () ->
             Worker.start(
                 results.command(
@@ -124,7 +126,12 @@ public final class ProgramExplorer {
     }
   }
 
-  private boolean onProgress(SearchResult result, int total) {
+  private int total() {
+    return options.schedules() == 0 ? SCHEDULES : options.schedules();
+  }
+
+  @Override
+  public void onProgress(SearchResult result) {
     results
         .log()
         .update(
@@ -133,18 +140,19 @@ public final class ProgramExplorer {
     if (result.suspect() != null && options.jobs() > 1) {
       tryCreate("stop");
     }
-    return goOn((int) result.test().schedules() * options.jobs(), total);
+    if (System.nanoTime() - lastProgress >= PROGRESS_NANOS) {
+      lastProgress = System.nanoTime();
+      cancelled = options.jobs() > 1 && fileOf("stop").exists();
+      if (showsProgress) {
+        long done = result.test().schedules() * options.jobs();
+        StandardError.write("\rRedflag: schedule " + done + " of " + total() + "\r");
+      }
+    }
   }
 
-  private boolean goOn(int done, int total) {
-    if (System.nanoTime() - lastProgress < PROGRESS_NANOS) {
-      return true;
-    }
-    lastProgress = System.nanoTime();
-    if (showsProgress && done > 0) {
-      StandardError.write("\rRedflag: schedule " + done + " of " + total + "\r");
-    }
-    return options.jobs() == 1 || done == 0 || !fileOf("stop").exists();
+  @Override
+  public boolean isCancelled() {
+    return cancelled;
   }
 
   private int claimJob() {

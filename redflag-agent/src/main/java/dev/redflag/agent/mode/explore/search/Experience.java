@@ -5,8 +5,10 @@ import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,7 +27,10 @@ final class Experience {
 
   private final boolean program;
   private final Limits limits;
-  private final Map<String, Integer> survivals = new HashMap<>();
+
+  /** By id, the living threads that schedules have left behind. */
+  private final Map<String, List<Thread>> survivors = new HashMap<>();
+
   private final Set<String> leaks = new HashSet<>();
   private final Set<String> mustEnd = new HashSet<>();
   private Set<String> tolerated;
@@ -47,7 +52,12 @@ final class Experience {
     return new Rules(granularity, endlessAfter, Set.copyOf(mustEnd), tolerated);
   }
 
-  /** Returns the ids of the threads that the test leaves behind again and again. */
+  /** Returns the number of repeated steps after which work is taken to be endless. */
+  long patience() {
+    return passes == 0 ? Long.MAX_VALUE : endlessAfter;
+  }
+
+  /** Returns the ids of the threads that pile up, because each schedule leaves one behind. */
   Set<String> leaks() {
     return Set.copyOf(leaks);
   }
@@ -76,7 +86,10 @@ final class Experience {
 
   private void learnThread(String id, Thread thread, Outcome outcome) {
     if (outcome.survivors().contains(id)) {
-      if (survivals.merge(id, 1, Integer::sum) >= POOL_SIZE) {
+      List<Thread> living = survivors.computeIfAbsent(id, key -> new ArrayList<>());
+      living.add(thread);
+      living.removeIf(earlier -> !earlier.isAlive());
+      if (living.size() >= POOL_SIZE) {
         leaks.add(id);
       }
     } else if (id.startsWith(Roster.ROOT + '.')

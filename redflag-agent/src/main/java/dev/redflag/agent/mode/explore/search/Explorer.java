@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs schedules in this JVM, for one subject at a time. Callers have the detector's hooks off. */
@@ -37,12 +36,8 @@ public final class Explorer {
     this.store = new ScheduleStore(options.directory());
   }
 
-  /**
-   * Searches the schedules of a subject.
-   *
-   * @param listener receives the result so far, and returns false to stop the search
-   */
-  public SearchResult search(Subject subject, Limits limits, Predicate<SearchResult> listener) {
+  /** Searches the schedules of a subject. */
+  public SearchResult search(Subject subject, Limits limits, SearchListener listener) {
     subjects.add(subject.name());
     return new Search(this, subject, limits, listener).run();
   }

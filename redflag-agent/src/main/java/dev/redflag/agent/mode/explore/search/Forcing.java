@@ -5,6 +5,7 @@ import dev.redflag.agent.schedule.Steering;
 import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
@@ -66,7 +67,7 @@ public record Forcing(Steering steering, Subject subject) {
   }
 
   private Plan planOf(long seed) {
-    return Plan.of(subject, seed, RULES, Set.of(), true, Set.of());
+    return Plan.of(subject, seed, RULES, Set.of(), Progress.MIN_STEPS, Set.of());
   }
 
   /** The first schedules switch threads only when they must, so that they expose no other bug. */

@@ -21,7 +21,7 @@ import java.util.Set;
  * because the state that a test leaves behind must not see time run backwards.
  *
  * @param racy the triggers of the plain accesses that are scheduling points
- * @param patient whether time must not advance faster than in reality while something may happen
+ * @param patience see {@link Settings#patience}
  * @param leaks the ids of the threads that a test leaves behind in every schedule
  */
 record Plan(
@@ -31,20 +31,15 @@ record Plan(
     long startMillis,
     Rules rules,
     Set<String> racy,
-    boolean patient,
+    long patience,
     Set<String> leaks) {
 
   private static final long NANOS_ORIGIN = 1_000_000_000_000L;
 
   static Plan of(
-      Subject subject,
-      long seed,
-      Rules rules,
-      Set<String> racy,
-      boolean patient,
-      Set<String> leaks) {
+      Subject subject, long seed, Rules rules, Set<String> racy, long patience, Set<String> leaks) {
     long nanos = NANOS_ORIGIN + (Dice.mix(seed) >>> 34);
-    return new Plan(subject, seed, nanos, System.currentTimeMillis(), rules, racy, patient, leaks);
+    return new Plan(subject, seed, nanos, System.currentTimeMillis(), rules, racy, patience, leaks);
   }
 
   static Plan of(Subject subject, ScheduleFile file) {
@@ -56,23 +51,23 @@ record Plan(
         file.startMillis(),
         file.rules(),
         racy,
-        false,
+        0,
         Set.of());
   }
 
-  Plan withPatience() {
-    return new Plan(subject, seed, startNanos, startMillis, rules, racy, true, leaks);
+  Plan withPatience(long steps) {
+    return new Plan(subject, seed, startNanos, startMillis, rules, racy, steps, leaks);
   }
 
   Plan coarse() {
     Rules other =
         new Rules(
             Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
-    return new Plan(subject, seed, startNanos, startMillis, other, racy, patient, leaks);
+    return new Plan(subject, seed, startNanos, startMillis, other, racy, patience, leaks);
   }
 
   Plan withSeed(long other) {
-    return new Plan(subject, other, startNanos, startMillis, rules, racy, patient, leaks);
+    return new Plan(subject, other, startNanos, startMillis, rules, racy, patience, leaks);
   }
 
   /**
@@ -91,7 +86,7 @@ record Plan(
             nanos,
             program ? startMillis : VirtualClock.toMillis(nanos),
             rules,
-            patient,
+            patience,
             limitMillis,
             leaks);
     ThreadState state = Threads.current();

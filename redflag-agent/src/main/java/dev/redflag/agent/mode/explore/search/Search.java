@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs schedules of one subject until one fails or a limit is reached. */
@@ -40,7 +39,7 @@ final class Search {
   private final Explorer explorer;
   private final Subject subject;
   private final Limits limits;
-  private final Predicate<SearchResult> listener;
+  private final SearchListener listener;
   private final Dice seeds;
   private final Rotation rotation;
   private final Experience experience;
@@ -61,12 +60,7 @@ final class Search {
   private boolean damaged;
   private boolean unfinished;
 
-  /**
-   * Creates a search.
-   *
-   * @param listener receives the result so far, and returns false to stop the search
-   */
-  Search(Explorer explorer, Subject subject, Limits limits, Predicate<SearchResult> listener) {
+  Search(Explorer explorer, Subject subject, Limits limits, SearchListener listener) {
     this.explorer = explorer;
     this.subject = subject;
     this.limits = limits;
@@ -97,7 +91,8 @@ final class Search {
     }
     ExploredTest now = entry(Stopped.TIME, null);
     boolean late = limits.millis() > 0 && now.millis() >= limits.millis();
-    return (late || !listener.test(resultOf(now, false))) ? now : null;
+    listener.onProgress(resultOf(now, false));
+    return (late || listener.isCancelled()) ? now : null;
   }
 
   /** Runs one schedule, and returns the final entry if the search ends with it. */
@@ -112,7 +107,13 @@ final class Search {
     }
     Rules rules = experience.rules(granularity);
     Plan plan =
-        Plan.of(subject, seed, rules, explorer.racy.triggers(), patient, experience.leaks());
+        Plan.of(
+            subject,
+            seed,
+            rules,
+            explorer.racy.triggers(),
+            patient ? experience.patience() : 0,
+            experience.leaks());
     long limit =
         limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
     Outcome outcome = plan.run(strategy, limit);
@@ -189,14 +190,14 @@ final class Search {
         limits.known().contains(failure.id())
             || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
     String suppression = Explorer.suppressionOf(failure, subject.name(), explorer.suppressions);
-    listener.test(resultOf(entry(Stopped.TIME, null), true));
-    if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis)) {
+    listener.onProgress(resultOf(entry(Stopped.TIME, null), true));
+    if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis, experience.patience())) {
       patient = true;
     } else if (!known && suppression != null) {
       settled.add(failure.withSuppression(suppression));
     } else if (!known) {
       suspect = verifier.firstEvidence(plan, outcome, failure, experience.passes(), contaminated);
-      listener.test(resultOf(entry(Stopped.FAILURE, null), true));
+      listener.onProgress(resultOf(entry(Stopped.FAILURE, null), true));
       Verifier.Analysis analysis =
           verifier.analyze(plan, outcome, diagnosis, suspect, limits.inSuite());
       saveNewRaces(analysis.shown().plan(), analysis.shown().outcome());

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Limits#ANALYSIS_MILLIS} for a whole search.
  */
 final class Verifier {
-  /** The real time after which threads that only yield are known to be waiting. */
-  private static final long YIELDING_MILLIS = 2_000;
-
   private static final long RUN_MILLIS = Limits.ANALYSIS_MILLIS / 2;
   private static final int SCHEDULES_TO_PASS = 20;
   private static final int COARSE_SCHEDULES = 30;
@@ -54,20 +51,15 @@ final class Verifier {
   }
 
   /** Returns true if a failure needed time to advance faster than it really does. */
-  boolean isCausedByVirtualTime(Plan plan, Outcome failed, Diagnosis diagnosis) {
+  boolean isCausedByVirtualTime(Plan plan, Outcome failed, Diagnosis diagnosis, long patience) {
     boolean timeless =
         failed.ending() instanceof Ending.Hang hang && hang.cause() != Ending.Cause.BLOCKED;
-    if (failed.haste() == Outcome.Haste.NONE || timeless) {
+    if (!failed.hasty() || timeless || plan.patience() > 0) {
       return false;
     }
-    boolean yielding = failed.haste() == Outcome.Haste.WHILE_YIELDING;
-    Outcome again =
-        run(
-            plan.withPatience(),
-            Shrinker.following(failed.trace()),
-            yielding ? YIELDING_MILLIS : RUN_MILLIS);
-    return !(yielding && again != null && again.ending() instanceof Ending.Abandoned)
-        && !failsAlike(again, diagnosis);
+    return !failsAlike(
+        run(plan.withPatience(patience), Shrinker.following(failed.trace()), RUN_MILLIS),
+        diagnosis);
   }
 
   /** Returns false if a failure has left the subject unable to pass. */

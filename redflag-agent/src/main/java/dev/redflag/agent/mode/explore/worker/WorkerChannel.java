@@ -132,14 +132,13 @@ public final class WorkerChannel {
     reply(request, true, SearchResult.notExplored(test, reason), null);
   }
 
-  private boolean progress(Request request, SearchResult result) {
+  private void progress(Request request, SearchResult result) {
     boolean due =
         System.nanoTime() - lastProgress > PROGRESS_NANOS || result.test().schedules() == 1;
     if (due || result.analyzing() || wasAnalyzing) {
       reply(request, false, result, null);
     }
     wasAnalyzing = result.analyzing();
-    return true;
   }
 
   private void reply(

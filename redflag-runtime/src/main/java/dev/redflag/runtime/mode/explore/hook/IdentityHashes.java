@@ -54,7 +54,7 @@ public final class IdentityHashes {
     }
     int name = nameOf(object.getClass());
     if (object instanceof Enum<?> constant) {
-      return 31L * name + constant.ordinal();
+      return 31L * name + constant.name().hashCode();
     }
     int[] counts = me.hashedObjects == null ? new int[COUNTERS] : me.hashedObjects;
     me.hashedObjects = counts;

@@ -22,7 +22,7 @@ public enum Operation {
   RESUME,
   /** Is the one of several waiting threads that {@code notify} wakes. */
   NOTIFIED,
-  /** Continues because a sleep or a timed wait has reached its deadline. */
+  /** Ends a sleep or a timed wait at its deadline, although other threads could still run. */
   TIMEOUT,
   /** Returns from a wait although nothing has woken it. */
   SPURIOUS,

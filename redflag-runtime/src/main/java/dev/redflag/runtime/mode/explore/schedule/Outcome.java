@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param threads the threads by id, oldest first
  * @param outsideCause what happened outside the scheduler's control, if anything did
+ * @param hasty whether time advanced although something might have happened first. A timeout may
+ *     then have expired that would not expire in a real run.
  * @param survivors the ids of the threads that the schedule has started, and that have not ended
  * @param uncaught the classes of the tolerated exceptions that ended a thread
  * @param drewRandomNumbers whether another seed may give another result for the same steps
@@ -18,19 +20,7 @@ public record Outcome(
     Trace trace,
     Map<String, Thread> threads,
     @Nullable String outsideCause,
-    Haste haste,
+    boolean hasty,
     Set<String> survivors,
     Set<String> uncaught,
-    boolean drewRandomNumbers) {
-  /**
-   * Whether time advanced although something might have happened first. A timeout may then have
-   * expired that would not expire in a real run.
-   */
-  public enum Haste {
-    NONE,
-    /** Threads only read and yielded, so they were almost certainly waiting. */
-    WHILE_YIELDING,
-    /** Threads repeated other operations, or a thread outside control may have been working. */
-    WHILE_WORKING
-  }
-}
+    boolean drewRandomNumbers) {}

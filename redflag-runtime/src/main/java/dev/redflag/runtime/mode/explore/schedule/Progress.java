@@ -23,6 +23,8 @@ public final class Progress {
   /** A step of a loop stands for thousands of iterations. */
   private static final int LOOP_WEIGHT = 5;
 
+  private static final int MAX_STRAIGHT_STEPS = 1_000;
+
   /** Written by the thread that has the turn. A lost update from another thread is harmless. */
   private static int counted;
 
@@ -30,6 +32,7 @@ public final class Progress {
   private final Period repeating = new Period();
   private final Period idling = new Period();
   private int countedBefore;
+  private int straightSteps;
   private long longest;
 
   /** The end of a schedule, from some step on. */
@@ -50,10 +53,29 @@ public final class Progress {
     counted++;
   }
 
-  /** Accounts for the step that a thread is about to take, and returns true if its point is new. */
+  /**
+   * Notes that a thread stops. Steps that no loop of the program repeats come from a loop in the
+   * JDK, such as that of a stream, which is taken to be finite.
+   *
+   * @param repeats whether the thread has jumped backwards since its last step, or blocks
+   */
+  void onStop(boolean repeats) {
+    straightSteps = repeats ? 0 : straightSteps + 1;
+    if (straightSteps > MAX_STRAIGHT_STEPS) {
+      count();
+    }
+  }
+
+  /**
+   * Accounts for the step that a thread is about to take, and returns true if it is new: its point
+   * has not been reached before, or its thread has not run for a long time.
+   */
   boolean onStep(ProgramThread thread, long step, long now) {
     boolean novel =
-        step == 0 || !reached.get(thread.point.number) || !reached.get(thread.call.number);
+        step == 0
+            || step - thread.lastStep > MIN_STEPS / 4
+            || !reached.get(thread.point.number)
+            || !reached.get(thread.call.number);
     if (novel) {
       reached.set(thread.point.number);
       reached.set(thread.call.number);
@@ -73,6 +95,13 @@ public final class Progress {
   /** Returns the weight of the steps since the last new point. */
   long repeated() {
     return repeating.weight;
+  }
+
+  /**
+   * Returns true if the threads have long repeated their steps without counting, and so only wait.
+   */
+  boolean isIdling() {
+    return idling.weight > 2 * MAX_STRAIGHT_STEPS;
   }
 
   /** Returns the largest value that {@link #repeated} has had. */
@@ -103,7 +132,7 @@ public final class Progress {
       ProgramThread thread = threads.get(i);
       boolean timed = thread.wait != null && thread.wait.deadline() != Wait.NEVER;
       boolean untried =
-          thread.lastStep <= (period.firstStep + step) / 2 || now - period.startNanos < MIN_NANOS;
+          step - thread.lastStep > MIN_STEPS / 4 || now - period.startNanos < MIN_NANOS;
       if (timed && untried && !thread.isIdleWorker()) {
         return false;
       }

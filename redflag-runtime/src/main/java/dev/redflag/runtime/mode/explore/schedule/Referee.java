@@ -148,13 +148,13 @@ public final class Referee {
     return over;
   }
 
-  Outcome outcome(Outcome.Haste haste) {
+  Outcome outcome(boolean hasty) {
     return new Outcome(
         ending == null ? new Ending.Passed() : ending,
         trace,
         roster.byId(),
         outsideCause,
-        haste,
+        hasty,
         survivors,
         uncaught,
         drewRandomNumbers);

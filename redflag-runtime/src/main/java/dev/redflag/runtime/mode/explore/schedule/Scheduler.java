@@ -64,7 +64,7 @@ public final class Scheduler {
     this.roster = new Roster(settings.seed());
     this.living = roster.living;
     this.clock = new VirtualClock(settings.startNanos(), settings.startMillis());
-    this.timekeeper = new Timekeeper(clock, settings, outside);
+    this.timekeeper = new Timekeeper(clock, settings, outside, progress);
     this.referee = new Referee(settings, roster, trace, progress);
   }
 
@@ -167,6 +167,7 @@ public final class Scheduler {
     thread.status = status;
     thread.operation = operation;
     thread.target = target;
+    progress.onStop(thread.iterations > 0 || status == Status.BLOCKED);
     thread.iterations = 0;
     thread.entersCall = thread.freshCall;
     thread.freshCall = false;
@@ -245,10 +246,7 @@ public final class Scheduler {
     for (int i = 0; i < living.size(); i++) {
       ProgramThread thread = living.get(i);
       Wait.Resource resource = thread.awaitedResource();
-      if (resource != null && resource.isAvailable()) {
-        wake(thread);
-      } else if (thread.deadline() <= now) {
-        thread.operation = Operation.TIMEOUT;
+      if (thread.deadline() <= now || (resource != null && resource.isAvailable())) {
         wake(thread);
       }
       if (!thread.held.isEmpty()) {
@@ -395,6 +393,6 @@ public final class Scheduler {
   }
 
   Outcome outcome() {
-    return referee.outcome(timekeeper.haste());
+    return referee.outcome(timekeeper.wasHasty());
   }
 }

@@ -8,7 +8,8 @@ import java.util.Set;
  * @param seed determines the program's random numbers, and how long a thread may spin
  * @param startNanos the initial value of {@code System.nanoTime}
  * @param startMillis the initial value of {@code System.currentTimeMillis}
- * @param patient whether time must not advance faster than in reality while something may happen
+ * @param patience for how many repeated steps working threads let time advance only at its real
+ *     speed
  * @param limitMillis the real time after which the schedule is abandoned
  * @param leaks the ids of the threads that are aborted if they outlive the test
  */
@@ -18,7 +19,7 @@ public record Settings(
     long startNanos,
     long startMillis,
     Rules rules,
-    boolean patient,
+    long patience,
     long limitMillis,
     Set<String> leaks) {
   /** What a schedule runs. */
@@ -41,9 +42,14 @@ public record Settings(
         nanos,
         VirtualClock.toMillis(nanos),
         rules,
-        true,
+        Long.MAX_VALUE,
         Long.MAX_VALUE,
         Set.of());
+  }
+
+  /** Returns true if time must not outrun working threads, or threads outside control. */
+  public boolean patient() {
+    return patience > 0;
   }
 
   public boolean isProgram() {

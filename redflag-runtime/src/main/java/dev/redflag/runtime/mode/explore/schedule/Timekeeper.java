@@ -4,7 +4,6 @@ import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.model.Wait;
-import dev.redflag.runtime.mode.explore.schedule.Outcome.Haste;
 import java.util.List;
 
 /**
@@ -21,31 +20,36 @@ final class Timekeeper {
 
   private static final long FIRST_NANOS_PER_WORK = 500;
   private static final long MAX_NANOS_PER_WORK = 3_000_000;
+
+  /** About what a step takes without the scheduler. */
+  private static final long REAL_NANOS_PER_STEP = 50;
+
   private static final long NANOS_PER_LOOP_STEP = 100_000;
 
   private final VirtualClock clock;
   private final Settings settings;
   private final Outside outside;
 
+  private final Progress progress;
+
   private int work;
   private long nanosPerWork;
-  private boolean yielded;
-  private boolean changed;
-  private Haste haste = Haste.NONE;
+  private boolean hasty;
 
-  Timekeeper(VirtualClock clock, Settings settings, Outside outside) {
+  Timekeeper(VirtualClock clock, Settings settings, Outside outside, Progress progress) {
     this.clock = clock;
     this.settings = settings;
     this.outside = outside;
+    this.progress = progress;
   }
 
-  Haste haste() {
-    return haste;
+  boolean wasHasty() {
+    return hasty;
   }
 
-  /** Notes that a deadline has expired that might not have expired in a real run. */
+  /** Notes that a deadline may have expired that would not have expired in a real run. */
   void markHaste() {
-    haste = Haste.WHILE_WORKING;
+    hasty = true;
   }
 
   /** Returns true if a stalled thread or a child process is working for this schedule. */
@@ -98,27 +102,21 @@ final class Timekeeper {
       List<ProgramThread> candidates,
       List<ProgramThread> threads) {
     clock.onStep();
+    clock.stop();
     if (chosen.operation == Operation.LOOP) {
       clock.advanceTo(clock.now() + NANOS_PER_LOOP_STEP);
     }
     if (novel) {
       work = 0;
       nanosPerWork = 0;
-      yielded = false;
-      changed = false;
     }
-    boolean spinning = allSpin(candidates);
-    int weight = spinning ? spinWeight(chosen) : 1;
-    yielded |= spinning && chosen.operation == Operation.YIELD;
-    changed |= nanosPerWork > 0 && chosen.operation != Operation.YIELD && !chosen.isReading();
+    int weight = allSpin(candidates) ? spinWeight(chosen) : 1;
     work += weight;
     if (work >= WORK_PER_DOUBLING) {
       work = 0;
       nanosPerWork = Math.min(Math.max(FIRST_NANOS_PER_WORK, 2 * nanosPerWork), MAX_NANOS_PER_WORK);
     }
-    if (nanosPerWork == 0) {
-      clock.stop();
-    } else {
+    if (nanosPerWork > 0) {
       accelerate(weight, threads);
     }
   }
@@ -141,13 +139,18 @@ final class Timekeeper {
   }
 
   private void accelerate(int weight, List<ProgramThread> threads) {
-    if (settings.patient() || outside.mayReact() || hasOutsideWork(threads)) {
+    if (settings.isSetUp()
+        || (settings.patient() && outside.isInvolved())
+        || outside.mayReact()
+        || hasOutsideWork(threads)) {
       clock.flowSince(System.nanoTime());
       return;
     }
-    clock.stop();
-    boolean waits = yielded && !changed && haste != Haste.WHILE_WORKING;
-    haste = waits ? Haste.WHILE_YIELDING : Haste.WHILE_WORKING;
-    clock.advanceTo(Math.min(clock.now() + weight * nanosPerWork, nextDeadline(threads)));
+    boolean works = !progress.isIdling();
+    boolean awaitsWork = works && progress.repeated() < settings.patience();
+
+    hasty |= !awaitsWork && (works || outside.isInvolved());
+    long nanos = awaitsWork ? REAL_NANOS_PER_STEP : weight * nanosPerWork;
+    clock.advanceTo(Math.min(clock.now() + nanos, nextDeadline(threads)));
   }
 }

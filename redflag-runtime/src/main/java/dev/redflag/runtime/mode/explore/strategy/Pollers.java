@@ -30,10 +30,11 @@ public final class Pollers {
   private int busySteps;
 
   /**
-   * Returns true if a thread sleeps in a polling loop of the project, or inside a library's method.
+   * Returns true if the main thread or test code sleeps in a polling loop, or inside a library's
+   * method. A background thread that sleeps in a loop is more likely to be a timer.
    */
   public static boolean polls(ProgramThread thread) {
-    if (!thread.awaits(Wait.Kind.TIME)) {
+    if (!thread.awaits(Wait.Kind.TIME) || (thread.index != 0 && !thread.call.test)) {
       return false;
     }
     Point call = thread.call;

@@ -116,7 +116,7 @@ class SchedulerTest {
   @Test
   void aSpinThatCountsNothingIsEndless() {
     int steps = 0;
-    while (steps < 2 * Progress.MIN_STEPS && stage.reach(main, READ) != null) {
+    while (steps < 2 * Progress.MIN_STEPS && stage.repeat(main, READ) != null) {
       steps++;
     }
     assertThat(stage.hang().cause()).isEqualTo(Ending.Cause.SPIN);
@@ -127,7 +127,7 @@ class SchedulerTest {
   void aLoopThatCountsIsEndlessOnlyBeyondItsBound() {
     Stage bounded = new Stage(Guided.withoutPreemptions(), 3 * Progress.MIN_STEPS, Set.of());
     int steps = 0;
-    for (; steps < 4 * Progress.MIN_STEPS && bounded.reach(bounded.main, READ) != null; steps++) {
+    for (; steps < 4 * Progress.MIN_STEPS && bounded.repeat(bounded.main, READ) != null; steps++) {
       Progress.count();
     }
     assertThat(steps).isGreaterThanOrEqualTo(3 * Progress.MIN_STEPS);
@@ -140,10 +140,18 @@ class SchedulerTest {
     stage.scheduler.block(timer, new Wait(Wait.Kind.PERMIT, null, 3_600_000 * Stage.MILLI));
     ProgramThread next = main;
     for (int steps = 0; steps < 1_000_000 && next == main; steps++) {
-      next = stage.reach(main, READ);
+      next = stage.repeat(main, READ);
     }
     assertThat(next).isSameAs(timer);
-    assertThat(stage.scheduler.outcome().haste()).isEqualTo(Outcome.Haste.WHILE_WORKING);
+    assertThat(stage.scheduler.outcome().hasty()).as("the spin only waits").isFalse();
+  }
+
+  @Test
+  void stepsThatNoLoopOfTheProgramRepeatsAreNotEndless() {
+    for (int steps = 0; steps < 2 * Progress.MIN_STEPS; steps++) {
+      assertThat(stage.reach(main, READ)).isSameAs(main);
+    }
+    assertThat(stage.scheduler.outcome().hasty()).as("time has outrun work").isTrue();
   }
 
   @Test

@@ -23,7 +23,7 @@ final class Stage {
     Rules rules = new Rules(Rules.Granularity.FINE, endlessAfter, mustEnd, Set.of());
     scheduler =
         new Scheduler(
-            new Settings(Settings.Kind.TEST, 1, 0, 0, rules, false, Long.MAX_VALUE, Set.of()),
+            new Settings(Settings.Kind.TEST, 1, 0, 0, rules, 0, Long.MAX_VALUE, Set.of()),
             strategy);
     scheduler.addRoot(main);
   }
@@ -40,6 +40,12 @@ final class Stage {
     ProgramThread thread = new ProgramThread(new Thread(() -> {}, name));
     scheduler.addChild(main, thread);
     return thread;
+  }
+
+  /** Like {@link #reach}, after a backward jump. */
+  ProgramThread repeat(ProgramThread thread, Point point) {
+    thread.iterations++;
+    return reach(thread, point);
   }
 
   /** Stops a thread at a point, and returns the thread that runs next. */
