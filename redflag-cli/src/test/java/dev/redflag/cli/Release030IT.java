@@ -25,6 +25,9 @@ class Release030IT {
   private static final String SOLD = "b479fb53282910eb";
   private static final String HANG = "8964a139fb1d9c18";
 
+  /** Release 0.3.0 gave one id to all hangs of a program. Now each hang has its own. */
+  private static final String THIS_HANG = "12ba968ee65b0144";
+
   @TempDir static Path classes;
   @TempDir Path directory;
 
@@ -75,7 +78,7 @@ class Release030IT {
   }
 
   @ParameterizedTest
-  @CsvSource({"sold, sold twice," + SOLD, "hang, Seats.enter(Seats.java:16)," + HANG})
+  @CsvSource({"sold, sold twice," + SOLD, "hang, Seats.enter(Seats.java:16)," + THIS_HANG})
   void aScheduleReplaysItsFailure(String scenario, String text, String id) throws IOException {
     Outcome outcome = explore(66, scenario, "--replay=" + copy(scenario + ".schedule"));
 
@@ -84,7 +87,7 @@ class Release030IT {
   }
 
   @ParameterizedTest
-  @CsvSource({"sold," + SOLD, "hang," + HANG})
+  @CsvSource({"sold," + SOLD, "hang," + THIS_HANG})
   void theBaselineCoversWhatExplorationFindsToday(String scenario, String id) throws IOException {
     explore(0, scenario, "--seed", "1", "--schedules", "200", "--baseline", copy("known.txt"));
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -32,7 +32,7 @@ public final class AllocationSiteWeaver {
   /** Returns the class with its hooks. */
   public static byte[] weave(byte[] bytes, Selectors selectors) {
     ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, 0);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     reader.accept(
         new ClassVisitor(Opcodes.ASM9, writer) {
           @Override

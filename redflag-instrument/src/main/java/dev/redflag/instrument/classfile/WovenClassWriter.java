@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
@@ -22,6 +23,7 @@ import org.objectweb.asm.Opcodes;
 public final class WovenClassWriter extends ClassVisitor {
   private final ClassReader original;
   private final ClassWriter writer;
+  private boolean predatesFrames;
 
   /** Creates a writer for a changed version of the class that {@code original} reads. */
   public WovenClassWriter(ClassReader original) {
@@ -43,9 +45,29 @@ public final class WovenClassWriter extends ClassVisitor {
       @Nullable String superName,
       String @Nullable [] interfaces) {
     super.visit(version, access, name, signature, superName, interfaces);
+    predatesFrames = (version & 0xFFFF) < Opcodes.V1_6;
     if ((version & 0xFFFF) >= Opcodes.V1_7 && MissingFrames.in(original)) {
       writer.setFlags(ClassWriter.COMPUTE_MAXS); // Undoes the choice that visit() has just made.
     }
+  }
+
+  @Override
+  public MethodVisitor visitMethod(
+      int access,
+      String name,
+      String descriptor,
+      @Nullable String signature,
+      String @Nullable [] exceptions) {
+    MethodVisitor out = super.visitMethod(access, name, descriptor, signature, exceptions);
+    if (!predatesFrames) {
+      return out;
+    }
+    // Some old compilers wrote frames into Java 5 classes. The JVM ignores them, and ASM refuses them.
+    return new MethodVisitor(Opcodes.ASM9, out) {
+      @Override
+      public void visitFrame(
+          int type, int numLocal, Object @Nullable [] local, int numStack, Object @Nullable [] stack) {}
+    };
   }
 
   /** Returns the class file. */

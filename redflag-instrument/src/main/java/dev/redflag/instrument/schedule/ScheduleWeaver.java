@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -100,7 +100,7 @@ public record ScheduleWeaver(
     ClassNode owner = outline.declarations;
     String className = owner.name.replace('/', '.');
     boolean complete = unobserved != null && checked && isFullyInstrumented(className);
-    ClassWriter writer = new ClassWriter(reader, 0);
+    WovenClassWriter writer = new WovenClassWriter(reader);
     class Methods extends ClassVisitor {
       boolean changed;
 

@@ -42,6 +42,11 @@ class WovenClassWriterTest {
     assertThat(maxStackOf(unreachable)).isEqualTo(3);
   }
 
+  @Test
+  void framesInAJava5ClassAreDropped() {
+    assertThat(maxStackOf(Opcodes.V1_5, code -> handler(code, true))).isEqualTo(3);
+  }
+
   private static void handler(MethodVisitor code, boolean framed) {
     Label start = new Label();
     Label handler = new Label();
@@ -65,6 +70,10 @@ class WovenClassWriterTest {
    * Passes a method that declares too little stack through the writer, and returns its stack size.
    */
   private static int maxStackOf(Consumer<MethodVisitor> body) {
+    return maxStackOf(Opcodes.V17, body);
+  }
+
+  private static int maxStackOf(int version, Consumer<MethodVisitor> body) {
     ClassWriter source = new ClassWriter(0);
     source.visit(Opcodes.V17, 0, "Subject", null, "java/lang/Object", null);
     MethodVisitor code = source.visitMethod(Opcodes.ACC_STATIC, "run", "()V", null, null);
@@ -73,6 +82,7 @@ class WovenClassWriterTest {
     ClassReader reader = new ClassReader(source.toByteArray());
     ClassNode before = new ClassNode();
     reader.accept(before, 0);
+    before.version = version;
 
     WovenClassWriter writer = new WovenClassWriter(reader);
     before.accept(writer);
