@@ -38,12 +38,17 @@ public final class Races {
         kind,
         -1,
         Confidence.PROVED,
+        0,
+        null,
         pattern,
+        null,
         1,
         1,
+        null,
         false,
         in(one),
-        in(other));
+        in(other),
+        FindingContext.UNKNOWN);
   }
 
   private static FindingAccess in(String method) {

@@ -37,7 +37,8 @@ public final class Samples {
 
   /** A proved race on a field. */
   public static RaceRecord race(String variable, AccessRecord current, AccessRecord earlier) {
-    return new RaceRecord("fasttrack", LocationKind.FIELD, variable, -1, true, current, earlier);
+    return new RaceRecord(
+        "fasttrack", LocationKind.FIELD, variable, -1, true, 0, null, false, current, earlier);
   }
 
   /** A proved race of two writes of an int in one class, at two lines. */

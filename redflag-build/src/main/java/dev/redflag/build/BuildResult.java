@@ -60,9 +60,7 @@ public final class BuildResult {
             "Redflag cannot read the results in '" + testRun.directory() + "'", e);
       }
     }
-    Run merged = options.suppressions().applyToFailures(Run.merge(runs, tool));
-    Run run =
-        merged.withFindings(merged.findings().stream().map(options.suppressions()::apply).toList());
+    Run run = options.suppressions().applyTo(Run.merge(runs, tool));
     return new BuildResult(options, run, jvms, runs.isEmpty());
   }
 
@@ -118,9 +116,7 @@ public final class BuildResult {
    * @param baseline the command that writes the baseline
    */
   public String nextSteps(String baseline) {
-    return run.findings().stream().noneMatch(options.policy()::fails)
-        ? ""
-        : RaceSummary.nextSteps(baseline);
+    return text.nextSteps(baseline);
   }
 
   /** Returns the lines that a baseline needs for the findings that it does not cover yet. */

@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.binary.SessionReader;
@@ -50,12 +51,17 @@ class ManyFindingsTest {
         Kind.FIELD,
         -1,
         Confidence.PROVED,
+        0,
+        null,
         RaceClass.UNORDERED,
+        null,
         0,
         1,
+        null,
         false,
         access(true, i),
-        access(false, i));
+        access(false, i),
+        FindingContext.UNKNOWN);
   }
 
   private static FindingAccess access(boolean write, int i) {

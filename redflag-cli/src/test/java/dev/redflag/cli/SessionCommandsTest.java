@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
@@ -69,7 +70,8 @@ class SessionCommandsTest {
         null,
         true,
         write,
-        read);
+        read,
+        FindingContext.UNKNOWN);
   }
 
   private static Run run(Finding... findings) {

@@ -44,43 +44,6 @@ public record RunReport(
     List<SitePairName> othersProved,
     List<String> hot) {
 
-  /** Creates the report of a run that proved no further pair. */
-  public RunReport(
-      String run,
-      String program,
-      String version,
-      Kind kind,
-      String first,
-      String second,
-      long ended,
-      int status,
-      long totalMillis,
-      long waitedMillis,
-      long lateMillis,
-      long waits,
-      boolean proved,
-      List<String> seen,
-      Map<String, String> findings) {
-    this(
-        run,
-        program,
-        version,
-        kind,
-        first,
-        second,
-        ended,
-        status,
-        totalMillis,
-        waitedMillis,
-        lateMillis,
-        waits,
-        proved,
-        seen,
-        findings,
-        List.of(),
-        List.of());
-  }
-
   /**
    * Returns this report with the seen sites that were hot, and the further pairs that were proved.
    */

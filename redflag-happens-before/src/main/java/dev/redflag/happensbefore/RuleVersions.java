@@ -2,7 +2,6 @@ package dev.redflag.happensbefore;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** The JDK versions for which the built-in rules are meant, as {@code jdk.versions} lists them. */
@@ -22,11 +21,6 @@ public final class RuleVersions {
   /** Reads the list that comes with Redflag. */
   public static RuleVersions builtIn() {
     return new RuleVersions(RuleSet.resource("/dev/redflag/rules/jdk.versions"));
-  }
-
-  /** Returns the classes, methods and points that only some JDK versions have. */
-  public Set<String> targets() {
-    return ranges.keySet();
   }
 
   /**

@@ -68,35 +68,30 @@ public final class Instrumenter {
 
   public Instrumenter(
       Scope scope, ShadowLayout layout, Coverage coverage, CallTables tables, Pruning pruning) {
-    this(
-        scope,
-        layout,
-        coverage,
-        tables,
-        pruning,
-        new AnnotatedCode(List.of()),
-        null,
-        false,
-        null,
-        new PlainAtomicPackages());
-  }
-
-  private Instrumenter(
-      Scope scope,
-      ShadowLayout layout,
-      Coverage coverage,
-      CallTables tables,
-      Pruning pruning,
-      AnnotatedCode annotated,
-      Selection selection,
-      boolean fast,
-      ClassCache cache,
-      PlainAtomicPackages plainAtomics) {
-    this.plainAtomics = plainAtomics;
     this.scope = scope;
     this.layout = layout;
     this.coverage = coverage;
     this.tables = tables;
+    this.pruning = pruning;
+    this.plainAtomics = new PlainAtomicPackages();
+    this.annotated = new AnnotatedCode(List.of());
+    this.selection = null;
+    this.fast = false;
+    this.cache = null;
+  }
+
+  private Instrumenter(
+      Instrumenter base,
+      Pruning pruning,
+      AnnotatedCode annotated,
+      Selection selection,
+      boolean fast,
+      ClassCache cache) {
+    this.scope = base.scope;
+    this.layout = base.layout;
+    this.coverage = base.coverage;
+    this.tables = base.tables;
+    this.plainAtomics = base.plainAtomics;
     this.pruning = pruning;
     this.annotated = annotated;
     this.selection = selection;
@@ -106,17 +101,7 @@ public final class Instrumenter {
 
   /** This instrumenter, which also notes the annotations of the classes that it weaves. */
   public Instrumenter noting(AnnotatedCode annotations) {
-    return new Instrumenter(
-        scope,
-        layout,
-        coverage,
-        tables,
-        pruning,
-        annotations,
-        selection,
-        fast,
-        cache,
-        plainAtomics);
+    return new Instrumenter(this, pruning, annotations, selection, fast, cache);
   }
 
   /**
@@ -124,62 +109,22 @@ public final class Instrumenter {
    * each, though another one may tell the same.
    */
   public Instrumenter selecting(Selection accesses) {
-    return new Instrumenter(
-        scope,
-        layout,
-        coverage,
-        tables,
-        Pruning.OFF,
-        annotated,
-        accesses,
-        fast,
-        cache,
-        plainAtomics);
+    return new Instrumenter(this, Pruning.OFF, annotated, accesses, fast, cache);
   }
 
   /** Returns an instrumenter that takes classes from a cache, and stores them there. */
   public Instrumenter caching(ClassCache classes) {
-    return new Instrumenter(
-        scope,
-        layout,
-        coverage,
-        tables,
-        pruning,
-        annotated,
-        selection,
-        fast,
-        classes,
-        plainAtomics);
+    return new Instrumenter(this, pruning, annotated, selection, fast, classes);
   }
 
   /** Returns an instrumenter for fast mode. */
   public Instrumenter forFastMode() {
-    return new Instrumenter(
-        scope,
-        layout,
-        coverage,
-        tables,
-        Pruning.OFF,
-        annotated,
-        selection,
-        true,
-        cache,
-        plainAtomics);
+    return new Instrumenter(this, Pruning.OFF, annotated, selection, true, cache);
   }
 
   /** An instrumenter that leaves out nothing; for classes whose own methods order threads. */
   public Instrumenter withoutPruning() {
-    return new Instrumenter(
-        scope,
-        layout,
-        coverage,
-        tables,
-        Pruning.OFF,
-        annotated,
-        selection,
-        fast,
-        cache,
-        plainAtomics);
+    return new Instrumenter(this, Pruning.OFF, annotated, selection, fast, cache);
   }
 
   /**

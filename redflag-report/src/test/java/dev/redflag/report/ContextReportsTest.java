@@ -69,12 +69,17 @@ class ContextReportsTest {
         kind,
         -1,
         Finding.Confidence.PROVED,
+        0,
+        null,
         RaceClass.UNORDERED,
+        null,
         1,
         1,
+        null,
         false,
         access,
-        access);
+        access,
+        FindingContext.UNKNOWN);
   }
 
   private static Finding onItems(String id, String frame) {

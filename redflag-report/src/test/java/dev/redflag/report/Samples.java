@@ -1,9 +1,11 @@
 package dev.redflag.report;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
@@ -24,9 +26,13 @@ public final class Samples {
         Kind.FIELD,
         -1,
         Confidence.PROVED,
+        0,
+        null,
         RaceClass.LOST_UPDATE,
+        null,
         1,
         12,
+        null,
         false,
         new FindingAccess(
             true,
@@ -42,7 +48,8 @@ public final class Samples {
             null,
             "com.acme.Account.withdraw(Account.java:12)#write@9",
             "42",
-            "41"),
+            "41",
+            AccessContext.UNKNOWN),
         new FindingAccess(
             false,
             "teller-2",
@@ -55,7 +62,9 @@ public final class Samples {
             "has since published that access by the lock com.acme.Branch@7",
             "com.acme.Account.report(Account.java:20)#read@4",
             null,
-            null));
+            null,
+            AccessContext.UNKNOWN),
+        FindingContext.UNKNOWN);
   }
 
   /** The field's finding with other accesses. */
@@ -67,12 +76,17 @@ public final class Samples {
         f.kind(),
         -1,
         f.confidence(),
+        0,
+        null,
         f.raceClass(),
+        null,
         1,
         1,
+        null,
         false,
         current,
-        earlier);
+        earlier,
+        FindingContext.UNKNOWN);
   }
 
   /** A JDK object, of whose earlier access only the site is known. */
@@ -83,10 +97,14 @@ public final class Samples {
         Kind.OBJECT,
         -1,
         Confidence.PROVED,
+        0,
+        null,
         RaceClass.COLLECTION_MISUSE,
+        null,
         2,
         1,
-        true,
+        "",
+        false,
         new FindingAccess(
             false,
             "main",
@@ -104,7 +122,8 @@ public final class Samples {
             List.of("com.acme.Cache.put(Cache.java:8)"),
             false,
             List.of(),
-            "java.util.HashMap.put"));
+            "java.util.HashMap.put"),
+        FindingContext.UNKNOWN);
   }
 
   /** An array element, suspected only. */
@@ -125,12 +144,17 @@ public final class Samples {
         Kind.ARRAY,
         3,
         Confidence.SUSPECTED,
+        0,
+        null,
         RaceClass.ARRAY_ELEMENT,
+        null,
         3,
         2,
+        null,
         false,
         access,
-        access);
+        access,
+        FindingContext.UNKNOWN);
   }
 
   /** A run with all of them. */

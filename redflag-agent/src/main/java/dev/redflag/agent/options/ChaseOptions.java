@@ -7,7 +7,6 @@ import dev.redflag.detectors.racechaser.ChaserSettings;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.runtime.site.SiteNameException;
 import dev.redflag.runtime.site.SitePair;
-import dev.redflag.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,10 +131,7 @@ public record ChaseOptions(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException(
-        "option 'budget' is '"
-            + Excerpt.of(text)
-            + "', but must be a percentage from 0 to 100, like 5%");
+    throw OptionException.invalid("budget", text, "a percentage from 0 to 100, like 5%");
   }
 
   static int delay(String text, int byDefault) throws OptionException {
@@ -150,19 +146,15 @@ public record ChaseOptions(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException(
-        "option 'delay' is '"
-            + Excerpt.of(text)
-            + "', but must be a number of milliseconds from 1 to "
-            + LONGEST_DELAY);
+    throw OptionException.invalid(
+        "delay", text, "a number of milliseconds from 1 to " + LONGEST_DELAY);
   }
 
   static long seed(String text) throws OptionException {
     try {
       return text == null ? System.nanoTime() : Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw new OptionException(
-          "option 'seed' is '" + Excerpt.of(text) + "', but must be a whole number");
+      throw OptionException.invalid("seed", text, "a whole number");
     }
   }
 }

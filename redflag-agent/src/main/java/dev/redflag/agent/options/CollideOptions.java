@@ -5,7 +5,6 @@ import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SiteNameException;
-import dev.redflag.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,10 +80,7 @@ public record CollideOptions(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException(
-        "option 'rate' is '"
-            + Excerpt.of(text)
-            + "', but must be a number from 0 to 10000 (samples per second)");
+    throw OptionException.invalid("rate", text, "a number from 0 to 10000 (samples per second)");
   }
 
   static List<SiteName> sites(String text) throws OptionException {
@@ -92,10 +88,8 @@ public record CollideOptions(
     if (text != null) {
       String[] names = text.split(",");
       if (names.length == 0) {
-        throw new OptionException(
-            "option 'sites' is '"
-                + Excerpt.of(text)
-                + "', but must be names of accesses, as in the 'Pair:' line of a finding");
+        throw OptionException.invalid(
+            "sites", text, "names of accesses, as in the 'Pair:' line of a finding");
       }
       for (String site : names) {
         try {
@@ -123,7 +117,6 @@ public record CollideOptions(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException(
-        "option 'for' is '" + Excerpt.of(text) + "', but must be a time like 60s or 5m");
+    throw OptionException.invalid("for", text, "a time like 60s or 5m");
   }
 }

@@ -48,11 +48,10 @@ public record FastOptions(int retireAfter, double budget) {
       case "precise" -> false;
       case "fast" -> true;
       default ->
-          throw new OptionException(
-              "option 'mode' is '"
-                  + Excerpt.of(String.valueOf(mode))
-                  + "', but must be precise or fast"
-                  + Spelling.hint(String.valueOf(mode), List.of("precise", "fast")));
+          throw OptionException.invalid(
+              "mode",
+              String.valueOf(mode),
+              "precise or fast" + Spelling.hint(String.valueOf(mode), List.of("precise", "fast")));
     };
   }
 
@@ -62,11 +61,7 @@ public record FastOptions(int retireAfter, double budget) {
     }
     int executions = text.strip().matches("[0-9]{1,9}") ? Integer.parseInt(text.strip()) : 0;
     if (executions < 1 || executions > MAX_RETIRE_AFTER) {
-      throw new OptionException(
-          "option 'retire-after' is '"
-              + Excerpt.of(text)
-              + "', but must be a number from 1 to "
-              + MAX_RETIRE_AFTER);
+      throw OptionException.invalid("retire-after", text, "a number from 1 to " + MAX_RETIRE_AFTER);
     }
     return executions;
   }

@@ -313,10 +313,10 @@ public record Options(
     Pruning pruning = Pruning.DEFAULT;
     for (String word : text.split(":", -1)) {
       if (!words.containsKey(word)) {
-        throw new OptionException(
-            "option 'prune' is '"
-                + Excerpt.of(text)
-                + "', but must be on or off, or a colon-separated list of these: "
+        throw OptionException.invalid(
+            "prune",
+            text,
+            "on or off, or a colon-separated list of these: "
                 + String.join(", ", words.keySet())
                 + Spelling.hint(word, words.keySet()));
       }
@@ -334,12 +334,7 @@ public record Options(
       case "false", "off", "no":
         return false;
       default:
-        throw new OptionException(
-            "option '"
-                + option.key()
-                + "' is '"
-                + Excerpt.of(text)
-                + "', but must be true or false");
+        throw OptionException.invalid(option.key(), text, "true or false");
     }
   }
 
@@ -355,11 +350,8 @@ public record Options(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException(
-        "option 'history' is '"
-            + Excerpt.of(text)
-            + "', but must be a number of accesses from 1 to "
-            + RuntimeConfig.MAX_HISTORY_SIZE);
+    throw OptionException.invalid(
+        "history", text, "a number of accesses from 1 to " + RuntimeConfig.MAX_HISTORY_SIZE);
   }
 
   private static int exitCode(String text) throws OptionException {
@@ -374,8 +366,7 @@ public record Options(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new OptionException(
-        "option 'exit-code' is '" + Excerpt.of(text) + "', but must be a number from 0 to 255");
+    throw OptionException.invalid("exit-code", text, "a number from 0 to 255");
   }
 
   static Path path(Option option, String text) throws OptionException {

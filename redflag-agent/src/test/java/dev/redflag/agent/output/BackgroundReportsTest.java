@@ -47,6 +47,9 @@ class BackgroundReportsTest {
         "a.B." + field,
         -1,
         true,
+        0,
+        null,
+        false,
         write(field, "one"),
         write(field, "two"));
   }

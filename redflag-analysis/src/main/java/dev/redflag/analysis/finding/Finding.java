@@ -42,75 +42,8 @@ public record Finding(
     FindingAccess earlier,
     FindingContext context) {
 
-  /** A finding without a context. */
-  public Finding(
-      String id,
-      String variable,
-      Kind kind,
-      int index,
-      Confidence confidence,
-      int level,
-      String accuracy,
-      RaceClass raceClass,
-      String reason,
-      int rank,
-      long count,
-      String suppression,
-      boolean caught,
-      FindingAccess current,
-      FindingAccess earlier) {
-    this(
-        id,
-        variable,
-        kind,
-        index,
-        confidence,
-        level,
-        accuracy,
-        raceClass,
-        reason,
-        rank,
-        count,
-        suppression,
-        caught,
-        current,
-        earlier,
-        FindingContext.UNKNOWN);
-  }
-
   /** The {@link #suppression} of what a baseline covers. */
   public static final String BASELINE = "baseline";
-
-  /** A finding of a detector that has one level of accuracy. */
-  public Finding(
-      String id,
-      String variable,
-      Kind kind,
-      int index,
-      Confidence confidence,
-      RaceClass raceClass,
-      int rank,
-      long count,
-      boolean suppressed,
-      FindingAccess current,
-      FindingAccess earlier) {
-    this(
-        id,
-        variable,
-        kind,
-        index,
-        confidence,
-        0,
-        null,
-        raceClass,
-        null,
-        rank,
-        count,
-        suppressed ? "" : null,
-        false,
-        current,
-        earlier);
-  }
 
   /** What the variable is. */
   public enum Kind {

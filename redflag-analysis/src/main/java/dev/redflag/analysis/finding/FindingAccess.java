@@ -37,36 +37,6 @@ public record FindingAccess(
     String replaced,
     AccessContext context) {
 
-  /** An access without a context. */
-  public FindingAccess(
-      boolean write,
-      String thread,
-      List<String> locks,
-      boolean locksKnown,
-      List<String> stack,
-      boolean wholeStack,
-      List<String> startedAt,
-      String operation,
-      String synchronization,
-      String site,
-      String value,
-      String replaced) {
-    this(
-        write,
-        thread,
-        locks,
-        locksKnown,
-        stack,
-        wholeStack,
-        startedAt,
-        operation,
-        synchronization,
-        site,
-        value,
-        replaced,
-        AccessContext.UNKNOWN);
-  }
-
   /** An access of whose thread's synchronization, site and value nothing is known. */
   public FindingAccess(
       boolean write,
@@ -89,7 +59,8 @@ public record FindingAccess(
         null,
         null,
         null,
-        null);
+        null,
+        AccessContext.UNKNOWN);
   }
 
   public FindingAccess {

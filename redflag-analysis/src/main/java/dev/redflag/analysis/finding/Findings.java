@@ -87,7 +87,8 @@ public final class Findings {
         record.synchronization(),
         site(record),
         record.value(),
-        record.replaced());
+        record.replaced(),
+        AccessContext.UNKNOWN);
   }
 
   private static String site(AccessRecord record) {

@@ -1,16 +1,16 @@
 package dev.redflag.analysis.finding;
 
-import java.util.List;
+import dev.redflag.runtime.thread.Prefixes;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads frames of stack traces, given as {@code com.acme.Cart.add(Cart.java:12)}. */
 @NullMarked
 public final class Frames {
-  private static final List<String> JDK = List.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
+  private static final Prefixes JDK = Prefixes.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
 
   /** Test frameworks, build tools and other agents. */
-  private static final List<String> TOOLS =
-      List.of(
+  private static final Prefixes TOOLS =
+      Prefixes.of(
           "org.junit.",
           "junit.",
           "org.testng.",
@@ -27,8 +27,8 @@ public final class Frames {
           "org.eclipse.jdt.internal.junit");
 
   /** Frameworks that call the application's code. */
-  private static final List<String> CONTAINERS =
-      List.of(
+  private static final Prefixes CONTAINERS =
+      Prefixes.of(
           "org.springframework.",
           "org.apache.catalina.",
           "org.apache.coyote.",
@@ -50,17 +50,17 @@ public final class Frames {
 
   /** Returns true if a frame or class name belongs to the JDK. */
   public static boolean isJdk(String frame) {
-    return startsWithAny(frame, JDK);
+    return JDK.match(frame);
   }
 
   /** Returns true if a frame belongs to a test framework, a build tool or another agent. */
   public static boolean isTool(String frame) {
-    return startsWithAny(frame, TOOLS);
+    return TOOLS.match(frame);
   }
 
   /** Returns true if a frame rarely helps to understand a race, so that reports can fold it. */
   public static boolean isFramework(String frame) {
-    return isJdk(frame) || isTool(frame) || startsWithAny(frame, CONTAINERS);
+    return isJdk(frame) || isTool(frame) || CONTAINERS.match(frame);
   }
 
   /** Returns the class and method of a frame. Kotlin method names may contain parentheses. */
@@ -73,14 +73,5 @@ public final class Frames {
   public static String className(String frame) {
     String method = method(frame);
     return method.substring(0, Math.max(0, method.lastIndexOf('.')));
-  }
-
-  private static boolean startsWithAny(String frame, List<String> prefixes) {
-    for (String prefix : prefixes) {
-      if (frame.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

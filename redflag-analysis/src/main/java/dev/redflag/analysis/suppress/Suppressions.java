@@ -201,6 +201,11 @@ public final class Suppressions {
     return null;
   }
 
+  /** Returns a run whose findings and failed schedules are marked with what covers them. */
+  public Run applyTo(Run run) {
+    return applyToFailures(run.withFindings(run.findings().stream().map(this::apply).toList()));
+  }
+
   /** Returns a run whose failed schedules are marked as suppressed if a line names them. */
   public Run applyToFailures(Run run) {
     return run.exploration() == null

@@ -49,7 +49,9 @@ class ClassifierTest {
   private static RaceClass classOf(LocationKind kind) {
     RaceRecord r = Samples.race("int[]", 1, 2);
     return Findings.of(
-            new RaceRecord("fasttrack", kind, "int[]", 0, true, r.current(), r.earlier()), 1)
+            new RaceRecord(
+                "fasttrack", kind, "int[]", 0, true, 0, null, false, r.current(), r.earlier()),
+            1)
         .raceClass();
   }
 
@@ -71,7 +73,18 @@ class ClassifierTest {
 
   private static RaceClass classOfValues(AccessRecord current, AccessRecord earlier) {
     return Findings.of(
-            new RaceRecord("fasttrack", LocationKind.FIELD, "a.B.c", -1, true, current, earlier), 1)
+            new RaceRecord(
+                "fasttrack",
+                LocationKind.FIELD,
+                "a.B.c",
+                -1,
+                true,
+                0,
+                null,
+                false,
+                current,
+                earlier),
+            1)
         .raceClass();
   }
 

@@ -101,7 +101,9 @@ class ExplanationTest {
             true,
             plain.locks(),
             null,
-            "last learned of other threads by the lock a.Lock@1");
+            "last learned of other threads by the lock a.Lock@1",
+            null,
+            null);
     AccessRecord earlier = Samples.access(true, SITE, "two");
     Finding finding = Findings.of(Samples.race("a.B.f", current, earlier), 1);
     assertThat(Explanation.details(finding))

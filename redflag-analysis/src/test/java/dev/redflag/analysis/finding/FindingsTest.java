@@ -199,7 +199,9 @@ class FindingsTest {
             true,
             e.locks(),
             null,
-            how);
+            how,
+            null,
+            null);
     return Findings.of(Samples.race(variable, r.current(), earlier), 1);
   }
 

@@ -19,14 +19,11 @@ import dev.redflag.report.source.SourceRoots;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag attach}: samples a JVM that runs, or chases a pair in it. */
 @Command(
@@ -42,15 +39,13 @@ import picocli.CommandLine.Spec;
           + " -XX:+EnableDynamicAgentLoading.",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:the findings were reported",
       "64:usage error, or no such process",
       "65:a file of --aim is damaged",
       "69:cannot attach to the process, it already runs Redflag, or nothing was checked"
     })
-final class AttachCommand implements Callable<Integer> {
+final class AttachCommand extends Subcommand {
   private static final List<Option> OPTIONS =
       List.of(
           Option.DETECTOR,
@@ -73,15 +68,7 @@ final class AttachCommand implements Callable<Integer> {
 
   private static final String FOR = "60s";
 
-  @Spec private CommandSpec spec;
-
   @Mixin private SuppressionOptions suppressions;
-
-  @CommandLine.Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
 
   @Parameters(index = "0", paramLabel = "PID", description = "The JVM's process id.")
   private long pid;
@@ -109,8 +96,7 @@ final class AttachCommand implements Callable<Integer> {
     Map<Option, String> given = RunCommand.given(spec);
     String detector = given.computeIfAbsent(Option.DETECTOR, o -> DataColliderDetector.NAME);
     if (!DETECTORS.contains(detector)) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "option 'detector' is '"
               + detector
               + "', but a running JVM supports "
@@ -133,7 +119,7 @@ final class AttachCommand implements Callable<Integer> {
       texts.computeIfPresent(Option.AIM, (option, files) -> LaunchOptions.toAbsolute(files));
       options = Options.of(texts);
     } catch (OptionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
     LaunchOptions.checkAim(options.aim());
     try (Sampled sampled = Sampled.begin(new RunningJvm(pid), texts)) {
@@ -182,8 +168,7 @@ final class AttachCommand implements Callable<Integer> {
   private static void refuseClasses(Map<Option, String> given) throws CommandException {
     for (Option option : List.of(Option.INCLUDES, Option.EXCLUDES)) {
       if (given.containsKey(option)) {
-        throw new CommandException(
-            ExitStatus.WRONG_USE,
+        throw CommandException.usage(
             "option '"
                 + option.key()
                 + "' has no meaning for the detector 'racechaser', whose pair already names"

@@ -11,12 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag baseline}: notes the races that are known, so that new ones stand out. */
 @Command(
@@ -26,21 +22,12 @@ import picocli.CommandLine.Spec;
       "Pass the file to --baseline of redflag run or redflag report. It covers every race on the same variables and objects, and inside the same dependencies.",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:the baseline was written",
       "64:usage error",
       "65:a file is damaged; the baseline has its readable part"
     })
-final class BaselineCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
+final class BaselineCommand extends Subcommand {
 
   @Parameters(index = "0", paramLabel = "OUT", description = "The baseline to write.")
   private Path out;
@@ -61,8 +48,7 @@ final class BaselineCommand implements Callable<Integer> {
       Files.createDirectories(out.toAbsolutePath().getParent());
       Files.writeString(out, Baseline.of(run.findings(), run.failures()));
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot write the baseline '" + out + "'; check its path");
+      throw CommandException.usage("cannot write the baseline '" + out + "'; check its path");
     }
     input.failIfDamaged();
     return ExitStatus.FINE;

@@ -4,29 +4,18 @@ import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import java.io.PrintWriter;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag completion}: prints a completion script for a shell. */
 @Command(name = "completion", header = "Prints the completion script for bash or zsh.")
 @NullMarked
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
-final class CompletionCommand implements Callable<Integer> {
-  @Spec CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  boolean help;
+final class CompletionCommand extends Subcommand {
 
   @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
   String shell;
@@ -39,8 +28,7 @@ final class CompletionCommand implements Callable<Integer> {
       case "bash" -> out.print(AutoComplete.bash("redflag", root));
       case "zsh" -> out.print("#compdef redflag\n\n" + zsh("_redflag", root) + "_redflag \"$@\"\n");
       default ->
-          throw new CommandException(
-              ExitStatus.WRONG_USE, "the shell is '" + shell + "', but must be bash or zsh");
+          throw CommandException.usage("the shell is '" + shell + "', but must be bash or zsh");
     }
     out.flush();
     return ExitStatus.FINE;

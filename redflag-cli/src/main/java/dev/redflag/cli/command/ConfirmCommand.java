@@ -21,14 +21,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag confirm}: reruns a command and tries to force its findings. */
 @Command(
@@ -39,8 +36,6 @@ import picocli.CommandLine.Spec;
       ""
     },
     customSynopsis = "redflag confirm [OPTIONS] FINDINGS [ID...] -- COMMAND [ARG...]",
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:no finding was confirmed",
       "66:a finding was confirmed",
@@ -50,8 +45,7 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 @NullMarked
-final class ConfirmCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class ConfirmCommand extends Subcommand {
 
   @Option(
       names = "--json",
@@ -76,13 +70,6 @@ final class ConfirmCommand implements Callable<Integer> {
       description = {"After how many seconds a run is killed.", "Default: ${DEFAULT-VALUE}"})
   private int timeout;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  @SuppressWarnings("UnusedVariable")
-  private boolean help;
-
   @Parameters(
       arity = "1..*",
       paramLabel = "FINDINGS",
@@ -97,18 +84,16 @@ final class ConfirmCommand implements Callable<Integer> {
     int commandWords =
         arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
     if (commandWords == 0 || commandWords >= words.size()) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "name a file of findings, then --, then the command to run");
+      throw CommandException.usage("name a file of findings, then --, then the command to run");
     }
     if (delay < 1 || timeout < 1) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "option '" + (delay < 1 ? "--delay" : "--timeout") + "' must be at least 1");
     }
     int split = words.size() - commandWords;
     Path file = Path.of(words.get(0));
     if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new CommandException(ExitStatus.WRONG_USE, "'" + file + "' is not a regular file");
+      throw CommandException.usage("'" + file + "' is not a regular file");
     }
     SessionInput input = new SessionInput(spec.commandLine().getErr());
     Run run = input.read(List.of(file));
@@ -181,8 +166,7 @@ final class ConfirmCommand implements Callable<Integer> {
         JsonReport.write(run, json);
       }
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "cannot write the findings to '" + Objects.requireNonNullElse(json, words.get(0)) + "'");
     }
   }

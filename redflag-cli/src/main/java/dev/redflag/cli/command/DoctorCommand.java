@@ -6,12 +6,8 @@ import dev.redflag.cli.status.CommandException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag doctor}: whether Redflag works here, and what to do where it does not. */
 @Command(
@@ -22,21 +18,12 @@ import picocli.CommandLine.Spec;
       ""
     },
     customSynopsis = "redflag doctor [-- COMMAND [ARG...]]",
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:every JVM loaded the agent",
       "64:usage error",
       "69:a JVM did not load the agent, or the command started no JVM"
     })
-final class DoctorCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
+final class DoctorCommand extends Subcommand {
 
   @Parameters(
       arity = "0..*",

@@ -10,13 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag dump}: what a JVM that runs has found so far. */
 @Command(
@@ -30,15 +27,12 @@ import picocli.CommandLine.Spec;
           + " it was started with -XX:+EnableDynamicAgentLoading.",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:the findings were reported",
       "64:usage error, or no such process",
       "69:cannot attach to the process, or it runs without Redflag"
     })
-final class DumpCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class DumpCommand extends Subcommand {
 
   @Option(
       names = "--json",
@@ -47,12 +41,6 @@ final class DumpCommand implements Callable<Integer> {
   private Path json;
 
   @Mixin private SuppressionOptions suppressions;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
 
   @Parameters(index = "0", paramLabel = "PID", description = "The JVM's process id.")
   private long pid;

@@ -9,12 +9,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag explain}: what a finding or a class of findings means. */
 @Command(
@@ -24,17 +20,8 @@ import picocli.CommandLine.Spec;
       "Shows why nothing ordered the two accesses, which pattern the race has, and how to fix it.",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {" 0:the explanation was printed", "64:usage error, or no such finding"})
-final class ExplainCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
+final class ExplainCommand extends Subcommand {
 
   @Parameters(
       index = "0",
@@ -63,8 +50,7 @@ final class ExplainCommand implements Callable<Integer> {
       return ofClass;
     }
     if (files.isEmpty()) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "'" + id + "' is not a pattern; to explain a finding, add the file that contains it");
     }
     Run run = new SessionInput(spec.commandLine().getErr()).read(files);

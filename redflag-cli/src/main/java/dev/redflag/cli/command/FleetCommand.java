@@ -73,7 +73,7 @@ final class FleetCommand implements Runnable {
       try {
         return StoreAddress.of(store, System::getenv);
       } catch (StoreException e) {
-        throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+        throw CommandException.usage(e.getMessage());
       }
     }
 
@@ -247,8 +247,7 @@ final class FleetCommand implements Runnable {
     Set<String> known = new TreeSet<>();
     versions.forEach(version -> known.add(version.program()));
     if (!known.contains(program)) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "the store has no program '"
               + program
               + (known.isEmpty() ? "'; it has no runs" : "', only " + String.join(", ", known)));
@@ -278,8 +277,7 @@ final class FleetCommand implements Runnable {
           int days)
       throws CommandException {
     if (days < 0) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "--older-than is " + days + ", but must be a number of days");
+      throw CommandException.usage("--older-than is " + days + ", but must be a number of days");
     }
     try (Store store = from.toWrite()) {
       long[] gone = store.forget(System.currentTimeMillis() - TimeUnit.DAYS.toMillis(days));

@@ -10,12 +10,8 @@ import dev.redflag.runtime.format.ContainerFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag merge}: one session file of many. */
 @Command(
@@ -25,21 +21,12 @@ import picocli.CommandLine.Spec;
       "A race that occurs in several files becomes one finding, and its counts are added.",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:all files were merged; of a killed JVM's file, the complete records",
       "64:usage error",
       "65:a file is damaged; its readable part was merged"
     })
-final class MergeCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
+final class MergeCommand extends Subcommand {
 
   @Parameters(index = "0", paramLabel = "OUT", description = "The session file to write.")
   private Path out;
@@ -59,8 +46,7 @@ final class MergeCommand implements Callable<Integer> {
     try {
       SessionWriter.write(run, out);
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot write the session '" + out + "'; check its path");
+      throw CommandException.usage("cannot write the session '" + out + "'; check its path");
     }
     input.failIfDamaged();
     return ExitStatus.FINE;

@@ -21,12 +21,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag pairs}: the pairs of accesses that may race, of the code alone. */
 @Command(
@@ -37,18 +34,8 @@ import picocli.CommandLine.Spec;
           + " to check (docs/caper.md lists the assumptions under which no race is missing).",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {" 0:the pairs were written", "64:usage error"})
-final class PairsCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
+final class PairsCommand extends Subcommand {
 
   @Option(
       names = {"-cp", "-classpath", "--class-path"},
@@ -96,11 +83,10 @@ final class PairsCommand implements Callable<Integer> {
       StaticPairs pairs = new StaticPairs(source, ran, progress::tell);
       result = (locksets ? pairs.trustingLocks() : pairs).of(main);
     } catch (IOException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
     if (result == null) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "no class '"
               + main
               + "' with a main method is on the class path; check -cp and its name");
@@ -113,8 +99,7 @@ final class PairsCommand implements Callable<Integer> {
     try {
       PairsFile.write(result.pairs(), output);
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot write the pairs '" + output + "'; check its path");
+      throw CommandException.usage("cannot write the pairs '" + output + "'; check its path");
     }
     PrintWriter out = spec.commandLine().getOut();
     out.println(
@@ -136,8 +121,8 @@ final class PairsCommand implements Callable<Integer> {
     List<Path> entries = ClassPath.entries(classPath);
     for (Path entry : entries) {
       if (!Files.exists(entry)) {
-        throw new CommandException(
-            ExitStatus.WRONG_USE, "there is no '" + entry + "', which -cp names; check its path");
+        throw CommandException.usage(
+            "there is no '" + entry + "', which -cp names; check its path");
       }
     }
     return entries;
@@ -147,8 +132,7 @@ final class PairsCommand implements Callable<Integer> {
     try {
       return LoadedClassList.read(file);
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "cannot read the list of loaded classes '" + file + "'; check its path");
     }
   }

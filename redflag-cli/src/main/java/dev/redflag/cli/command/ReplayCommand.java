@@ -3,17 +3,13 @@ package dev.redflag.cli.command;
 import dev.redflag.cli.replay.StdCopy;
 import dev.redflag.cli.replay.TraceReplay;
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.detectors.DetectorCatalog;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag replay}: looks for races in a recorded run. */
 @Command(
@@ -26,16 +22,13 @@ import picocli.CommandLine.Spec;
     },
     synopsisHeading = "",
     customSynopsis = "Usage: redflag replay [OPTIONS] TRACE",
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:no race was found, or the trace was written as STD",
       "66:a race was found (see --exit-code)",
       "64:usage error, or an event that STD cannot express",
       "65:the trace is damaged or cut off; what came before was replayed"
     })
-final class ReplayCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class ReplayCommand extends Subcommand {
 
   @Option(
       names = "--detector",
@@ -97,12 +90,6 @@ final class ReplayCommand implements Callable<Integer> {
               + " races but may hide real ones. Without it, such events are an error.")
   private boolean lossy;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
-
   @Parameters(paramLabel = "TRACE", description = "The trace, binary or STD.")
   private Path trace;
 
@@ -112,7 +99,7 @@ final class ReplayCommand implements Callable<Integer> {
       return new StdCopy(trace, std, lossy).run();
     }
     if (lossy) {
-      throw new CommandException(ExitStatus.WRONG_USE, "option '--lossy' requires '--to-std'");
+      throw CommandException.usage("option '--lossy' requires '--to-std'");
     }
     return new TraceReplay(
             trace,

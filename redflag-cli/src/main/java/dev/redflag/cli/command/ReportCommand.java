@@ -6,19 +6,15 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.cli.session.SessionReport;
 import dev.redflag.cli.session.SessionReport.Outputs;
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.source.SourceRoots;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code redflag report}: what session files hold, in other forms. */
 @Command(
@@ -28,15 +24,12 @@ import picocli.CommandLine.Spec;
       "All files are merged into one report. It is printed as text unless you ask for another format.",
       ""
     },
-    sortOptions = false,
-    exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:the report was written (see --exit-code)",
       "64:usage error",
       "65:a file is damaged; the report has its readable part"
     })
-final class ReportCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class ReportCommand extends Subcommand {
 
   @Option(
       names = "--out",
@@ -95,12 +88,6 @@ final class ReportCommand implements Callable<Integer> {
       defaultValue = "0")
   private int exitCode;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
-
   @Parameters(
       arity = "1..*",
       paramLabel = "SESSION",
@@ -111,8 +98,7 @@ final class ReportCommand implements Callable<Integer> {
   public Integer call() throws CommandException {
     for (Path root : sourceRoots) {
       if (!Files.isDirectory(root)) {
-        throw new CommandException(
-            ExitStatus.WRONG_USE,
+        throw CommandException.usage(
             "the source root '" + root + "' is not a directory; check its path");
       }
     }
@@ -130,7 +116,7 @@ final class ReportCommand implements Callable<Integer> {
     try {
       return ReportingOptions.policy(failOn, failOnSuspected);
     } catch (OptionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
   }
 }

@@ -6,7 +6,6 @@ import dev.redflag.agent.options.OptionReader;
 import dev.redflag.cli.launch.FleetLauncher;
 import dev.redflag.cli.launch.Launch;
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.cli.status.ExitStatus;
 import java.io.File;
 import java.util.EnumMap;
 import java.util.List;
@@ -100,7 +99,7 @@ final class RunCommand implements Callable<Integer> {
     Map<Option, String> all = read(given);
     if (!all.containsKey(Option.STORE)) {
       if (given.containsKey(Option.PROGRAM)) {
-        throw new CommandException(ExitStatus.WRONG_USE, "option 'program' needs option 'store'");
+        throw CommandException.usage("option 'program' needs option 'store'");
       }
       return new Launch(given, command).run();
     }
@@ -117,7 +116,7 @@ final class RunCommand implements Callable<Integer> {
     try {
       return OptionReader.read(given, System::getenv);
     } catch (OptionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
   }
 

@@ -93,8 +93,7 @@ final class SimulateCommand implements Callable<Integer> {
     check("pairs", pairs, 1, MOST);
     check("races", races, 0, Simulation.Settings.mostRaces(pairs));
     if (!(luck >= 0 && luck <= 1)) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "--luck is " + luck + ", but must be from 0 to 1");
+      throw CommandException.usage("--luck is " + luck + ", but must be from 0 to 1");
     }
     Simulation.Settings settings = new Simulation.Settings(jvms, runs, pairs, races, luck, seed);
     try {
@@ -108,8 +107,7 @@ final class SimulateCommand implements Callable<Integer> {
   private static void check(String name, long value, long least, long most)
       throws CommandException {
     if (value < least || value > most) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "--" + name + " is " + value + ", but must be from " + least + " to " + most);
     }
   }

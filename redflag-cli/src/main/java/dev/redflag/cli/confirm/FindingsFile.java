@@ -2,7 +2,6 @@ package dev.redflag.cli.confirm;
 
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.binary.SessionReader;
 import dev.redflag.report.binary.SessionWriter;
 import dev.redflag.report.json.JsonKeys;
@@ -57,8 +56,7 @@ public final class FindingsFile {
       problem = lost.isEmpty() ? null : "its key '" + lost.iterator().next() + "' would be lost";
     }
     if (problem != null) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "cannot update '" + file + "': " + problem + "; write to another file with --json");
     }
   }

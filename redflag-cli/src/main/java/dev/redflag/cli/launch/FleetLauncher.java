@@ -49,8 +49,7 @@ public final class FleetLauncher implements Launcher<CommandException> {
       throws CommandException, IOException, InterruptedException {
     for (Option option : ASSIGNED) {
       if (given.containsKey(option)) {
-        throw new CommandException(
-            ExitStatus.WRONG_USE,
+        throw CommandException.usage(
             "with option 'store' the store decides what a run does, so option '"
                 + option.key()
                 + "' cannot be given as well");
@@ -63,7 +62,7 @@ public final class FleetLauncher implements Launcher<CommandException> {
       FleetRun run = new FleetRun(StoreAddress.of(store, environment), command, environment, err);
       return run.run(program, new FleetLauncher(options));
     } catch (StoreException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
   }
 

@@ -145,8 +145,7 @@ public final class Launch {
   }
 
   static CommandException cannotRun(List<String> command) {
-    return new CommandException(
-        ExitStatus.WRONG_USE, "cannot run '" + command.get(0) + "'; check its name and path");
+    return CommandException.usage("cannot run '" + command.get(0) + "'; check its name and path");
   }
 
   /**
@@ -163,12 +162,7 @@ public final class Launch {
       List<SessionFolder.Jvm> jvms,
       Outcome outcome,
       Map<String, Long> counters,
-      boolean buildTool) {
-    /** A counter; 0 where there is none of that name. */
-    public long counter(String name) {
-      return counters.getOrDefault(name, 0L);
-    }
-  }
+      boolean buildTool) {}
 
   /**
    * What an attempt at a command left.

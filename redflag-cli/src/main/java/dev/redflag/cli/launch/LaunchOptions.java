@@ -93,7 +93,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
       }
       return texts;
     } catch (OptionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
   }
 
@@ -119,7 +119,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
       checkOutputs(options);
       return new LaunchOptions(texts, options, suppressions);
     } catch (OptionException | SuppressionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
   }
 
@@ -143,8 +143,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
     } catch (PairsFileException e) {
       throw new CommandException(ExitStatus.CORRUPT, e.getMessage());
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot read the pairs '" + reading + "'; check its path");
+      throw CommandException.usage("cannot read the pairs '" + reading + "'; check its path");
     }
   }
 

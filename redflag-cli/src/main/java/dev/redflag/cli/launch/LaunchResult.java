@@ -60,14 +60,10 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
   }
 
   private String summary(RunText text) {
-    String summary = RaceSummary.of(text.shown());
-    if (run.findings().stream().noneMatch(options.reporting().policy()::fails)) {
-      return summary;
-    }
     String json = options.json();
     boolean written = json != null && !json.contains("%p");
-    return summary
-        + RaceSummary.nextSteps(
+    return RaceSummary.of(text.shown())
+        + text.nextSteps(
             (written ? "" : "run again with --json races.json\n")
                 + "redflag baseline known.txt "
                 + (written ? json : "races.json")

@@ -1,7 +1,6 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.binary.ContainerFiles;
 import dev.redflag.report.file.OutputKind;
 import dev.redflag.report.folder.ReportFolder;
@@ -26,13 +25,11 @@ public final class OutputFiles {
     try {
       if (!ContainerFiles.mayReplace(Path.of(name), content)) {
         String what = content == ContainerFormat.SESSION ? "session" : "trace";
-        throw new CommandException(
-            ExitStatus.WRONG_USE,
+        throw CommandException.usage(
             "'" + name + "' is there and is no " + what + "; name another file, or delete it");
       }
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot write '" + name + "'; check its path");
+      throw CommandException.usage("cannot write '" + name + "'; check its path");
     }
   }
 
@@ -42,8 +39,7 @@ public final class OutputFiles {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot create the directory of '" + name + "'");
+      throw CommandException.usage("cannot create the directory of '" + name + "'");
     }
     boolean isNew = !Files.exists(file);
     if (!isNew && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
@@ -55,8 +51,7 @@ public final class OutputFiles {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot write '" + name + "'; check its path");
+      throw CommandException.usage("cannot write '" + name + "'; check its path");
     }
   }
 
@@ -69,7 +64,7 @@ public final class OutputFiles {
       objection = "cannot read '" + file + "'; check its path";
     }
     if (objection != null) {
-      throw new CommandException(ExitStatus.WRONG_USE, objection);
+      throw CommandException.usage(objection);
     }
   }
 

@@ -98,11 +98,10 @@ public final class RunningJvm {
 
   private VirtualMachine attach() throws CommandException {
     if (pid <= 0 || ProcessHandle.of(pid).isEmpty()) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "there is no process " + pid + "; jps lists the running JVMs");
+      throw CommandException.usage("there is no process " + pid + "; jps lists the running JVMs");
     }
     if (pid == ProcessHandle.current().pid()) {
-      throw new CommandException(ExitStatus.WRONG_USE, "process " + pid + " is redflag itself");
+      throw CommandException.usage("process " + pid + " is redflag itself");
     }
     String obstacle = JvmProcess.obstacle(pid);
     if (obstacle != null) {

@@ -39,8 +39,7 @@ public final class StdCopy {
       WholeFile.write(to, out -> copy(input, out));
       return ExitStatus.FINE;
     } catch (IOException e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           "cannot write '" + to + "' (" + e.getMessage() + "); check its path");
     }
   }
@@ -51,8 +50,7 @@ public final class StdCopy {
     try {
       input.read(names, event -> write(writer, event));
     } catch (Refused e) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "'" + from + "': " + TraceInput.clause(e.reason));
+      throw CommandException.usage("'" + from + "': " + TraceInput.clause(e.reason));
     }
   }
 

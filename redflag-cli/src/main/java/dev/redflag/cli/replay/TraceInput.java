@@ -32,8 +32,7 @@ final class TraceInput {
   TraceInput(Path file) throws CommandException {
     this.file = file;
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot read the trace '" + file + "'; check its path");
+      throw CommandException.usage("cannot read the trace '" + file + "'; check its path");
     }
   }
 

@@ -188,7 +188,7 @@ public final class TraceReplay {
   }
 
   private static CommandException wrongUse(String sentence) {
-    return new CommandException(ExitStatus.WRONG_USE, sentence);
+    return CommandException.usage(sentence);
   }
 
   /** Replays what can be read; returns what is wrong with the rest, or null. */

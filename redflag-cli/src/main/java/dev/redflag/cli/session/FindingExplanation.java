@@ -6,7 +6,6 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.text.FirstNames;
@@ -60,8 +59,7 @@ public final class FindingExplanation {
       found = run.findings().stream().filter(f -> f.id().endsWith(id)).toList();
     }
     if (found.size() != 1) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE,
+      throw CommandException.usage(
           (found.isEmpty() ? "no finding has" : found.size() + " findings have")
               + " an id that begins with '"
               + id

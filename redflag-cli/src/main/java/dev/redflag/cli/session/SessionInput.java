@@ -45,8 +45,7 @@ public final class SessionInput {
 
   private Run read(Path file) throws CommandException {
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      throw new CommandException(
-          ExitStatus.WRONG_USE, "cannot read the session '" + file + "'; check its path");
+      throw CommandException.usage("cannot read the session '" + file + "'; check its path");
     }
     try {
       if (Files.size(file) == 0) {

@@ -1,6 +1,5 @@
 package dev.redflag.cli.session;
 
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
@@ -96,7 +95,7 @@ public final class SessionReport {
     OutputFiles.checkKind(outputs.junit(), OutputKind.JUNIT);
     SessionInput input = new SessionInput(err);
     Suppressions known = known();
-    Run run = suppressed(input.read(sessions), known);
+    Run run = known.applyTo(input.read(sessions));
     input.progress().tell("writing %,d findings", run.findings().size());
     write(run);
     RunText text = new RunText(run, policy);
@@ -114,13 +113,8 @@ public final class SessionReport {
     try {
       return Suppressions.read(suppressions);
     } catch (SuppressionException e) {
-      throw new CommandException(ExitStatus.WRONG_USE, e.getMessage());
+      throw CommandException.usage(e.getMessage());
     }
-  }
-
-  private static Run suppressed(Run run, Suppressions known) {
-    List<Finding> findings = run.findings().stream().map(known::apply).toList();
-    return known.applyToFailures(run.withFindings(findings));
   }
 
   private void write(Run run) throws CommandException {
@@ -157,7 +151,6 @@ public final class SessionReport {
   }
 
   private static CommandException cannotWrite(Path file) {
-    return new CommandException(
-        ExitStatus.WRONG_USE, "cannot write the report to '" + file + "'; check its path");
+    return CommandException.usage("cannot write the report to '" + file + "'; check its path");
   }
 }

@@ -13,10 +13,14 @@ public final class CommandException extends Exception {
     this.status = status;
   }
 
+  /** Returns a usage error. */
+  public static CommandException usage(String sentence) {
+    return new CommandException(ExitStatus.WRONG_USE, sentence);
+  }
+
   /** The folder for temporary files cannot be used. */
   public static CommandException ofTemporaryFolder(IOException e) {
-    return new CommandException(
-        ExitStatus.WRONG_USE,
+    return usage(
         "cannot use the temporary directory ("
             + e
             + "); choose another one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");

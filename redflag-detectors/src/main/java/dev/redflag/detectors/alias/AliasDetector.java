@@ -1,6 +1,5 @@
 package dev.redflag.detectors.alias;
 
-import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
@@ -26,11 +25,6 @@ public final class AliasDetector extends Detector {
   @Override
   public String name() {
     return "alias";
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.redflag.detectors.basicvc;
 
-import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -12,11 +11,6 @@ public final class BasicVcDetector extends HappensBeforeDetector {
   @Override
   public String name() {
     return "basicvc";
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   @Override

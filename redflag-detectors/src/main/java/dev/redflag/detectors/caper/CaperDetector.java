@@ -1,5 +1,6 @@
 package dev.redflag.detectors.caper;
 
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.EventlessDetector;
 import dev.redflag.runtime.mode.escape.Escape;
 
@@ -23,13 +24,10 @@ public final class CaperDetector extends EventlessDetector {
     for (int i = 0; i < sites.length; i++) {
       seen += sites[i];
     }
-    return new String[] {
-      "objects shared after birth",
-      Long.toString(Escape.shared()),
-      "sites watched",
-      Integer.toString(sites.length),
-      "sites that met a shared object",
-      Integer.toString(seen),
-    };
+    return new Counters()
+        .add("objects shared after birth", Escape.shared())
+        .add("sites watched", sites.length)
+        .add("sites that met a shared object", seen)
+        .toArray();
   }
 }

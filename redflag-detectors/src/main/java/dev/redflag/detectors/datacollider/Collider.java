@@ -1,5 +1,6 @@
 package dev.redflag.detectors.datacollider;
 
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.mode.sampling.Chance;
@@ -377,31 +378,33 @@ public final class Collider extends PauseEngine {
       ReweavingCosts spent = costs.copy();
       long waited = budget.waited(now);
       long lasted = Math.max(1, budget.lasted(now));
-      return new String[] {
-        "sites that had a hook", Integer.toString(siteCount - 1),
-        "sites fired", Long.toString(pauses),
-        "sites fired a second", Long.toString(pauses * 1_000_000_000L / lasted),
-        "waits", Long.toString(pauses),
-        "waits that the budget did not allow", Long.toString(unaffordable),
-        "waits ended since nobody else made progress", Long.toString(idle),
-        "waits ended by an interrupt", Long.toString(interrupted),
-        "sites fired where a thread must not wait", Long.toString(dangerous),
-        "milliseconds in which a thread waited", Long.toString(waited / NANOS_A_MILLI),
-        "the same in thousandths of the run", Long.toString(waited * 1000 / lasted),
-        "batches of classes that were changed", Long.toString(spent.batches),
-        "changes of a class", Long.toString(spent.changedClasses),
-        "classes left as they are, since there are too many of their name",
-            Long.toString(spent.skippedClasses),
-        "milliseconds spent on changing classes",
-            Long.toString(spent.instrumentation / NANOS_A_MILLI),
-        "milliseconds until what they threw away was compiled",
-            Long.toString(spent.recompilation / NANOS_A_MILLI),
-        "both in thousandths of the run",
-            Long.toString((spent.instrumentation + spent.recompilation) * 1000 / lasted),
-        "milliseconds that passing hooks took, about", Long.toString(spent.hooks / NANOS_A_MILLI),
-        "threads caught", Long.toString(caught),
-        "values changed by nobody that was seen", Long.toString(changed)
-      };
+      return new Counters()
+          .add("sites that had a hook", siteCount - 1)
+          .add("sites fired", pauses)
+          .add("sites fired a second", pauses * 1_000_000_000L / lasted)
+          .add("waits", pauses)
+          .add("waits that the budget did not allow", unaffordable)
+          .add("waits ended since nobody else made progress", idle)
+          .add("waits ended by an interrupt", interrupted)
+          .add("sites fired where a thread must not wait", dangerous)
+          .add("milliseconds in which a thread waited", waited / NANOS_A_MILLI)
+          .add("the same in thousandths of the run", waited * 1000 / lasted)
+          .add("batches of classes that were changed", spent.batches)
+          .add("changes of a class", spent.changedClasses)
+          .add(
+              "classes left as they are, since there are too many of their name",
+              spent.skippedClasses)
+          .add("milliseconds spent on changing classes", spent.instrumentation / NANOS_A_MILLI)
+          .add(
+              "milliseconds until what they threw away was compiled",
+              spent.recompilation / NANOS_A_MILLI)
+          .add(
+              "both in thousandths of the run",
+              (spent.instrumentation + spent.recompilation) * 1000 / lasted)
+          .add("milliseconds that passing hooks took, about", spent.hooks / NANOS_A_MILLI)
+          .add("threads caught", caught)
+          .add("values changed by nobody that was seen", changed)
+          .toArray();
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.redflag.detectors.djit;
 
-import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -13,11 +12,6 @@ public final class DjitDetector extends HappensBeforeDetector {
   @Override
   public String name() {
     return "djit";
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.redflag.detectors.empty;
 
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -12,8 +12,8 @@ import dev.redflag.runtime.thread.ThreadState;
  */
 public final class EmptyDetector extends Detector {
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withSynchronization(false);
+  public boolean has(Capability c) {
+    return c != Capability.SYNCHRONIZATION && super.has(c);
   }
 
   @Override

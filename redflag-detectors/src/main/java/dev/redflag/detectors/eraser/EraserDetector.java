@@ -3,7 +3,6 @@ package dev.redflag.detectors.eraser;
 import dev.redflag.detectors.eraser.EraserVarState.State;
 import dev.redflag.detectors.state.LockSet;
 import dev.redflag.detectors.state.ThreadMark;
-import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
@@ -18,11 +17,6 @@ public final class EraserDetector extends Detector {
   @Override
   public String name() {
     return "eraser";
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   @Override

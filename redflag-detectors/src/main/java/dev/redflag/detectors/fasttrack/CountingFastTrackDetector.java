@@ -1,6 +1,6 @@
 package dev.redflag.detectors.fasttrack;
 
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -25,8 +25,8 @@ public final class CountingFastTrackDetector extends FastTrackDetector {
   private volatile int lock;
 
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withEpochs(false) /* so that they are counted */;
+  public boolean has(Capability c) {
+    return c != Capability.EPOCH_WORDS && super.has(c) /* so that they are counted */;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
@@ -79,23 +80,23 @@ final class FastTrackCounts {
 
   /** Pairs of name and value, in the paper's order. */
   String[] pairs() {
-    return new String[] {
-      "FT READ SAME EPOCH", Long.toString(readSameEpoch),
-      "FT READ SAME EPOCH, of the thread's own write", Long.toString(readOwnWrite),
-      "FT READ SHARED, same epoch", Long.toString(readSharedSameEpoch),
-      "FT READ SHARED", Long.toString(readShared),
-      "FT READ EXCLUSIVE", Long.toString(readExclusive),
-      "FT READ SHARE", Long.toString(readShare),
-      "FT WRITE SAME EPOCH", Long.toString(writeSameEpoch),
-      "FT WRITE EXCLUSIVE", Long.toString(writeExclusive),
-      "FT WRITE SHARED", Long.toString(writeShared),
-      "write-read races", Long.toString(writeReadRaces),
-      "write-write races", Long.toString(writeWriteRaces),
-      "read-write races", Long.toString(readWriteRaces),
-      "acquires", Long.toString(acquires),
-      "releases", Long.toString(releases),
-      "forks", Long.toString(forks),
-      "joins", Long.toString(joins)
-    };
+    return new Counters()
+        .add("FT READ SAME EPOCH", readSameEpoch)
+        .add("FT READ SAME EPOCH, of the thread's own write", readOwnWrite)
+        .add("FT READ SHARED, same epoch", readSharedSameEpoch)
+        .add("FT READ SHARED", readShared)
+        .add("FT READ EXCLUSIVE", readExclusive)
+        .add("FT READ SHARE", readShare)
+        .add("FT WRITE SAME EPOCH", writeSameEpoch)
+        .add("FT WRITE EXCLUSIVE", writeExclusive)
+        .add("FT WRITE SHARED", writeShared)
+        .add("write-read races", writeReadRaces)
+        .add("write-write races", writeWriteRaces)
+        .add("read-write races", readWriteRaces)
+        .add("acquires", acquires)
+        .add("releases", releases)
+        .add("forks", forks)
+        .add("joins", joins)
+        .toArray();
   }
 }

@@ -2,7 +2,7 @@ package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.memory.Memory;
@@ -51,8 +51,11 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   }
 
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withEpochs(true).withSeparateAtomics(true).withVolatileChecks(true);
+  public boolean has(Capability c) {
+    return c == Capability.EPOCH_WORDS
+        || c == Capability.SEPARATE_ATOMICS
+        || c == Capability.VOLATILE_CHECKS
+        || super.has(c);
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.redflag.detectors.goldilocks;
 
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.sync.EdgeKind;
@@ -45,11 +44,6 @@ public final class GoldilocksDetector extends Detector {
   @Override
   public String name() {
     return "goldilocks";
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   // ---- synchronization: who is permitted permits the other -------------------------------------

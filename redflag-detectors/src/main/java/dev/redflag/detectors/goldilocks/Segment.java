@@ -1,6 +1,7 @@
 package dev.redflag.detectors.goldilocks;
 
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 
 /**
  * A stretch of the list of synchronization events, and the permits that may stand in it. Members
@@ -29,9 +30,7 @@ final class Segment {
       return false;
     }
     if (size == members.length) {
-      WeakReference<?>[] longer = new WeakReference<?>[size << 1];
-      System.arraycopy(members, 0, longer, 0, size);
-      members = longer;
+      members = Arrays.copyOf(members, size << 1);
     }
     members[size++] = member;
     return true;
@@ -40,8 +39,7 @@ final class Segment {
   /** Takes all members; from now on none is added. */
   synchronized WeakReference<?>[] take() {
     taken = true;
-    WeakReference<?>[] all = new WeakReference<?>[size];
-    System.arraycopy(members, 0, all, 0, size);
+    WeakReference<?>[] all = Arrays.copyOf(members, size);
     members = null;
     return all;
   }

@@ -2,8 +2,10 @@ package dev.redflag.detectors.litehb;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.Arrays;
 
 /**
  * The passes of the first site in all threads, and which threads come after them all: as soon as
@@ -272,9 +274,7 @@ final class FirstPasses {
   }
 
   private static int[] longer(int[] array, int index) {
-    int[] longer = new int[Math.max(index + 1, array.length << 1)];
-    System.arraycopy(array, 0, longer, 0, array.length);
-    return longer;
+    return Arrays.copyOf(array, Math.max(index + 1, array.length << 1));
   }
 
   // ---- counters ---------------------------------------------------------------------------------
@@ -283,14 +283,12 @@ final class FirstPasses {
   private static final int SHOWN = 5;
 
   /** Pairs of name and value, for {@code --stats}. */
-  String[] statistics() {
+  Counters addStatistics(Counters to) {
     lock();
     try {
-      return new String[] {
-        "times that tracking began", Integer.toString(starts),
-        "times that it stopped", Integer.toString(stops),
-        "threads that keep it from stopping", tracking ? behind() : "0"
-      };
+      return to.add("times that tracking began", starts)
+          .add("times that it stopped", stops)
+          .add("threads that keep it from stopping", tracking ? behind() : "0");
     } finally {
       unlock();
     }

@@ -2,7 +2,7 @@ package dev.redflag.detectors.litehb;
 
 import dev.redflag.detectors.racechaser.PassCounter;
 import dev.redflag.detectors.state.VarState;
-import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
@@ -67,11 +67,6 @@ public final class LiteHbDetector extends HappensBeforeDetector implements FastP
   @Override
   public String name() {
     return full ? FULL : LITE;
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   private LiteHbThread of(ThreadState t) {
@@ -252,17 +247,10 @@ public final class LiteHbDetector extends HappensBeforeDetector implements FastP
 
   @Override
   public String[] statistics() {
-    String[] own = {
-      "passes of the first site", Long.toString(firstPasses.passes()),
-      "passes of the second site that may race", Long.toString(secondPasses.passes())
-    };
-    if (full) {
-      return own;
-    }
-    String[] more = passes.statistics();
-    String[] all = new String[own.length + more.length];
-    System.arraycopy(own, 0, all, 0, own.length);
-    System.arraycopy(more, 0, all, own.length, more.length);
-    return all;
+    Counters counters =
+        new Counters()
+            .add("passes of the first site", firstPasses.passes())
+            .add("passes of the second site that may race", secondPasses.passes());
+    return (full ? counters : passes.addStatistics(counters)).toArray();
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.detectors.litehb;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.runtime.site.Sites;
+import java.util.Arrays;
 
 /** The roles of the sites of this JVM, by the names of a pair. */
 public final class NamedRoles extends PairRoles {
@@ -52,9 +53,7 @@ public final class NamedRoles extends PairRoles {
   private synchronized void enter(int number, int role) {
     int[] all = roles;
     if (number >= all.length) {
-      int[] longer = new int[Math.max(number + 1, all.length << 1)];
-      System.arraycopy(all, 0, longer, 0, all.length);
-      roles = all = longer;
+      roles = all = Arrays.copyOf(all, Math.max(number + 1, all.length << 1));
     }
     all[number] = role;
   }

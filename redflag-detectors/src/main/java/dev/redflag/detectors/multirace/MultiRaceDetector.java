@@ -4,6 +4,7 @@ import dev.redflag.detectors.multirace.MultiRaceVarState.State;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.AllocationListener;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
@@ -392,11 +393,11 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
 
   @Override
   public String[] statistics() {
-    return new String[] {
-      "first accesses in a time frame", Long.toString(counters.sum(MultiRaceCounts.CHECKED)),
-      "candidate sets refined", Long.toString(counters.sum(MultiRaceCounts.REFINED)),
-      "locations cleaned by barriers", Long.toString(counters.sum(MultiRaceCounts.CLEANED)),
-      "histories checked", Long.toString(counters.sum(MultiRaceCounts.HISTORY_CHECKED)),
-    };
+    return new Counters()
+        .add("first accesses in a time frame", counters.sum(MultiRaceCounts.CHECKED))
+        .add("candidate sets refined", counters.sum(MultiRaceCounts.REFINED))
+        .add("locations cleaned by barriers", counters.sum(MultiRaceCounts.CLEANED))
+        .add("histories checked", counters.sum(MultiRaceCounts.HISTORY_CHECKED))
+        .toArray();
   }
 }

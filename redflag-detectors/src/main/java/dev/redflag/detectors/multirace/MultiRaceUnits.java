@@ -3,6 +3,7 @@ package dev.redflag.detectors.multirace;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.SideAccess;
+import java.util.Arrays;
 
 /** The detection units of an object or array, where a unit can be more than one location. */
 final class MultiRaceUnits {
@@ -64,8 +65,7 @@ final class MultiRaceUnits {
     try {
       MultiRaceVarState[] u = units;
       if (number >= u.length) {
-        u = new MultiRaceVarState[Math.max(number + 1, u.length << 1)];
-        System.arraycopy(units, 0, u, 0, units.length);
+        u = Arrays.copyOf(units, Math.max(number + 1, u.length << 1));
         units = u;
       }
       if (u[number] == null) {

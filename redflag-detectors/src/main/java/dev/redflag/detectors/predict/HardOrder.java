@@ -115,9 +115,4 @@ public final class HardOrder {
   public boolean hasPublished(Edge edge) {
     return !stamped && edge.clock() == clock;
   }
-
-  /** Returns whether the thread knows all that an edge has published. */
-  public boolean covers(Edge edge) {
-    return edge.clock().atMost(clock);
-  }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.racechaser;
 
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.mode.sampling.Clock;
@@ -517,23 +518,25 @@ public final class Chaser extends PauseEngine {
       WaitBudget spent = budget;
       long waited = spent.waited(now);
       long lasted = Math.max(1, spent.lasted(now));
-      return new String[] {
-        "passes of the first site", Long.toString(first),
-        "passes of the second site", Long.toString(second),
-        "waits", Long.toString(pauses),
-        "waits that the budget did not allow", Long.toString(unaffordable),
-        "waits ended by an interrupt", Long.toString(interrupted),
-        "milliseconds in which a thread waited", Long.toString(waited / NANOS_A_MILLI),
-        "the same in thousandths of the run", Long.toString(waited * 1000 / lasted),
-        "milliseconds that the run lasted", Long.toString(lasted / NANOS_A_MILLI),
-        "microseconds by which the longest wait was too long",
-            Long.toString(spent.tooLong(now) / NANOS_A_MICRO),
-        "milliseconds in which a caught thread waited for the report",
-            Long.toString(reportingNanos / NANOS_A_MILLI),
-        "looks while a thread waited", Long.toString(checks),
-        "threads caught", Long.toString(hits),
-        "sites too hot for a hook", Integer.toString(tooHot)
-      };
+      return new Counters()
+          .add("passes of the first site", first)
+          .add("passes of the second site", second)
+          .add("waits", pauses)
+          .add("waits that the budget did not allow", unaffordable)
+          .add("waits ended by an interrupt", interrupted)
+          .add("milliseconds in which a thread waited", waited / NANOS_A_MILLI)
+          .add("the same in thousandths of the run", waited * 1000 / lasted)
+          .add("milliseconds that the run lasted", lasted / NANOS_A_MILLI)
+          .add(
+              "microseconds by which the longest wait was too long",
+              spent.tooLong(now) / NANOS_A_MICRO)
+          .add(
+              "milliseconds in which a caught thread waited for the report",
+              reportingNanos / NANOS_A_MILLI)
+          .add("looks while a thread waited", checks)
+          .add("threads caught", hits)
+          .add("sites too hot for a hook", tooHot)
+          .toArray();
     }
   }
 }

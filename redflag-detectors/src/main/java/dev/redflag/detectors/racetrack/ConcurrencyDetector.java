@@ -1,6 +1,6 @@
 package dev.redflag.detectors.racetrack;
 
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -49,8 +49,8 @@ abstract class ConcurrencyDetector extends Detector {
   }
 
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withSignals(true).withVolatileEdges(false);
+  public boolean has(Capability c) {
+    return c != Capability.VOLATILE_EDGES && (c == Capability.SIGNALS || super.has(c));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.redflag.detectors.racetrack;
 
-import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -15,11 +14,6 @@ public final class RaceTrackBasicDetector extends ConcurrencyDetector {
   @Override
   public String name() {
     return "racetrack";
-  }
-
-  @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
   }
 
   @Override

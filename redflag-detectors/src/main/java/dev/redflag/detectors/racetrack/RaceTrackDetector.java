@@ -3,6 +3,7 @@ package dev.redflag.detectors.racetrack;
 import dev.redflag.detectors.racetrack.StateMachine.Outcome;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.memory.Memory;
@@ -563,18 +564,18 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
         dropped += t.dropped + t.clock.dropped();
       }
     }
-    return new String[] {
-      "thread clock ticks", Long.toString(ticks),
-      "objects accessed", Long.toString(objects),
-      "objects refined", Long.toString(refined),
-      "monitored accesses", Long.toString(accesses + inExclusive0),
-      "... at object level", Long.toString(atObjectLevel + inExclusive0),
-      "... ... in Exclusive0", Long.toString(inExclusive0),
-      "locksets", Long.toString(machine.lockSets.size()),
-      "locksets swept", Long.toString(machine.lockSets.swept()),
-      "threadsets, most at once", Long.toString(machine.threadSetTable.most()),
-      "vector clock entries dropped", Long.toString(dropped),
-      "accesses to elements not tracked", Long.toString(untracked),
-    };
+    return new Counters()
+        .add("thread clock ticks", ticks)
+        .add("objects accessed", objects)
+        .add("objects refined", refined)
+        .add("monitored accesses", accesses + inExclusive0)
+        .add("... at object level", atObjectLevel + inExclusive0)
+        .add("... ... in Exclusive0", inExclusive0)
+        .add("locksets", machine.lockSets.size())
+        .add("locksets swept", machine.lockSets.swept())
+        .add("threadsets, most at once", machine.threadSetTable.most())
+        .add("vector clock entries dropped", dropped)
+        .add("accesses to elements not tracked", untracked)
+        .toArray();
   }
 }

@@ -4,6 +4,7 @@ import dev.redflag.detectors.racetrack.ThreadSetTable.Holding;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.site.SideAccess;
+import java.util.Arrays;
 
 /**
  * What RaceTrack keeps at the side of an object or array: of the object as a whole its last
@@ -83,8 +84,7 @@ final class RaceTrackUnit {
     try {
       long[][] all = chunks;
       if (number >= all.length) {
-        all = new long[Math.max(number + 1, all.length << 1)][];
-        System.arraycopy(chunks, 0, all, 0, chunks.length);
+        all = Arrays.copyOf(chunks, Math.max(number + 1, all.length << 1));
         chunks = all;
       }
       if (all[number] == null) {

@@ -1,6 +1,7 @@
 package dev.redflag.detectors.racetrack;
 
 import dev.redflag.runtime.site.Sites;
+import java.util.Arrays;
 
 /**
  * Which sites were seen to write, so that a remembered access can be told as a read or a write by
@@ -29,9 +30,7 @@ public final class SiteKinds {
   private synchronized int[] grow(int site) { // nothing else is called under it
     int[] w = writes;
     if (site >= w.length) {
-      int[] longer = new int[Math.max(site + 1, w.length << 1)];
-      System.arraycopy(w, 0, longer, 0, w.length);
-      writes = w = longer;
+      writes = w = Arrays.copyOf(w, Math.max(site + 1, w.length << 1));
     }
     return w;
   }

@@ -4,6 +4,7 @@ import dev.redflag.runtime.memory.Memory;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 
 /**
  * All threadsets that locations are in, each once, by index (RaceTrack, section 3.2). A set goes
@@ -55,9 +56,7 @@ public final class ThreadSetTable {
 
     private int set(int location, int index) {
       if (location >= indexes.length) {
-        int[] longer = new int[Math.max(location + 1, indexes.length << 1)];
-        System.arraycopy(indexes, 0, longer, 0, indexes.length);
-        indexes = longer;
+        indexes = Arrays.copyOf(indexes, Math.max(location + 1, indexes.length << 1));
       }
       int before = indexes[location];
       indexes[location] = index;

@@ -1,6 +1,7 @@
 package dev.redflag.detectors.record;
 
 import dev.redflag.runtime.shadow.IdentityEntry;
+import java.util.Arrays;
 
 /**
  * A class as a trace knows it: its number, and the ordinals of the variables that its objects were
@@ -30,9 +31,7 @@ final class RecordedClass extends IdentityEntry {
   /** Gives a variable the next ordinal. */
   int add(long key) {
     if (size == keys.length) {
-      long[] longer = new long[size << 1];
-      System.arraycopy(keys, 0, longer, 0, size);
-      keys = longer;
+      keys = Arrays.copyOf(keys, size << 1);
     }
     keys[size] = key;
     return size++;

@@ -1,7 +1,8 @@
 package dev.redflag.detectors.record;
 
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.memory.Memory;
@@ -84,11 +85,10 @@ public final class Recorder extends Detector {
   }
 
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities()
-        .withNames(true)
-        .withSignals(true)
-        .withSeparateAtomics(detector.capabilities().separatesAtomics());
+  public boolean has(Capability c) {
+    return c == Capability.SEPARATE_ATOMICS
+        ? detector.has(c)
+        : c == Capability.NAMES || c == Capability.SIGNALS || super.has(c);
   }
 
   @Override
@@ -197,16 +197,7 @@ public final class Recorder extends Detector {
     if (t.holdsBack(base, slot, side, site)) {
       return false; // told when its stamp is looked at: as a checked read, a read, or not at all
     }
-    lock();
-    try {
-      if (finished) {
-        return false;
-      }
-      access(t, TraceFormat.READ, slot, side, site);
-      return detector.read(t, base, slot, side, site);
-    } finally {
-      unlock();
-    }
+    return pass(TraceFormat.READ, false, t, base, slot, side, site);
   }
 
   @Override
@@ -215,46 +206,19 @@ public final class Recorder extends Detector {
     if (t.heldReads != null && t.heldReads.holdAtomic(base, slot, side, site)) {
       return false;
     }
-    lock();
-    try {
-      if (finished) {
-        return false;
-      }
-      access(t, TraceFormat.READ, slot, side, site);
-      return detector.readAtomic(t, base, slot, side, site);
-    } finally {
-      unlock();
-    }
+    return pass(TraceFormat.READ, true, t, base, slot, side, site);
   }
 
   @Override
   @ReservedStackAccess
   public boolean writeAtomic(ThreadState t, Object base, long slot, Object side, int site) {
-    lock();
-    try {
-      if (finished) {
-        return false;
-      }
-      access(t, TraceFormat.WRITE, slot, side, site);
-      return detector.writeAtomic(t, base, slot, side, site);
-    } finally {
-      unlock();
-    }
+    return pass(TraceFormat.WRITE, true, t, base, slot, side, site);
   }
 
   @Override
   @ReservedStackAccess
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    lock();
-    try {
-      if (finished) {
-        return false;
-      }
-      access(t, TraceFormat.CHECKED_READ, slot, side, site);
-      return detector.checkRead(t, base, slot, side, site);
-    } finally {
-      unlock();
-    }
+    return pass(TraceFormat.CHECKED_READ, false, t, base, slot, side, site);
   }
 
   /** Recorded only where it counts, so that a replay finds what the run did. */
@@ -281,13 +245,29 @@ public final class Recorder extends Detector {
   @Override
   @ReservedStackAccess
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
+    return pass(TraceFormat.WRITE, false, t, base, slot, side, site);
+  }
+
+  /** Records an access, and passes it to the detector. */
+  private boolean pass(
+      int operation, boolean atomic, ThreadState t, Object base, long slot, Object side, int site) {
     lock();
     try {
       if (finished) {
         return false;
       }
-      access(t, TraceFormat.WRITE, slot, side, site);
-      return detector.write(t, base, slot, side, site);
+      access(t, operation, slot, side, site);
+      if (operation == TraceFormat.CHECKED_READ) {
+        return detector.checkRead(t, base, slot, side, site);
+      }
+      if (operation == TraceFormat.WRITE) {
+        return atomic
+            ? detector.writeAtomic(t, base, slot, side, site)
+            : detector.write(t, base, slot, side, site);
+      }
+      return atomic
+          ? detector.readAtomic(t, base, slot, side, site)
+          : detector.read(t, base, slot, side, site);
     } finally {
       unlock();
     }
@@ -470,7 +450,7 @@ public final class Recorder extends Detector {
     try {
       int thread = names.thread(by);
       int sync = names.sync(object);
-      int site = operation == TraceFormat.ACQUIRE ? names.site(siteOfHold(by, object)) : 0;
+      int site = operation == TraceFormat.ACQUIRE ? names.site(by.locks.siteOf(object)) : 0;
       out.begin(thread, operation).number(kind.ordinal()).number(sync).number(site);
     } catch (Throwable error) {
       fail(error);
@@ -570,15 +550,6 @@ public final class Recorder extends Detector {
     }
   }
 
-  private static int siteOfHold(ThreadState t, SyncObject lock) {
-    for (int i = t.locks.size() - 1; i >= 0; i--) {
-      if (t.locks.lock(i) == lock) {
-        return t.locks.site(i);
-      }
-    }
-    return 0;
-  }
-
   @Override
   @ReservedStackAccess
   public void lockCall(ThreadState t, int site, boolean tries) {
@@ -625,11 +596,6 @@ public final class Recorder extends Detector {
 
   @Override
   public String[] statistics() {
-    String[] own = detector.statistics();
-    String[] all = new String[own.length + 2];
-    System.arraycopy(own, 0, all, 0, own.length);
-    all[own.length] = "events recorded";
-    all[own.length + 1] = Long.toString(events);
-    return all;
+    return new Counters(detector.statistics()).add("events recorded", events).toArray();
   }
 }

@@ -1,7 +1,7 @@
 package dev.redflag.detectors.schedule;
 
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
@@ -18,8 +18,8 @@ public final class LockOrderDetector extends FastTrackDetector {
   }
 
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withSignals(true);
+  public boolean has(Capability c) {
+    return c == Capability.SIGNALS || super.has(c);
   }
 
   @Override

@@ -6,8 +6,7 @@ import dev.redflag.detectors.predict.Prediction;
 import dev.redflag.detectors.predict.Predictor;
 import dev.redflag.detectors.predict.Timeline;
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.detector.Capabilities;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.detector.Loggers;
 import dev.redflag.runtime.memory.Memory;
@@ -63,16 +62,11 @@ public final class PredictingDetector extends HappensBeforeDetector {
   }
 
   @Override
-  public ShadowLayout layout() {
-    return ShadowLayout.REFERENCE;
-  }
-
-  @Override
-  public Capabilities capabilities() {
-    return super.capabilities()
-        .withSignals(true)
-        .withSeparateAtomics(true)
-        .withVolatileChecks(true);
+  public boolean has(Capability c) {
+    return c == Capability.SIGNALS
+        || c == Capability.SEPARATE_ATOMICS
+        || c == Capability.VOLATILE_CHECKS
+        || super.has(c);
   }
 
   private static @Nullable PastAccess historyAt(Object base, long slot) {

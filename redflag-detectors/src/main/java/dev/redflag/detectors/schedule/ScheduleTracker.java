@@ -8,6 +8,7 @@ import dev.redflag.detectors.predict.Point;
 import dev.redflag.detectors.predict.Predictor;
 import dev.redflag.detectors.predict.SiteTable;
 import dev.redflag.detectors.predict.Timeline;
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.Unobserved;
 import dev.redflag.runtime.race.RaceSink;
 import dev.redflag.runtime.site.AccessShape;
@@ -16,7 +17,6 @@ import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -149,7 +149,7 @@ public final class ScheduleTracker {
     ScheduleThread thread = thread(t);
     ScheduleSync state = ScheduleSync.of(sync, predictor != null);
     thread.acquires++;
-    int site = siteOfHold(t, sync);
+    int site = t.locks.siteOf(sync);
     boolean blocks = true;
     if (site == 0 && !sync.monitor) {
       site = thread.lockSite;
@@ -173,15 +173,6 @@ public final class ScheduleTracker {
         thread.locks.add(node, shared, site);
       }
     }
-  }
-
-  private static int siteOfHold(ThreadState t, SyncObject sync) {
-    for (int i = t.locks.size() - 1; i >= 0; i--) {
-      if (t.locks.lock(i) == sync) {
-        return t.locks.site(i);
-      }
-    }
-    return 0;
   }
 
   /** A lock of the JDK has no site, or that of the program's call into the JDK. */
@@ -233,23 +224,18 @@ public final class ScheduleTracker {
 
   /** Appends the counters of the analyses to a detector's. */
   String[] statistics(String[] first) {
-    List<String> pairs = new ArrayList<>(Arrays.asList(first));
+    Counters pairs = new Counters(first);
     if (graph != null) {
-      add(pairs, "lock dependencies", graph.dependencies());
-      add(pairs, "lock-order edges dropped", graph.droppedEdges());
-      add(pairs, "cycle searches cut short", graph.incompleteSearches());
+      pairs.add("lock dependencies", graph.dependencies());
+      pairs.add("lock-order edges dropped", graph.droppedEdges());
+      pairs.add("cycle searches cut short", graph.incompleteSearches());
     }
     if (predictor != null) {
-      add(pairs, "accesses dropped from prediction", predictor.droppedAccesses());
-      add(pairs, "critical sections dropped from prediction", predictor.droppedSections());
-      add(pairs, "witness searches cut short", predictor.abandonedSearches());
+      pairs.add("accesses dropped from prediction", predictor.droppedAccesses());
+      pairs.add("critical sections dropped from prediction", predictor.droppedSections());
+      pairs.add("witness searches cut short", predictor.abandonedSearches());
     }
-    return pairs.toArray(new String[0]);
-  }
-
-  private static void add(List<String> pairs, String name, long value) {
-    pairs.add(name);
-    pairs.add(Long.toString(value));
+    return pairs.toArray();
   }
 
   /** Returns one sentence for each analysis that has dropped history. */

@@ -4,6 +4,7 @@ import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.Arrays;
 
 /**
  * The vector clock of the accesses to a location: of each thread the word (epoch and site) of its
@@ -81,9 +82,7 @@ public final class AccessVector {
       if (w.length == 0) {
         ClockCounts.countAllocation();
       }
-      long[] longer = new long[Math.max(1, w.length << 1)];
-      System.arraycopy(w, 0, longer, 0, w.length);
-      w = longer;
+      w = Arrays.copyOf(w, Math.max(1, w.length << 1));
     }
     w[i] = word;
     Memory.U.storeFence(); // the words before their array, for those who come without the lock

@@ -136,7 +136,9 @@ final class Task {
         0,
         false,
         seen,
-        Map.of());
+        Map.of(),
+        List.of(),
+        List.of());
   }
 
   private RunReport pairReport(Assignment.Chase chase, Launcher.Result result) throws IOException {

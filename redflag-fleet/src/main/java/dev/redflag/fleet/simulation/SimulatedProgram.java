@@ -50,11 +50,6 @@ final class SimulatedProgram {
     return pairs;
   }
 
-  /** How many races there are. */
-  int races() {
-    return races.size();
-  }
-
   /** The race that a pair is, whichever of its sites comes first; null where it is none. */
   String race(String first, String second) {
     String key = key(first, second);

@@ -61,7 +61,9 @@ abstract class StoreContract {
         0,
         false,
         List.of(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        List.of());
   }
 
   static RunReport saw(String run, Version version, String... sites) {
@@ -81,7 +83,9 @@ abstract class StoreContract {
         0,
         false,
         List.of(sites),
-        Map.of());
+        Map.of(),
+        List.of(),
+        List.of());
   }
 
   static RunReport chased(Assignment.Chase chase, Version version, boolean proved) {
@@ -100,7 +104,9 @@ abstract class StoreContract {
         2,
         proved,
         List.of(),
-        proved ? Map.of("f1", "{}") : Map.of());
+        proved ? Map.of("f1", "{}") : Map.of(),
+        List.of(),
+        List.of());
   }
 
   @Test
@@ -373,7 +379,9 @@ abstract class StoreContract {
         4,
         false,
         List.of(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        List.of());
   }
 
   @Test

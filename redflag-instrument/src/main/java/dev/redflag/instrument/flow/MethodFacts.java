@@ -81,7 +81,7 @@ public final class MethodFacts {
     if (!symbolsComputed) {
       symbolsComputed = true;
       try {
-        symbols = Symbol.analyze(owner, method, new Symbol.Reader());
+        symbols = Symbol.analyze(owner, method);
       } catch (AnalyzerException | RuntimeException e) {
         symbols = null;
       }

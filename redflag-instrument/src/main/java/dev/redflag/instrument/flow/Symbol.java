@@ -15,6 +15,8 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.BasicInterpreter;
+import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
 import org.objectweb.asm.tree.analysis.Interpreter;
 import org.objectweb.asm.tree.analysis.Value;
@@ -90,9 +92,10 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
   }
 
   /** Returns the operand stacks of a method, as {@link StackFlow#analyze} does. */
-  public static OperandStack<Symbol>[] analyze(String owner, MethodNode method, Reader reader)
+  public static OperandStack<Symbol>[] analyze(String owner, MethodNode method)
       throws AnalyzerException {
-    return StackFlow.analyze(owner, method, reader, new Symbols(method.maxLocals, method.maxStack));
+    return StackFlow.analyze(
+        owner, method, new Reader(), new Symbols(method.maxLocals, method.maxStack));
   }
 
   /** A frame in which every variable holds itself, and the stack follows what is stored. */
@@ -155,11 +158,11 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
   }
 
   /** Makes the values. */
-  public static final class Reader extends Interpreter<Symbol> {
-    /** Whether the first variable is joined with another value, and then no longer known. */
-    public boolean losesFirst;
+  private static final class Reader extends Interpreter<Symbol> {
+    /** Knows the size of an operation's result without its operands. */
+    private static final BasicInterpreter SIZES = new BasicInterpreter();
 
-    public Reader() {
+    Reader() {
       super(Opcodes.ASM9);
     }
 
@@ -205,38 +208,17 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
     }
 
     @Override
-    public Symbol unaryOperation(AbstractInsnNode insn, Symbol value) {
-      return switch (insn.getOpcode()) {
-        case Opcodes.INEG,
-            Opcodes.FNEG,
-            Opcodes.L2I,
-            Opcodes.L2F,
-            Opcodes.F2I,
-            Opcodes.D2I,
-            Opcodes.D2F,
-            Opcodes.I2F,
-            Opcodes.I2B,
-            Opcodes.I2C,
-            Opcodes.I2S,
-            Opcodes.IINC,
-            Opcodes.NEWARRAY,
-            Opcodes.ANEWARRAY,
-            Opcodes.ARRAYLENGTH,
-            Opcodes.INSTANCEOF,
-            Opcodes.CHECKCAST ->
-            NARROW;
-        case Opcodes.LNEG,
-            Opcodes.DNEG,
-            Opcodes.I2L,
-            Opcodes.I2D,
-            Opcodes.L2D,
-            Opcodes.F2L,
-            Opcodes.F2D,
-            Opcodes.D2L ->
-            WIDE;
-        case Opcodes.GETFIELD -> loaded((FieldInsnNode) insn, value);
-        default -> null;
-      };
+    public Symbol unaryOperation(AbstractInsnNode insn, Symbol value) throws AnalyzerException {
+      if (insn.getOpcode() == Opcodes.GETFIELD) {
+        return loaded((FieldInsnNode) insn, value);
+      }
+      return insn.getOpcode() >= Opcodes.NEWARRAY
+          ? NARROW
+          : sized(SIZES.unaryOperation(insn, null));
+    }
+
+    private static Symbol sized(BasicValue result) {
+      return result == null ? null : unknown(result.getSize());
     }
 
     private static Symbol loaded(FieldInsnNode field, Symbol base) {
@@ -248,7 +230,8 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
     }
 
     @Override
-    public Symbol binaryOperation(AbstractInsnNode insn, Symbol a, Symbol b) {
+    public Symbol binaryOperation(AbstractInsnNode insn, Symbol a, Symbol b)
+        throws AnalyzerException {
       int opcode = insn.getOpcode();
       if (opcode == Opcodes.AALOAD) {
         return new Symbol(1, UNKNOWN, 0, new Load(insn, a, b));
@@ -262,38 +245,7 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
       if (opcode == Opcodes.ISUB && b.variable == CONSTANT) {
         return sum(a, -b.plus);
       }
-      return switch (opcode) {
-        case Opcodes.LALOAD,
-            Opcodes.DALOAD,
-            Opcodes.LADD,
-            Opcodes.DADD,
-            Opcodes.LSUB,
-            Opcodes.DSUB,
-            Opcodes.LMUL,
-            Opcodes.DMUL,
-            Opcodes.LDIV,
-            Opcodes.DDIV,
-            Opcodes.LREM,
-            Opcodes.DREM,
-            Opcodes.LSHL,
-            Opcodes.LSHR,
-            Opcodes.LUSHR,
-            Opcodes.LAND,
-            Opcodes.LOR,
-            Opcodes.LXOR ->
-            WIDE;
-        case Opcodes.PUTFIELD,
-            Opcodes.IF_ICMPEQ,
-            Opcodes.IF_ICMPNE,
-            Opcodes.IF_ICMPLT,
-            Opcodes.IF_ICMPGE,
-            Opcodes.IF_ICMPGT,
-            Opcodes.IF_ICMPLE,
-            Opcodes.IF_ACMPEQ,
-            Opcodes.IF_ACMPNE ->
-            null;
-        default -> NARROW;
-      };
+      return sized(SIZES.binaryOperation(insn, null, null));
     }
 
     private static Symbol sum(Symbol value, int plus) {
@@ -322,10 +274,6 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
 
     @Override
     public Symbol merge(Symbol a, Symbol b) {
-      if (a == b) {
-        return a;
-      }
-      losesFirst |= (a.variable == 0) != (b.variable == 0);
       return a.equals(b) ? a : unknown(Math.min(a.size, b.size));
     }
   }

@@ -1,11 +1,13 @@
 package dev.redflag.report.binary;
 
 import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
@@ -194,7 +196,8 @@ public final class SessionReader {
         suppression,
         (flags & SessionFormat.CAUGHT) != 0,
         access(flags),
-        access(in.number()));
+        access(in.number()),
+        FindingContext.UNKNOWN);
   }
 
   private FindingAccess access(int flags) throws ContainerException {
@@ -214,7 +217,8 @@ public final class SessionReader {
         text(),
         (flags & SessionFormat.SITE) != 0 ? required() : null,
         (flags & SessionFormat.VALUE) != 0 ? required() : null,
-        (flags & SessionFormat.REPLACED) != 0 ? required() : null);
+        (flags & SessionFormat.REPLACED) != 0 ? required() : null,
+        AccessContext.UNKNOWN);
   }
 
   private List<String> list() throws ContainerException {

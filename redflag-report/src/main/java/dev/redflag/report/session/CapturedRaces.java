@@ -151,7 +151,8 @@ public final class CapturedRaces {
           access(),
           optional(),
           0,
-          Attribution.NONE);
+          Attribution.NONE,
+          null);
     }
 
     private AccessRecord access() {

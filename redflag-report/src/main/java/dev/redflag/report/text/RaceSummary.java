@@ -58,19 +58,6 @@ public final class RaceSummary {
     return out.toString();
   }
 
-  /**
-   * Returns what to do about the races that fail a run.
-   *
-   * @param baseline how to write the baseline
-   */
-  public static String nextSteps(String baseline) {
-    return "Next, choose one:\n"
-        + "  fix       follow the line \"Fix:\" of each race\n"
-        + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
-        + "  baseline  accept today's races and fail on new ones:"
-        + (baseline.contains("\n") ? "\n" + baseline.indent(14) : " " + baseline + "\n");
-  }
-
   /** Breaks long lines at spaces. A word that is longer than a line stays whole. */
   public static String wrap(String text) {
     StringBuilder out = new StringBuilder();

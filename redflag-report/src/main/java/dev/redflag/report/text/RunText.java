@@ -197,6 +197,22 @@ public record RunText(Run run, FailurePolicy policy) {
         + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
   }
 
+  /**
+   * Returns what to do about the races that fail the run, if there are any.
+   *
+   * @param baseline how to write the baseline
+   */
+  public String nextSteps(String baseline) {
+    if (run.findings().stream().noneMatch(policy::fails)) {
+      return "";
+    }
+    return "Next, choose one:\n"
+        + "  fix       follow the line \"Fix:\" of each race\n"
+        + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
+        + "  baseline  accept today's races and fail on new ones:"
+        + (baseline.contains("\n") ? "\n" + baseline.indent(14) : " " + baseline + "\n");
+  }
+
   /** Returns everything that precedes the summary line at the end of a run. */
   public String remarks() {
     return FailureText.ofRun(run) + clusters() + dependencies() + unmodelledCalls() + notices();

@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Golden;
@@ -36,12 +37,17 @@ class HtmlReportTest {
         Kind.FIELD,
         -1,
         f.confidence(),
+        0,
+        null,
         f.raceClass(),
+        null,
         1,
         1,
+        null,
         false,
         f.current(),
-        f.earlier());
+        f.earlier(),
+        FindingContext.UNKNOWN);
   }
 
   @Test
@@ -127,12 +133,17 @@ class HtmlReportTest {
             Kind.FIELD,
             -1,
             Confidence.PROVED,
+            0,
+            null,
             RaceClass.UNORDERED,
+            null,
             1,
             1,
+            null,
             false,
             access,
-            access);
+            access,
+            FindingContext.UNKNOWN);
     Run samples = Samples.run();
     Run run = new Run(samples.tool(), List.of(finding), samples.coverage());
     assertThat(page(run, "index.html"))

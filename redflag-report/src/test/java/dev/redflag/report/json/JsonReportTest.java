@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Golden;
 import dev.redflag.report.Samples;
@@ -55,7 +56,8 @@ class JsonReportTest {
             null,
             true,
             f.current(),
-            f.earlier());
+            f.earlier(),
+            FindingContext.UNKNOWN);
     Run run = new Run(Samples.run().tool(), List.of(suspected), Samples.run().coverage());
     Path file = folder.resolve("run.json");
 

@@ -14,6 +14,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Golden;
@@ -190,11 +191,16 @@ class SarifReportTest {
         Kind.FIELD,
         -1,
         Confidence.PROVED,
+        0,
+        null,
         RaceClass.UNORDERED,
+        null,
         1,
         1,
+        null,
         false,
         access,
-        access);
+        access,
+        FindingContext.UNKNOWN);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Samples;
@@ -39,12 +40,17 @@ class AppendedFindingsTest {
         Finding.Kind.FIELD,
         -1,
         confidence,
+        0,
+        null,
         RaceClass.UNORDERED,
+        null,
         0,
         1,
+        null,
         false,
         Samples.field().current(),
-        Samples.field().earlier());
+        Samples.field().earlier(),
+        FindingContext.UNKNOWN);
   }
 
   private void add(Finding finding) throws IOException {

@@ -2,10 +2,12 @@ package dev.redflag.report.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
@@ -122,7 +124,8 @@ class TextReportTest {
             null,
             "S",
             "null",
-            null);
+            null,
+            AccessContext.UNKNOWN);
     Finding finding =
         new Finding(
             "1",
@@ -139,7 +142,8 @@ class TextReportTest {
             null,
             true,
             access,
-            access);
+            access,
+            FindingContext.UNKNOWN);
     assertThat(FindingText.of(finding).lines())
         .contains(
             "Write of C.f by thread \"a\", writing null, holding no lock:",

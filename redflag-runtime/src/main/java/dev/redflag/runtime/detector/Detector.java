@@ -34,12 +34,14 @@ public abstract class Detector implements ThreadObserver {
   /** The name by which an option selects this detector. */
   public abstract String name();
 
-  /** Where the shadow of a location lies. */
-  public abstract ShadowLayout layout();
+  /** Where the shadow of a location lies. By default, it is an object of the detector. */
+  public ShadowLayout layout() {
+    return ShadowLayout.REFERENCE;
+  }
 
   /** Returns which events this detector needs. A detector may also implement {@link FastPath}. */
-  public Capabilities capabilities() {
-    return Capabilities.DEFAULT;
+  public boolean has(Capability c) {
+    return c == Capability.SYNCHRONIZATION || c == Capability.VOLATILE_EDGES;
   }
 
   /**

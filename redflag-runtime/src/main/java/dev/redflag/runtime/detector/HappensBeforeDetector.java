@@ -16,8 +16,8 @@ import dev.redflag.runtime.thread.ThreadState;
  */
 public abstract class HappensBeforeDetector extends Detector {
   @Override
-  public Capabilities capabilities() {
-    return super.capabilities().withUndoableAcquires(true);
+  public boolean has(Capability c) {
+    return c == Capability.UNDOABLE_ACQUIRES || super.has(c);
   }
 
   @Override

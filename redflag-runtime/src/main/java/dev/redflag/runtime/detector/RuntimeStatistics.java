@@ -18,57 +18,30 @@ public final class RuntimeStatistics {
   public static String[] pairs() {
     Detector detector = Detectors.installed();
     String[] first = detector == null ? new String[0] : detector.statistics();
-    String[] second = {
-      "threads seen",
-      Long.toString(Threads.seen()),
-      "threads living",
-      Integer.toString(Threads.living()),
-      "thread numbers given out",
-      Integer.toString(Threads.numbers()),
-      "thread numbers reused",
-      Long.toString(Threads.reuse()),
-      "thread numbers taken by force",
-      Long.toString(Threads.forcedReuse()),
-      "threads that share a number",
-      Long.toString(Threads.sharedNumbers()),
-      "thread numbers used up",
-      Long.toString(Threads.exhaustedNumbers()),
-      "shadows of arrays",
-      Integer.toString(ShadowTable.ARRAYS.size()),
-      "bytes of them",
-      Long.toString(ShadowTable.ARRAYS.weight()),
-      "shadows of JDK objects",
-      Integer.toString(ShadowTable.STATES.size()),
-      "shadows of objects not woven",
-      Integer.toString(ShadowTable.UNWOVEN.size()),
-      "monitors",
-      Integer.toString(SyncTable.MONITORS.size()),
-      "locks, tasks and the like",
-      Integer.toString(SyncTable.OBJECTS.size()),
-      "vector clocks allocated",
-      Long.toString(ClockCounts.allocations()),
-      "vector clock operations",
-      Long.toString(ClockCounts.operations()),
-      "optimistic reads not checked",
-      Long.toString(HeldReads.dropped()),
-      "call chains taken for the history",
-      Long.toString(Stacks.taken()),
-      "call chains that would have taken too long",
-      Long.toString(Stacks.skipped()),
-      "sites",
-      Integer.toString(Sites.count()),
-      "sites without a number",
-      Integer.toString(Sites.dropped()),
-      "site numbers given again",
-      Integer.toString(Sites.recycled()),
-      "short locks taken from the dead",
-      Integer.toString(Memory.stolen()),
-      "faults of Redflag itself",
-      Integer.toString(Faults.count())
-    };
-    String[] all = new String[first.length + second.length];
-    System.arraycopy(first, 0, all, 0, first.length);
-    System.arraycopy(second, 0, all, first.length, second.length);
-    return all;
+    return new Counters(first)
+        .add("threads seen", Threads.seen())
+        .add("threads living", Threads.living())
+        .add("thread numbers given out", Threads.numbers())
+        .add("thread numbers reused", Threads.reuse())
+        .add("thread numbers taken by force", Threads.forcedReuse())
+        .add("threads that share a number", Threads.sharedNumbers())
+        .add("thread numbers used up", Threads.exhaustedNumbers())
+        .add("shadows of arrays", ShadowTable.ARRAYS.size())
+        .add("bytes of them", ShadowTable.ARRAYS.weight())
+        .add("shadows of JDK objects", ShadowTable.STATES.size())
+        .add("shadows of objects not woven", ShadowTable.UNWOVEN.size())
+        .add("monitors", SyncTable.MONITORS.size())
+        .add("locks, tasks and the like", SyncTable.OBJECTS.size())
+        .add("vector clocks allocated", ClockCounts.allocations())
+        .add("vector clock operations", ClockCounts.operations())
+        .add("optimistic reads not checked", HeldReads.dropped())
+        .add("call chains taken for the history", Stacks.taken())
+        .add("call chains that would have taken too long", Stacks.skipped())
+        .add("sites", Sites.count())
+        .add("sites without a number", Sites.dropped())
+        .add("site numbers given again", Sites.recycled())
+        .add("short locks taken from the dead", Memory.stolen())
+        .add("faults of Redflag itself", Faults.count())
+        .toArray();
   }
 }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.format;
 
+import java.util.Arrays;
+
 /**
  * Writes the records of a container, block by block. Its memory is one block. Guarded by whoever
  * holds it.
@@ -113,9 +115,7 @@ public class BlockWriter {
 
   private void putByte(int b) {
     if (end == block.length) {
-      byte[] longer = new byte[end << 1];
-      System.arraycopy(block, 0, longer, 0, end);
-      block = longer;
+      block = Arrays.copyOf(block, end << 1);
     }
     block[end++] = (byte) b;
   }

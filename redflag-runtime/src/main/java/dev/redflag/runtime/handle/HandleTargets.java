@@ -9,6 +9,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -192,8 +193,7 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
   }
 
   private static HandleTarget[] with(HandleTarget[] known, int offset, HandleTarget found) {
-    HandleTarget[] more = new HandleTarget[Math.max(known.length, offset + 1)];
-    System.arraycopy(known, 0, more, 0, known.length);
+    HandleTarget[] more = Arrays.copyOf(known, Math.max(known.length, offset + 1));
     more[offset] = found;
     return more;
   }

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.shadow.ShadowTable;
@@ -28,7 +29,7 @@ public final class AccessChecks {
   static final boolean ON = DETECTOR != null && DETECTOR.layout() != ShadowLayout.NONE;
 
   /** Whether acquires and releases are tracked. */
-  static final boolean ORDER = DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+  static final boolean ORDER = DETECTOR != null && DETECTOR.has(Capability.SYNCHRONIZATION);
 
   /** Whether the shadow words alone can show that an access changes nothing. */
   static final boolean WORDS =
@@ -41,7 +42,7 @@ public final class AccessChecks {
    * Whether the words are epochs and the detector need not see every access. The thread's state
    * then shows what is redundant, and element accesses may be deferred and recorded as a range.
    */
-  static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.capabilities().keepsEpochs();
+  static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.has(Capability.EPOCH_WORDS);
 
   private AccessChecks() {}
 

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.memory.Memory;
@@ -38,7 +39,7 @@ public final class AtomicValueHooks {
 
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON = AccessChecks.isOn();
-  private static final boolean APART = ON && DETECTOR.capabilities().separatesAtomics();
+  private static final boolean APART = ON && DETECTOR.has(Capability.SEPARATE_ATOMICS);
 
   /*
    * The classes are known by name only. Loading them here, before the transformer is registered,

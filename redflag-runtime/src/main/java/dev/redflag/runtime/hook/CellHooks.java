@@ -2,6 +2,7 @@ package dev.redflag.runtime.hook;
 
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.BoundHandles;
@@ -31,8 +32,8 @@ public final class CellHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
       DETECTOR != null
-          && DETECTOR.capabilities().needsSynchronization()
-          && DETECTOR.capabilities().needsVolatileEdges();
+          && DETECTOR.has(Capability.SYNCHRONIZATION)
+          && DETECTOR.has(Capability.VOLATILE_EDGES);
 
   private CellHooks() {}
 

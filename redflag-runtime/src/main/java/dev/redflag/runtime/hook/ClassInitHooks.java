@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
@@ -21,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ClassInitHooks {
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON =
-      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+  private static final boolean ON = DETECTOR != null && DETECTOR.has(Capability.SYNCHRONIZATION);
 
   private ClassInitHooks() {}
 
@@ -73,12 +73,6 @@ public final class ClassInitHooks {
       Faults.lostOrder(error);
       Faults.caught("class initialized by name", error);
     }
-  }
-
-  /** Returns true if the thread has nothing left to acquire when it uses the class. */
-  @ForceInline
-  static boolean hasUsed(ThreadState t, int classNumber) {
-    return !ON || UnorderedUses.has(classNumber) || isMarked(t, classNumber);
   }
 
   @ForceInline

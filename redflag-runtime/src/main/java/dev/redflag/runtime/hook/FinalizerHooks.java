@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
@@ -16,7 +17,7 @@ public final class FinalizerHooks {
   private static final String FINALIZER = "java.lang.ref.Finalizer$FinalizerThread";
 
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON = DETECTOR != null && DETECTOR.capabilities().needsSignals();
+  private static final boolean ON = DETECTOR != null && DETECTOR.has(Capability.SIGNALS);
 
   private FinalizerHooks() {}
 

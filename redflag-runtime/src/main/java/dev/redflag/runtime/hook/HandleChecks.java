@@ -1,6 +1,7 @@
 package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.AccessModes;
@@ -29,8 +30,8 @@ final class HandleChecks {
   /** True if the detector itself distinguishes atomic accesses from plain ones. */
   static final boolean SEPARATES_ATOMICS =
       DETECTOR != null
-          && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn())
-          && DETECTOR.capabilities().separatesAtomics();
+          && (DETECTOR.has(Capability.SYNCHRONIZATION) || AccessChecks.isOn())
+          && DETECTOR.has(Capability.SEPARATE_ATOMICS);
 
   private HandleChecks() {}
 

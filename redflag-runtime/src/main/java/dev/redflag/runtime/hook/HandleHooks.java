@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.handle.AccessModes;
@@ -40,7 +41,7 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class HandleHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
+      DETECTOR != null && (DETECTOR.has(Capability.SYNCHRONIZATION) || AccessChecks.isOn());
 
   private HandleHooks() {}
 

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
@@ -19,11 +20,10 @@ import jdk.internal.vm.annotation.Hidden;
  */
 public final class SyncHooks {
   private static final Detector DETECTOR = Detectors.installed();
-  private static final boolean ON =
-      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+  private static final boolean ON = DETECTOR != null && DETECTOR.has(Capability.SYNCHRONIZATION);
 
   /** Whether notifying orders for the detector. */
-  private static final boolean SIGNALS = DETECTOR != null && DETECTOR.capabilities().needsSignals();
+  private static final boolean SIGNALS = DETECTOR != null && DETECTOR.has(Capability.SIGNALS);
 
   private SyncHooks() {}
 

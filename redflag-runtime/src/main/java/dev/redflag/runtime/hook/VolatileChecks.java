@@ -2,6 +2,7 @@ package dev.redflag.runtime.hook;
 
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Races;
@@ -24,7 +25,7 @@ import dev.redflag.runtime.thread.ThreadState;
 final class VolatileChecks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      AccessChecks.isOn() && DETECTOR != null && DETECTOR.capabilities().checksVolatiles();
+      AccessChecks.isOn() && DETECTOR != null && DETECTOR.has(Capability.VOLATILE_CHECKS);
 
   private VolatileChecks() {}
 

@@ -2,6 +2,7 @@ package dev.redflag.runtime.hook;
 
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.memory.Memory;
@@ -35,9 +36,9 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class VolatileHooks {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ON =
-      DETECTOR != null && (DETECTOR.capabilities().needsSynchronization() || AccessChecks.isOn());
+      DETECTOR != null && (DETECTOR.has(Capability.SYNCHRONIZATION) || AccessChecks.isOn());
 
-  static final boolean EDGES = DETECTOR != null && DETECTOR.capabilities().needsVolatileEdges();
+  static final boolean EDGES = DETECTOR != null && DETECTOR.has(Capability.VOLATILE_EDGES);
 
   private VolatileHooks() {}
 

@@ -161,7 +161,8 @@ public final class MockHistory extends IdentityEntry {
             other,
             Doubts.ofAccess(t, true),
             0,
-            Attribution.of(t, earlier.work));
+            Attribution.of(t, earlier.work),
+            null);
     int test = System.identityHashCode(Attribution.likelyTest(t)); // Each test gets the finding.
     Races.caught(race, one.site().hashCode() + test, other.site().hashCode() + test);
   }

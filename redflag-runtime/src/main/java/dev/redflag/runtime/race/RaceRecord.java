@@ -37,37 +37,6 @@ public record RaceRecord(
     int object,
     Attribution attribution,
     EvidenceRecord evidence) {
-  /** The record of an observed race. */
-  public RaceRecord(
-      String detector,
-      LocationKind kind,
-      String variable,
-      int index,
-      boolean proved,
-      int level,
-      String accuracy,
-      boolean caught,
-      AccessRecord current,
-      AccessRecord earlier,
-      String doubt,
-      int object,
-      Attribution attribution) {
-    this(
-        detector,
-        kind,
-        variable,
-        index,
-        proved,
-        level,
-        accuracy,
-        caught,
-        current,
-        earlier,
-        doubt,
-        object,
-        attribution,
-        null);
-  }
 
   /** A record without a doubt, an object or tests. */
   public RaceRecord(
@@ -94,19 +63,8 @@ public record RaceRecord(
         earlier,
         null,
         0,
-        Attribution.NONE);
-  }
-
-  /** A record of a detector that has one level of accuracy. */
-  public RaceRecord(
-      String detector,
-      LocationKind kind,
-      String variable,
-      int index,
-      boolean proved,
-      AccessRecord current,
-      AccessRecord earlier) {
-    this(detector, kind, variable, index, proved, 0, null, false, current, earlier);
+        Attribution.NONE,
+        null);
   }
 
   /** What a location is. */
@@ -167,31 +125,6 @@ public record RaceRecord(
           newReplaced);
     }
 
-    /** An access of whose value nothing is known. */
-    public AccessRecord(
-        boolean write,
-        Site site,
-        String thread,
-        StackTraceElement[] threadCreation,
-        StackTraceElement[] stack,
-        boolean wholeStack,
-        String[] locks,
-        String operation,
-        String synchronization) {
-      this(
-          write,
-          site,
-          thread,
-          threadCreation,
-          stack,
-          wholeStack,
-          locks,
-          operation,
-          synchronization,
-          null,
-          null);
-    }
-
     /** An access of whose thread's synchronization nothing is known. */
     public AccessRecord(
         boolean write,
@@ -202,7 +135,18 @@ public record RaceRecord(
         boolean wholeStack,
         String[] locks,
         String operation) {
-      this(write, site, thread, threadCreation, stack, wholeStack, locks, operation, null);
+      this(
+          write,
+          site,
+          thread,
+          threadCreation,
+          stack,
+          wholeStack,
+          locks,
+          operation,
+          null,
+          null,
+          null);
     }
   }
 }

@@ -199,27 +199,23 @@ public final class Races {
    */
   public static void field(
       ThreadState t, ClassRecord declaring, FieldRecord field, int site, boolean write) {
-    if (t.inRuntime) {
-      return;
-    }
-    boolean outer = t.enterRuntime();
-    try {
-      field(t, declaring.name, field, site, write);
-    } catch (Throwable error) {
-      Faults.caught("report of a field", error);
-    } finally {
-      t.inRuntime = outer;
-    }
+    field(t, declaring.name, field, site, write);
   }
 
   /** The detector found a race on a field that is accessed by a handle. */
   public static void field(ThreadState t, Binding b, int site, boolean write) {
+    field(t, b.declaringName, b.field, site, write);
+  }
+
+  private static void field(
+      ThreadState t, String declaring, FieldRecord field, int site, boolean write) {
     if (t.inRuntime) {
       return;
     }
     boolean outer = t.enterRuntime();
     try {
-      field(t, b.declaringName, b.field, site, write);
+      LocationKind kind = field.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
+      record(t, kind, declaring + "." + field.name(), -1, site, write, null, null);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
@@ -227,37 +223,25 @@ public final class Races {
     }
   }
 
-  private static void field(
-      ThreadState t, String declaring, FieldRecord field, int site, boolean write) {
-    LocationKind kind = field.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
-    record(t, kind, declaring + "." + field.name(), -1, site, write, null, null);
-  }
-
   /** The detector found a race on an array element. */
   public static void element(ThreadState t, Object array, int index, int site, Moment moment) {
-    if (t.inRuntime || Repeats.tryCount(t, site, System.identityHashCode(array.getClass()))) {
-      return;
-    }
-    boolean outer = t.enterRuntime();
-    try {
-      String type = array.getClass().getTypeName();
-      record(t, LocationKind.ARRAY, type, index, site, moment.writes(), array, moment);
-    } catch (Throwable error) {
-      Faults.caught("report of an array element", error);
-    } finally {
-      t.inRuntime = outer;
-    }
+    element(t, array, index, site, moment.writes(), moment);
   }
 
   /** The detector found a race on an array element, by one access of several or long ago. */
   public static void element(ThreadState t, Object array, int index, int site, boolean write) {
+    element(t, array, index, site, write, null);
+  }
+
+  private static void element(
+      ThreadState t, Object array, int index, int site, boolean write, Moment moment) {
     if (t.inRuntime || Repeats.tryCount(t, site, System.identityHashCode(array.getClass()))) {
       return;
     }
     boolean outer = t.enterRuntime();
     try {
       String type = array.getClass().getTypeName();
-      record(t, LocationKind.ARRAY, type, index, site, write, array, null);
+      record(t, LocationKind.ARRAY, type, index, site, write, array, moment);
     } catch (Throwable error) {
       Faults.caught("report of an array element", error);
     } finally {

@@ -10,6 +10,7 @@ import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.LocksHeld;
 import dev.redflag.runtime.thread.SingleThread;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -143,9 +144,7 @@ public final class Stacks {
     watching = true;
     byte[] w = watched;
     if (site >= w.length) {
-      byte[] longer = new byte[Math.max(site + 1, w.length << 1)];
-      System.arraycopy(w, 0, longer, 0, w.length);
-      watched = w = longer;
+      watched = w = Arrays.copyOf(w, Math.max(site + 1, w.length << 1));
     }
     if (w[site] != ALWAYS) {
       w[site] = how;

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /** The atomic accesses to the locations of one side, by ordinal; see {@link AtomicAccesses}. */
@@ -31,9 +32,7 @@ public final class AtomicLocations {
     try {
       AtomicAccesses[] known = all;
       if (ordinal >= known.length) {
-        AtomicAccesses[] longer = new AtomicAccesses[Math.max(ordinal + 1, known.length << 1)];
-        System.arraycopy(known, 0, longer, 0, known.length);
-        known = longer;
+        known = Arrays.copyOf(known, Math.max(ordinal + 1, known.length << 1));
       }
       if (known[ordinal] == null) {
         known[ordinal] = new AtomicAccesses();

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -136,9 +137,7 @@ public final class ElementRuns {
   public void insert(int run, int from, int to, long written, long read, long[] several) {
     int at = run * FIELDS;
     if (count * FIELDS == runs.length) {
-      long[] longer = new long[MAX * FIELDS];
-      System.arraycopy(runs, 0, longer, 0, runs.length);
-      runs = longer;
+      runs = Arrays.copyOf(runs, MAX * FIELDS);
     }
     System.arraycopy(runs, at, runs, at + FIELDS, (count - run) * FIELDS);
     if (readers != null) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -71,9 +72,7 @@ public final class ReadPlane {
   private long[] grow(int k, int i) {
     long[][] b = blocks;
     if (k >= b.length) {
-      long[][] longer = new long[Integer.highestOneBit(k) << 1][];
-      System.arraycopy(b, 0, longer, 0, b.length);
-      b = longer;
+      b = Arrays.copyOf(b, Integer.highestOneBit(k) << 1);
     }
     int size = SMALLEST_BLOCK;
     while (size <= i) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
@@ -133,8 +134,7 @@ public final class ReadPlanes {
   private ReadPlane more(int i) {
     ReadPlane[] m = more;
     if (i >= m.length) {
-      ReadPlane[] longer = new ReadPlane[i + 1];
-      System.arraycopy(m, 0, longer, 0, m.length);
+      ReadPlane[] longer = Arrays.copyOf(m, i + 1);
       for (int k = m.length; k <= i; k++) {
         longer[k] = new ReadPlane(NOBODY);
       }

@@ -2,6 +2,7 @@ package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
@@ -51,8 +52,7 @@ public final class ReadSets {
     try {
       long[][] s = sets;
       if (ordinal >= s.length) {
-        s = new long[Integer.highestOneBit(ordinal) << 1][];
-        System.arraycopy(sets, 0, s, 0, sets.length);
+        s = Arrays.copyOf(sets, Integer.highestOneBit(ordinal) << 1);
         sets = s;
       }
       Memory.U.putReferenceRelease(s, slot(ordinal), words);

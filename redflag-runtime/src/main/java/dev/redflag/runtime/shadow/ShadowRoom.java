@@ -1,6 +1,7 @@
 package dev.redflag.runtime.shadow;
 
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 
 /**
  * Whether the heap has room for more shadows of arrays, buffers and other objects of the JDK: a
@@ -134,8 +135,7 @@ public final class ShadowRoom {
 
   /** A table of what orders threads: its entries cannot be given up without an order being lost. */
   public static synchronized void addOrdering(IdentityTable<?> table) {
-    IdentityTable<?>[] longer = new IdentityTable<?>[ordering.length + 1];
-    System.arraycopy(ordering, 0, longer, 0, ordering.length);
+    IdentityTable<?>[] longer = Arrays.copyOf(ordering, ordering.length + 1);
     longer[ordering.length] = table;
     ordering = longer;
   }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.shadow;
 
+import java.util.Arrays;
+
 /**
  * Gives back the shadows of objects that are gone while the program makes no new ones. The agent
  * has it called after collections; without that the tables are swept by insertions only.
@@ -11,8 +13,7 @@ public final class Sweeper {
 
   /** From now on it is swept from time to time. */
   public static synchronized void add(Sweepable one) {
-    Sweepable[] longer = new Sweepable[swept.length + 1];
-    System.arraycopy(swept, 0, longer, 0, swept.length);
+    Sweepable[] longer = Arrays.copyOf(swept, swept.length + 1);
     longer[swept.length] = one;
     swept = longer;
   }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.site;
 
+import java.util.Arrays;
+
 /**
  * The second sites of those calls of a {@code MethodHandle} that made an atomic access: one call
  * may be of handles of both sorts, and of an earlier access nothing is known but its site.
@@ -26,8 +28,7 @@ final class AtomicSites {
 
   static void add(int site, int atomic) {
     int[] all = pairs;
-    int[] longer = new int[all.length + 2];
-    System.arraycopy(all, 0, longer, 0, all.length);
+    int[] longer = Arrays.copyOf(all, all.length + 2);
     longer[all.length] = site;
     longer[all.length + 1] = atomic;
     pairs = longer;

@@ -3,6 +3,7 @@ package dev.redflag.runtime.site;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.SyncObject;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 
 /**
  * What is known of a class that went through the weaver, one a class and loader.
@@ -153,18 +154,6 @@ public final class ClassRecord {
     return found;
   }
 
-  /**
-   * The same, by an object of the class or of a subclass; null where the class is not found in it.
-   */
-  public MemberOffsets offsetsIn(Object holder) {
-    MemberOffsets found = offsets;
-    Class<?> c = found == null ? holder.getClass() : null;
-    while (c != null && ClassRecords.classRecord(c.getName(), c.getClassLoader()) != this) {
-      c = c.getSuperclass();
-    }
-    return c == null ? found : offsets(c);
-  }
-
   /** Whether a field may be accessed by a handle. */
   public boolean hasHandle(FieldRecord field) {
     boolean[] known = withHandle;
@@ -182,9 +171,7 @@ public final class ClassRecord {
   /** Notes a site in the class's code. */
   void add(int site) {
     if (siteCount == sites.length) {
-      int[] longer = new int[siteCount << 1];
-      System.arraycopy(sites, 0, longer, 0, siteCount);
-      sites = longer;
+      sites = Arrays.copyOf(sites, siteCount << 1);
     }
     sites[siteCount++] = site;
   }

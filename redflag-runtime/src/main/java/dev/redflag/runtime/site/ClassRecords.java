@@ -3,6 +3,7 @@ package dev.redflag.runtime.site;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.TableShadow;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +69,7 @@ public final class ClassRecords {
     ClassRecord made =
         new ClassRecord(name, classCount, loader, fields, sideMember, traits, compared);
     if (classCount == classes.length) {
-      @Nullable ClassRecord[] longer = new ClassRecord[classCount << 1];
-      System.arraycopy(classes, 0, longer, 0, classCount);
-      classes = longer;
+      classes = Arrays.copyOf(classes, classCount << 1);
     }
     classes[classCount++] = made;
     byName.put(name, made);

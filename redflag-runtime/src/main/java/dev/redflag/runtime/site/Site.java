@@ -33,34 +33,6 @@ public record Site(
     boolean checked,
     long shape) {
 
-  /** A site of which nothing is known but where it is and what it accesses. */
-  public Site(
-      String className,
-      String method,
-      String file,
-      int line,
-      int index,
-      ClassRecord owner,
-      String fieldOwner,
-      String field,
-      String descriptor,
-      boolean isStatic,
-      boolean checked) {
-    this(
-        className,
-        method,
-        file,
-        line,
-        index,
-        owner,
-        fieldOwner,
-        field,
-        descriptor,
-        isStatic,
-        checked,
-        0);
-  }
-
   /** A site whose accesses are checked. */
   public Site(
       String className,
@@ -74,7 +46,18 @@ public record Site(
       String descriptor,
       boolean isStatic) {
     this(
-        className, method, file, line, index, owner, fieldOwner, field, descriptor, isStatic, true);
+        className,
+        method,
+        file,
+        line,
+        index,
+        owner,
+        fieldOwner,
+        field,
+        descriptor,
+        isStatic,
+        true,
+        0);
   }
 
   /** The generated method would link a method handle per component when the first lambda loads. */

@@ -2,7 +2,6 @@ package dev.redflag.runtime.site;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,18 +34,17 @@ public final class SiteIndex {
     this.byName = byName;
   }
 
-  /** Returns the ids of the sites with a key, in ascending order. */
+  /** Returns the ids of the sites with a key, the highest first. */
   public synchronized List<Integer> ids(String key) {
     update();
     List<Integer> ids = new ArrayList<>();
     for (int id = last.getOrDefault(key, 0); id != 0; id = previous[id]) {
       ids.add(id);
     }
-    Collections.reverse(ids);
     return ids;
   }
 
-  /** Returns the sites with a key, in the order of their ids. */
+  /** Returns the sites with a key, the one with the highest id first. */
   public List<Site> sites(String key) {
     List<Site> sites = new ArrayList<>();
     for (int id : ids(key)) {

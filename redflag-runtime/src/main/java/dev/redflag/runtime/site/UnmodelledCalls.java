@@ -1,5 +1,7 @@
 package dev.redflag.runtime.site;
 
+import java.util.Arrays;
+
 /**
  * Calls of JDK methods that may order threads and have no rule, counted a call site.
  *
@@ -75,9 +77,7 @@ public final class UnmodelledCalls {
       return count - 1;
     }
     if (count == sites.length) {
-      Site[] longer = new Site[count << 1];
-      System.arraycopy(sites, 0, longer, 0, count);
-      sites = longer;
+      sites = Arrays.copyOf(sites, count << 1);
     }
     sites[count] = new Site(method, place, woven);
     return count++; // the only writers hold the monitor

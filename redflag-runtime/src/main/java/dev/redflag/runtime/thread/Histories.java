@@ -1,6 +1,7 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,7 @@ public final class Histories {
   static History register(History old, int id, int firstClock) {
     @Nullable History[] all = byThreadId;
     if (id >= all.length) {
-      History[] longer = new History[Math.max(all.length << 1, id + 1)];
-      System.arraycopy(all, 0, longer, 0, all.length);
+      History[] longer = Arrays.copyOf(all, Math.max(all.length << 1, id + 1));
       all = longer;
       byThreadId = longer;
     }

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
+import java.util.Arrays;
 
 /**
  * What is kept of a thread for reports, beyond its life: its name, where it was started, and the
@@ -137,9 +138,7 @@ public final class History {
     lastSync.dropObjects();
     Entry[] ring = entries;
     if (ring != null && cursor < ring.length) {
-      Entry[] shorter = new Entry[cursor];
-      System.arraycopy(ring, 0, shorter, 0, cursor);
-      entries = shorter;
+      entries = Arrays.copyOf(ring, cursor);
     }
   }
 
@@ -170,9 +169,7 @@ public final class History {
     Entry[] old = entries;
     Entry[] ring = old == null ? new Entry[Math.min(4, CAPACITY)] : old;
     if (cursor == ring.length && ring.length < CAPACITY) {
-      Entry[] longer = new Entry[ring.length << 1];
-      System.arraycopy(ring, 0, longer, 0, ring.length);
-      ring = longer;
+      ring = Arrays.copyOf(ring, ring.length << 1);
     }
     added++;
     ring[cursor & ring.length - 1] = entry;

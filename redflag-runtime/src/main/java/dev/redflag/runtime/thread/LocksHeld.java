@@ -88,6 +88,16 @@ public final class LocksHeld {
     return false;
   }
 
+  /** Returns the site of the innermost hold of a lock, or 0 if it is not held. */
+  public int siteOf(SyncObject lock) {
+    for (int i = size - 1; i >= 0; i--) {
+      if (lock(i) == lock) {
+        return site(i);
+      }
+    }
+    return 0;
+  }
+
   public int size() {
     return size;
   }

@@ -65,7 +65,8 @@ final class LastAccesses {
             proved,
             0,
             null,
-            position);
+            position,
+            null);
       }
     }
     return null;

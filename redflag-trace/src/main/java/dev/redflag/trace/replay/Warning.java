@@ -31,32 +31,4 @@ public record Warning(
     int level,
     String accuracy,
     int event,
-    List<String> witness) {
-  /** A warning without a witness. */
-  public Warning(
-      Location location,
-      int thread,
-      boolean write,
-      int site,
-      int earlierThread,
-      boolean earlierWrite,
-      int earlierSite,
-      boolean proved,
-      int level,
-      String accuracy,
-      int event) {
-    this(
-        location,
-        thread,
-        write,
-        site,
-        earlierThread,
-        earlierWrite,
-        earlierSite,
-        proved,
-        level,
-        accuracy,
-        event,
-        null);
-  }
-}
+    List<String> witness) {}

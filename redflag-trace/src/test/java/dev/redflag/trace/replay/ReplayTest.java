@@ -37,7 +37,7 @@ class ReplayTest {
 
     assertThat(Replay.run(new FastTrackDetector(), trace))
         .containsExactly(
-            new Warning(new Location(0, 0), 1, true, 2, 0, false, 1, true, 0, null, 1));
+            new Warning(new Location(0, 0), 1, true, 2, 0, false, 1, true, 0, null, 1, null));
   }
 
   @Test

@@ -52,7 +52,6 @@ public final class Collide implements SiteRun {
 
   private final CollideOptions options;
   private final Collider collider;
-  private final Instrumentation instrumentation;
   private final Consumer<String> says;
   private final Set<String> refused = ConcurrentHashMap.newKeySet();
   private final Sampling sampling;
@@ -103,7 +102,6 @@ public final class Collide implements SiteRun {
     this.named = new NamedSites(options.sites(), collider, says);
     this.says = says;
     this.collider = collider;
-    this.instrumentation = instrumentation;
     this.rate = new Rate(options.rate());
     this.sampling = new Sampling(collider, coverage, scope, refused, named);
     this.code = new LoadedCode(instrumentation, scope, suspects, refused);

@@ -312,14 +312,4 @@ public final class Reweaver implements ClassFileTransformer {
   public long takeLeftOut() {
     return leftOut.sumThenReset();
   }
-
-  /** How often the JVM was asked to change classes. */
-  public long batches() {
-    return batches;
-  }
-
-  /** How many classes it changed, each as often as it did. */
-  public long reweavings() {
-    return reweavings;
-  }
 }

@@ -73,9 +73,6 @@ final class KeepingCalls {
           "java/util/Map",
           "java/util/Set");
 
-  private static final Set<String> POLYMORPHIC =
-      Set.of("java/lang/invoke/MethodHandle", "java/lang/invoke/VarHandle");
-
   private static final Set<String> KEEP_NOTHING = read();
 
   private final Predicate<String> isJdk;
@@ -180,10 +177,5 @@ final class KeepingCalls {
 
   private static boolean isComparison(String name) {
     return COMPARISONS.contains(name);
-  }
-
-  /** Whether the descriptor of a call is its own. */
-  static boolean isPolymorphic(String owner) {
-    return POLYMORPHIC.contains(owner);
   }
 }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.jdk.arrays;
 
+import java.util.Arrays;
+
 /**
  * The effects that call sites name, by number. Filled by the weaver under this class's monitor; a
  * hook is given a number in a class that was woven after the effect was entered.
@@ -31,9 +33,7 @@ public final class BulkEffects {
   public static synchronized int add(BulkEffect effect) {
     BulkEffect[] all = effects;
     if (count == all.length) {
-      BulkEffect[] longer = new BulkEffect[count << 1];
-      System.arraycopy(all, 0, longer, 0, count);
-      all = longer;
+      all = Arrays.copyOf(all, count << 1);
     }
     all[count] = effect;
     effects = all;

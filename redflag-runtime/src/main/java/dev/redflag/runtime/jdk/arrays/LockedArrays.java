@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.arrays;
 
 import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hook.AccessChecks;
@@ -29,10 +30,10 @@ import java.util.Map;
 public final class LockedArrays {
   private static final Detector DETECTOR = Detectors.installed();
   private static final boolean ORDERS =
-      DETECTOR != null && DETECTOR.capabilities().needsSynchronization();
+      DETECTOR != null && DETECTOR.has(Capability.SYNCHRONIZATION);
 
   /** Whether a lock is held for the access alone; where not, it orders as any other. */
-  private static final boolean FORGETS = ORDERS && DETECTOR.capabilities().canUndoAcquire();
+  private static final boolean FORGETS = ORDERS && DETECTOR.has(Capability.UNDOABLE_ACQUIRES);
 
   /** In place of a count: all elements. */
   public static final int WHOLE = -1;

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.jdk.objects;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -182,9 +183,7 @@ public final class StateTable {
     }
     Method[] all = methods;
     if (count == all.length) {
-      Method[] longer = new Method[count << 1];
-      System.arraycopy(all, 0, longer, 0, count);
-      all = longer;
+      all = Arrays.copyOf(all, count << 1);
     }
     all[count] = key;
     methods = all;

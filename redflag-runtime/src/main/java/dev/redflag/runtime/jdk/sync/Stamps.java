@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.sync;
 
 import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.doubt.LooseStamps;
@@ -186,7 +187,9 @@ public final class Stamps {
   }
 
   private static boolean races(ThreadState t, HeldReads held, Read r, boolean validated) {
-    if (validated || r.epoch != t.epoch || !Detectors.installed().capabilities().canUndoAcquire()) {
+    if (validated
+        || r.epoch != t.epoch
+        || !Detectors.installed().has(Capability.UNDOABLE_ACQUIRES)) {
       return check(t, held, r, validated);
     }
     // What the thread has acquired since the read does not order the read.

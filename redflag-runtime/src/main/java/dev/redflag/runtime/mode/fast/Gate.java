@@ -3,6 +3,7 @@ package dev.redflag.runtime.mode.fast;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MutableCallSite;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,9 +49,7 @@ public final class Gate extends MutableCallSite {
 
   synchronized void noteSpent(int site) {
     if (spentCount == spent.length) {
-      int[] longer = new int[spentCount * 2];
-      System.arraycopy(spent, 0, longer, 0, spentCount);
-      spent = longer;
+      spent = Arrays.copyOf(spent, spentCount * 2);
     }
     spent[spentCount++] = site;
   }

@@ -2,6 +2,7 @@ package dev.redflag.runtime.mode.fast;
 
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,8 +37,7 @@ public final class Gates {
   public static synchronized void noteDependency(ClassRecord record) {
     boolean[] known = dependencies;
     if (record.number >= known.length) {
-      known = new boolean[record.number * 2];
-      System.arraycopy(dependencies, 0, known, 0, dependencies.length);
+      known = Arrays.copyOf(dependencies, record.number * 2);
     }
     known[record.number] = true;
     dependencies = known;

@@ -9,6 +9,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Threads;
+import java.util.Arrays;
 
 /**
  * Records of races that were seen as they happened: a thread waits before its access, and another
@@ -41,15 +42,9 @@ final class RedHanded {
       Object value) {
     Thread thread = Thread.currentThread();
     String[][] held = held(locks, thread, w.thread);
-    return new RaceRecord(
+    return caught(
         detector,
-        place.kind,
-        place.variable,
-        place.index,
-        true,
-        0,
-        null,
-        true,
+        place,
         access(
             thread,
             site,
@@ -66,6 +61,12 @@ final class RedHanded {
             content(w.site, w.place, w.bits, w.value)));
   }
 
+  private static RaceRecord caught(
+      String detector, Place at, AccessRecord one, AccessRecord other) {
+    return new RaceRecord(
+        detector, at.kind, at.variable, at.index, true, 0, null, true, one, other);
+  }
+
   /**
    * What the current thread waited to access has changed meanwhile, and nobody was seen to do it:
    * by code without a hook, such as the JDK's or native code.
@@ -77,15 +78,9 @@ final class RedHanded {
   static RaceRecord changed(String detector, HeldLocks locks, WaitingAccess w) {
     String[] held = held(locks, w.thread, w.thread)[0];
     Place place = w.place;
-    return new RaceRecord(
+    return caught(
         detector,
-        place.kind,
-        place.variable,
-        place.index,
-        true,
-        0,
-        null,
-        true,
+        place,
         access(
             w.thread,
             w.site,
@@ -161,9 +156,7 @@ final class RedHanded {
         frames[n++] = all[i];
       }
     }
-    StackTraceElement[] shown = new StackTraceElement[n];
-    System.arraycopy(frames, 0, shown, 0, n);
-    return shown;
+    return Arrays.copyOf(frames, n);
   }
 
   /** Hidden classes have a slash in their names; the holders of method handles' code are hidden. */

@@ -4,6 +4,7 @@ import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -105,9 +106,7 @@ public final class ClassEffects extends IdentityEntry {
   private synchronized CallEffect remember(int number, CallEffect effect) {
     @Nullable CallEffect[] known = calls;
     if (number >= known.length) {
-      CallEffect[] longer = new CallEffect[Math.max(number + 1, known.length << 1)];
-      System.arraycopy(known, 0, longer, 0, known.length);
-      known = longer;
+      known = Arrays.copyOf(known, Math.max(number + 1, known.length << 1));
     }
     known[number] = effect;
     calls = known;

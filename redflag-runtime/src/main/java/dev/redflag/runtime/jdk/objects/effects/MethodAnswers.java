@@ -1,5 +1,6 @@
 package dev.redflag.runtime.jdk.objects.effects;
 
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
 /** A cache of one small answer per method number. Zero means that no answer is known yet. */
@@ -22,9 +23,7 @@ public final class MethodAnswers {
   public synchronized void put(int number, byte answer) {
     byte[] known = answers;
     if (number >= known.length) {
-      byte[] longer = new byte[Math.max(number + 1, known.length << 1)];
-      System.arraycopy(known, 0, longer, 0, known.length);
-      known = longer;
+      known = Arrays.copyOf(known, Math.max(number + 1, known.length << 1));
     }
     known[number] = answer;
     answers = known;

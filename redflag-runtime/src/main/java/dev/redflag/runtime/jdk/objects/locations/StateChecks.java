@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.objects.locations;
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Races;
@@ -34,9 +35,9 @@ public final class StateChecks {
 
   /** True if a redundant access implies that the thread made such an access in its epoch. */
   public static final boolean EPOCHS =
-      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.capabilities().keepsEpochs();
+      ON && DETECTOR.layout() == ShadowLayout.WORDS && DETECTOR.has(Capability.EPOCH_WORDS);
 
-  private static final boolean NAMES = ON && DETECTOR.capabilities().needsNames();
+  private static final boolean NAMES = ON && DETECTOR.has(Capability.NAMES);
 
   /** The end of a range that extends to the last element. */
   public static final int OPEN = Integer.MAX_VALUE;

@@ -5,6 +5,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.reflect.Field;
+import java.util.Arrays;
 
 /**
  * Where in the structure of a map a value is, as a number that is that of one key until the
@@ -523,9 +524,7 @@ public final class MapPlaces {
       if (place != NONE && !(place == OTHER && others)) {
         others |= place == OTHER;
         if (count == places.length) {
-          long[] longer = new long[count << 1];
-          System.arraycopy(places, 0, longer, 0, count);
-          places = longer;
+          places = Arrays.copyOf(places, count << 1);
         }
         places[count++] = place;
       }

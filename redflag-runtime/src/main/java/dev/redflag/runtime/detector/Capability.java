@@ -1,0 +1,35 @@
+package dev.redflag.runtime.detector;
+
+/** An event that a detector needs, or a shortcut that it allows. Hooks ask for each once. */
+public enum Capability {
+  /**
+   * It needs the acquires and releases of monitors, volatile fields, atomics and class
+   * initializers. Thread events and the JDK's rules are always passed.
+   */
+  SYNCHRONIZATION,
+  /**
+   * It needs the acquires and releases of volatile fields and atomics. Else hooks may skip them.
+   */
+  VOLATILE_EDGES,
+  /** It needs {@code EdgeKind.SIGNAL} and finalization events. */
+  SIGNALS,
+  /** The shadows of JDK objects and their arrays must carry their names. */
+  NAMES,
+  /**
+   * It receives atomic accesses as such, and reports no race between two of them. Otherwise they
+   * arrive as plain accesses and the hooks drop such races.
+   */
+  SEPARATE_ATOMICS,
+  /**
+   * It needs the accesses to volatile fields that a handle may also access plainly. This requires
+   * {@link #SEPARATE_ATOMICS}.
+   */
+  VOLATILE_CHECKS,
+  /** Its shadow words are epochs, and an access in the same epoch may be skipped. */
+  EPOCH_WORDS,
+  /**
+   * Restoring a thread's earlier clock undoes an acquire. The JDK model uses this for internal
+   * locks that order just one access.
+   */
+  UNDOABLE_ACQUIRES
+}
