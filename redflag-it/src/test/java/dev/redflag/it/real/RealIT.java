@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,10 +41,13 @@ class RealIT {
   private static final int FEATURE = Integer.getInteger("redflag.feature", 0);
 
   /**
-   * In how many consecutive runs a finding without a verdict must appear to fail the test. These
-   * programs have real races that only a rare schedule exposes.
+   * The subjects that keep showing further real races under rare schedules. A finding without a
+   * verdict fails them only if it appears in {@link #SIGHTINGS} consecutive runs.
    */
-  private static final int SIGHTINGS = Integer.getInteger("redflag.sightings", 1);
+  private static final List<String> REPEATED =
+      List.of(System.getProperty("redflag.repeated", "").split(",", -1));
+
+  private static final int SIGHTINGS = 3;
 
   private final Judgements judgements = Judgements.read(TABLES.resolve("findings.tsv"));
 
@@ -96,13 +100,22 @@ class RealIT {
         .as("an error of Redflag's own")
         .doesNotContain("an internal error");
     Set<String> variables = watched.variables();
+    variables.removeIf(variable -> isShipped(watched, variable));
     variables.removeIf(variable -> judgements.accepts(subject.name(), variable));
-    for (int run = 2; run <= SIGHTINGS && !variables.isEmpty(); run++) {
+    int sightings = REPEATED.contains(subject.name()) ? SIGHTINGS : 1;
+    for (int run = 2; run <= sightings && !variables.isEmpty(); run++) {
       System.out.println(
           subject.name() + " is repeated, because it has no verdict for " + variables);
       variables.retainAll(RealRun.watched(subject, jdk, "watched" + run).variables());
     }
     assertThat(variables).as("not judged in findings.tsv: %s on %s", subject.name(), jdk).isEmpty();
+  }
+
+  /** A race that a shipped suppression covers has been classified there. */
+  private static boolean isShipped(RealRun run, String variable) {
+    return run.findings().findings().stream()
+        .filter(finding -> finding.variable().equals(variable))
+        .allMatch(Findings.Finding::suppressed);
   }
 
   private static synchronized void row(
