@@ -12,7 +12,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code redflag completion}: prints a completion script for a shell. */
-@Command(name = "completion", header = "Prints the completion script for bash or zsh.")
+@Command(
+    name = "completion",
+    exitCodeList = {" 0:success", "64:usage error"},
+    header = "Prints the completion script for bash or zsh.")
 @NullMarked
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class CompletionCommand extends Subcommand {

@@ -10,7 +10,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code redflag help}: prints the help of a command, also of a nested one. */
-@Command(name = "help", header = "Shows the help of a command.")
+@Command(
+    name = "help",
+    header = "Shows the help of a command.",
+    exitCodeList = {" 0:success", "64:usage error"})
 @NullMarked
 final class HelpCommand extends Subcommand {
 
