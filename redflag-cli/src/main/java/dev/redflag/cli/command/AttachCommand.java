@@ -70,12 +70,6 @@ final class AttachCommand extends Subcommand {
 
   @Mixin private SuppressionOptions suppressions;
 
-  @CommandLine.Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
-
   @Parameters(index = "0", paramLabel = "PID", description = "The JVM's process id.")
   private long pid;
 
