@@ -1,12 +1,12 @@
 package dev.redflag.instrument.allocation;
 
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import dev.redflag.instrument.classfile.WovenClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -19,7 +19,6 @@ import org.objectweb.asm.Opcodes;
 public final class AllocationSiteWeaver {
   private static final String HOOK = "java/redflag/AllocationSiteHook";
   private static final String CONSTRUCTOR = "<init>";
-  private static final int HOOK_OPERANDS = 3;
 
   /** Selects allocation sites. */
   public interface Selectors {
@@ -126,11 +125,6 @@ public final class AllocationSiteWeaver {
         super.visitVarInsn(Opcodes.ALOAD, 0);
         callHook("initialized", "(Ljava/lang/Object;)V");
       }
-    }
-
-    @Override
-    public void visitMaxs(int maxStack, int maxLocals) {
-      super.visitMaxs(maxStack + HOOK_OPERANDS, maxLocals);
     }
 
     private boolean isOwnOrSuperclass(String type) {

@@ -62,11 +62,16 @@ public final class WovenClassWriter extends ClassVisitor {
     if (!predatesFrames) {
       return out;
     }
-    // Some old compilers wrote frames into Java 5 classes. The JVM ignores them, and ASM refuses them.
+    // Some old compilers wrote frames into Java 5 classes. The JVM ignores them, and ASM refuses
+    // them.
     return new MethodVisitor(Opcodes.ASM9, out) {
       @Override
       public void visitFrame(
-          int type, int numLocal, Object @Nullable [] local, int numStack, Object @Nullable [] stack) {}
+          int type,
+          int numLocal,
+          Object @Nullable [] local,
+          int numStack,
+          Object @Nullable [] stack) {}
     };
   }
 

@@ -21,9 +21,6 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class MethodCode {
   private static final String HOOK = "java/redflag/ScheduleHook";
 
-  /** The most operands that inserted code puts on top of those that the method has there. */
-  private static final int EXTRA_STACK = 4;
-
   static final String TWO_OBJECTS_AND_INT = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
 
   public final ClassNode owner;
@@ -139,11 +136,6 @@ public final class MethodCode {
     method.instructions.insertBefore(insn, around);
     method.maxLocals = Math.max(method.maxLocals, local);
     changed = true;
-  }
-
-  /** Makes room on the operand stack for the inserted code. Call it once, after all changes. */
-  public void reserveStack() {
-    method.maxStack += changed ? EXTRA_STACK : 0;
   }
 
   /** Calls a hook before a call, with its receiver, its first argument or null, and a number. */

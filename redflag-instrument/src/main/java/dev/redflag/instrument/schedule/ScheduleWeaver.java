@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.config.SteeringPoint;
@@ -11,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import dev.redflag.instrument.classfile.WovenClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -158,7 +158,7 @@ public record ScheduleWeaver(
     if (!steering.isEmpty()) {
       SteeringWeaver.weave(code, steering);
     }
-    code.reserveStack();
+
     return code.changed;
   }
 
