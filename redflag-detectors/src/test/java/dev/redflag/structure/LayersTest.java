@@ -25,8 +25,10 @@ class LayersTest {
       Set.of(
           "java.util.ArrayList",
           "java.util.Arrays",
+          "java.util.BitSet",
           "java.util.Collection",
           "java.util.HashMap",
+          "java.util.HashSet",
           "java.util.Iterator",
           "java.util.LinkedHashMap",
           "java.util.List",

@@ -56,7 +56,7 @@ public final class Scheduler {
 
   private long steps;
 
-  Scheduler(Settings settings, Strategy strategy) {
+  public Scheduler(Settings settings, Strategy strategy) {
     this.settings = settings;
     this.strategy = strategy;
     this.dice = new Dice(settings.seed());
@@ -71,7 +71,7 @@ public final class Scheduler {
   // ---- threads ----------------------------------------------------------------------------------
 
   /** Adds the thread that runs {@code main} or the test. It has the turn. */
-  void addRoot(ProgramThread root) {
+  public void addRoot(ProgramThread root) {
     roster.addNew(null, root);
     root.status = Status.RUNNING;
     strategy.onArrival(root);
@@ -81,7 +81,7 @@ public final class Scheduler {
   }
 
   /** Takes over the threads that the previous schedule has left behind. */
-  void inherit(Scheduler earlier) {
+  public void inherit(Scheduler earlier) {
     for (ProgramThread thread : earlier.living) {
       if (thread.controlled && !living.contains(thread)) {
         roster.addOlder(thread, earlier.settings.isSetUp());
@@ -113,7 +113,7 @@ public final class Scheduler {
   }
 
   /** Notes that a test or a set-up has returned. Its thread takes no more steps. */
-  void onReturned(ProgramThread thread) {
+  public void onReturned(ProgramThread thread) {
     thread.status = Status.READY;
     living.remove(thread);
     vacate(thread);
@@ -376,7 +376,7 @@ public final class Scheduler {
     return roster.all;
   }
 
-  @Nullable ProgramThread running() {
+  public @Nullable ProgramThread running() {
     return running;
   }
 
@@ -392,7 +392,7 @@ public final class Scheduler {
     return timekeeper.hasOutsideWork(living);
   }
 
-  Outcome outcome() {
+  public Outcome outcome() {
     return referee.outcome(timekeeper.wasHasty());
   }
 }
