@@ -93,8 +93,8 @@ public final class ExploreHook {
   }
 
   /** See {@link InitializerHooks#onUse}. */
-  public static void using(String chain) {
-    InitializerHooks.onUse(chain);
+  public static void using(String chain, @Nullable String point) {
+    InitializerHooks.onUse(chain, point);
   }
 
   /** See {@link InitializerHooks#onBegin}. */

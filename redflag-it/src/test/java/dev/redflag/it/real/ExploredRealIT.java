@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.testkit.jvm.Jdk;
@@ -21,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Explores the test suites in {@code src/real/explored.txt}. Every failure needs a verdict in
- * {@code failures.tsv}, and in a suite whose name ends with "-bugs" every test must fail. {@code
- * -Dredflag.real=a,b} selects suites.
+ * Explores the test suites and programs in {@code src/real/explored.txt}. Every failure needs a
+ * verdict in {@code failures.tsv}, and in a suite whose name ends with "-bugs" every test must
+ * fail. {@code -Dredflag.real=a,b} selects suites.
  */
 @Tag("real")
 class ExploredRealIT {
@@ -41,7 +40,11 @@ class ExploredRealIT {
   private void check(Subject subject) throws IOException {
     Jdk jdk = Jdk.running();
     List<String> options = new ArrayList<>(List.of("explore", "quiet", "fail-on=project"));
-    if (subject.sources().isEmpty()) {
+    boolean program = !subject.isSuite() && !subject.sources().isEmpty();
+    if (program) {
+      options.add("exploreMain");
+    }
+    if (subject.classes().isEmpty()) {
       options.add("project-code=" + jarsOfLibrary(subject));
     }
     RealRun.watched(subject, jdk, "explored", options.toArray(new String[0]));
@@ -54,23 +57,24 @@ class ExploredRealIT {
             + " "
             + FailureText.summary(result));
 
-    assertThat(result.tests()).anyMatch(ExploredTest::isExplored);
-    assertThat(testsThatFail(result))
+    assertThat(result.schedules()).isPositive();
+    assertThat(testsThatFail(subject, result))
         .as("tests without a verdict")
         .allMatch(test -> judgements.accepts(subject.name(), test));
     assertThat(100 * result.uncontrolled())
         .as("uncontrolled schedules")
         .isLessThanOrEqualTo(2 * result.schedules());
     if (subject.name().endsWith("-bugs")) {
-      assertThat(testsThatFail(result))
+      assertThat(testsThatFail(subject, result))
+          .isNotEmpty()
           .containsAll(result.tests().stream().map(ExploredTest::test).toList());
     }
   }
 
   /** A test with a known bug may also fail in its ordinary run. Any other must pass there. */
-  private static List<String> testsThatFail(Exploration result) {
+  private static List<String> testsThatFail(Subject subject, Exploration result) {
     return Stream.concat(
-            result.openFailures().stream().map(Failure::test),
+            result.openFailures().stream().map(f -> f.test() == null ? subject.main() : f.test()),
             result.tests().stream()
                 .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
                 .map(ExploredTest::test))

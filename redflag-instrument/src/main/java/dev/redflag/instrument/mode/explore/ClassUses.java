@@ -23,15 +23,23 @@ final class ClassUses {
   private ClassUses() {}
 
   /** Runs after the points are inserted, so that no thread stops between a hook and its use. */
-  static void weave(MethodCode code, Declarations declarations) {
-    for (AbstractInsnNode insn : code.original) {
+  static void weave(MethodCode code, Sites sites, Declarations declarations) {
+    for (int i = 0; i < code.original.length; i++) {
+      AbstractInsnNode insn = code.original[i];
       String used = usedBy(insn, declarations);
       boolean other = used != null && !used.equals(code.owner.name);
       String chain = (used != null && other) ? declarations.initializationChain(used) : "";
       if (!chain.isEmpty()) {
-        code.before(insn, new LdcInsnNode(chain), ExploreHooks.call("using", "(" + STRING + ")V"));
+        AbstractInsnNode hook = new LdcInsnNode(chain);
+        code.before(
+            insn,
+            hook,
+            sites.isProject()
+                ? sites.newPoint(i, Operation.INITIALIZE, "")
+                : new InsnNode(Opcodes.ACONST_NULL),
+            ExploreHooks.call("using", "(" + STRING + STRING + ")V"));
         if (insn.getOpcode() == Opcodes.NEW) {
-          relabel(code, insn);
+          relabel(code, hook, insn);
         }
       }
     }
@@ -54,9 +62,9 @@ final class ClassUses {
   }
 
   /** Frames name an uninitialized object by the label of its allocation, which has now moved. */
-  private static void relabel(MethodCode code, AbstractInsnNode allocation) {
+  private static void relabel(MethodCode code, AbstractInsnNode hook, AbstractInsnNode allocation) {
     Set<Object> former = new HashSet<>();
-    AbstractInsnNode before = allocation.getPrevious().getPrevious().getPrevious();
+    AbstractInsnNode before = hook.getPrevious();
     for (; before != null && before.getOpcode() < 0; before = before.getPrevious()) {
       former.add(before);
     }
@@ -82,8 +90,9 @@ final class ClassUses {
   }
 
   /** Returns the instructions with which an initializer claims its class. */
-  static AbstractInsnNode[] beginInitializer(MethodCode code, Sites sites) {
-    boolean stops = sites.isProject() && mayWait(code);
+  static AbstractInsnNode[] beginInitializer(
+      MethodCode code, Sites sites, Declarations declarations) {
+    boolean stops = sites.isProject() ? mayWait(code) : usesSubclass(code, declarations);
     return new AbstractInsnNode[] {
       new LdcInsnNode(code.className()),
       stops
@@ -91,6 +100,22 @@ final class ClassUses {
           : new InsnNode(Opcodes.ACONST_NULL),
       ExploreHooks.call("initializing", "(" + STRING + STRING + ")V")
     };
+  }
+
+  /**
+   * Returns true if an initializer uses a subclass that other code can use first. This is the usual
+   * cause of such deadlocks, and the only one for which a thread stops in a library's initializer.
+   */
+  private static boolean usesSubclass(MethodCode code, Declarations declarations) {
+    for (AbstractInsnNode insn : code.original) {
+      String used = usedBy(insn, declarations);
+      if (used != null
+          && !used.startsWith(code.owner.name + '$')
+          && declarations.initializationChain(used).contains(';' + code.className() + ';')) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns true if an initializer uses a lock or code outside the JDK, and so can deadlock. */

@@ -116,7 +116,7 @@ public final class ExploreWeaver {
       if (role.isProject()) {
         ProjectCalls.weave(code, sites, declarations);
       }
-      ClassUses.weave(code, declarations);
+      ClassUses.weave(code, sites, declarations);
       if (!ExploreHooks.isComparison(method)) {
         HashOrders.weave(code);
       }
@@ -149,7 +149,7 @@ public final class ExploreWeaver {
 
   private static void weaveWaits(
       MethodCode code, Sites sites, Role role, Declarations declarations) {
-    MonitorEvents.weave(code, sites, role);
+    MonitorEvents.weave(code, sites, role, declarations);
     new BlockingCalls(code, sites, role, declarations).weave();
   }
 

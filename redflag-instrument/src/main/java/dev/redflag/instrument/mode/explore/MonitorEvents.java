@@ -24,7 +24,7 @@ final class MonitorEvents {
   /** The JDK classes before whose monitors a thread may stop. Class loading uses none of them. */
   private static final Prefixes STREAMS = Prefixes.of("java/io/Print", "java/util/logging/");
 
-  static void weave(MethodCode code, Sites sites, Role role) {
+  static void weave(MethodCode code, Sites sites, Role role, Declarations declarations) {
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       if (insn.getOpcode() == Opcodes.MONITORENTER) {
@@ -38,7 +38,7 @@ final class MonitorEvents {
       pin(code, SynchronizedMethods.pushMonitor(code.owner, code.method), null);
     } else if (role.hasPoints() && name.equals("<clinit>")) {
       pin(code, new InsnNode(Opcodes.ACONST_NULL), code.className());
-      ExploreHooks.atEntry(code, ClassUses.beginInitializer(code, sites));
+      ExploreHooks.atEntry(code, ClassUses.beginInitializer(code, sites, declarations));
     } else if (name.equals("<clinit>") || name.equals("loadClass")) {
       pin(code);
     }

@@ -16,11 +16,13 @@ public final class InitializerHooks {
 
   /**
    * Runs before an instruction that initializes the classes of a {@linkplain Initializers chain}.
+   *
+   * @param text the point at which the thread is shown if it must wait; null in a library
    */
-  public static void onUse(String chain) {
+  public static void onUse(String chain, @Nullable String text) {
     ProgramThread me = Initializers.mayBlock(chain) ? PointHooks.controlled() : null;
     while (me != null && me.controlled) {
-      Initializers.Claim claim = blockIfClaimed(me, chain);
+      Initializers.Claim claim = blockIfClaimed(me, chain, text);
       if (claim == null) {
         Initializers.mayBlock(chain); // Other threads have used classes meanwhile.
         return;
@@ -33,12 +35,14 @@ public final class InitializerHooks {
     }
   }
 
-  private static Initializers.@Nullable Claim blockIfClaimed(ProgramThread me, String chain) {
+  private static Initializers.@Nullable Claim blockIfClaimed(
+      ProgramThread me, String chain, @Nullable String text) {
     SchedulerLock.lock();
     try {
       Scheduler scheduler = Turns.schedulerOf(me);
       Initializers.Claim claim = scheduler == null ? null : Initializers.use(me, chain);
       if (scheduler != null && claim != null) {
+        me.point = text == null ? me.point : Points.of(text);
         scheduler.block(me, new Wait(Wait.Kind.RESOURCE, claim, Wait.NEVER));
       }
       return claim;

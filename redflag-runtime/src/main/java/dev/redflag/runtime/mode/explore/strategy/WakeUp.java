@@ -21,7 +21,7 @@ public record WakeUp(ProgramThread thread, Kind kind) {
   public static boolean mayBeSpurious(ProgramThread thread) {
     String called = thread.call.subject;
     if (thread.awaits(Wait.Kind.NOTIFICATION)) {
-      return called.equals("Object.wait");
+      return called.equals("Object.wait") || called.equals("TimeUnit.timedWait");
     }
     return thread.awaits(Wait.Kind.PERMIT)
         && (called.startsWith("LockSupport.park") || called.equals("Condition.await"));
