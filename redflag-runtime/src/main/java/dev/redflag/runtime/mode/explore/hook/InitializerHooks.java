@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Points;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
@@ -37,12 +38,13 @@ public final class InitializerHooks {
 
   private static Initializers.@Nullable Claim blockIfClaimed(
       ProgramThread me, String chain, @Nullable String text) {
+    Point point = text == null ? me.point : Points.of(text); // This may take the lock itself.
     SchedulerLock.lock();
     try {
       Scheduler scheduler = Turns.schedulerOf(me);
       Initializers.Claim claim = scheduler == null ? null : Initializers.use(me, chain);
       if (scheduler != null && claim != null) {
-        me.point = text == null ? me.point : Points.of(text);
+        me.point = point;
         scheduler.block(me, new Wait(Wait.Kind.RESOURCE, claim, Wait.NEVER));
       }
       return claim;
