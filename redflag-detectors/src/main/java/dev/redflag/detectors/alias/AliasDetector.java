@@ -1,5 +1,6 @@
 package dev.redflag.detectors.alias;
 
+import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
@@ -65,11 +66,9 @@ public final class AliasDetector extends Detector {
 
   @Override
   public String[] statistics() {
-    return new String[] {
-      "pairs of accesses that met",
-      Integer.toString(pairs.all()),
-      "pairs that met without a common lock",
-      Integer.toString(pairs.unguarded()),
-    };
+    return new Counters()
+        .add("pairs of accesses that met", pairs.all())
+        .add("pairs that met without a common lock", pairs.unguarded())
+        .toArray();
   }
 }

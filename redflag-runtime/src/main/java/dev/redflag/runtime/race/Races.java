@@ -186,7 +186,7 @@ public final class Races {
     boolean outer = t.enterRuntime();
     try {
       Binding b = SiteBindings.binding(site);
-      field(t, b.declaringName, b.field, site, write);
+      record(t, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
@@ -214,13 +214,17 @@ public final class Races {
     }
     boolean outer = t.enterRuntime();
     try {
-      LocationKind kind = field.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
-      record(t, kind, declaring + "." + field.name(), -1, site, write, null, null);
+      record(t, declaring, field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
       t.inRuntime = outer;
     }
+  }
+
+  private static void record(ThreadState t, String owner, FieldRecord f, int site, boolean write) {
+    LocationKind kind = f.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
+    record(t, kind, owner + "." + f.name(), -1, site, write, null, null);
   }
 
   /** The detector found a race on an array element. */
