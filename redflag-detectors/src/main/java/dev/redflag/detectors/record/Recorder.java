@@ -167,7 +167,7 @@ public final class Recorder extends Detector {
     return events;
   }
 
-  /** Begins to record an event; hooks are off for the thread until {@link #recorded}. */
+  /** Begins to record an event; turns the hooks off, and returns their previous state. */
   private boolean recording(ThreadState t) {
     boolean before = t.enterRuntime();
     events++;
@@ -183,10 +183,6 @@ public final class Recorder extends Detector {
     failure = error;
     events--;
     out.dropMarked();
-  }
-
-  private static void recorded(ThreadState t, boolean before) {
-    t.inRuntime = before;
   }
 
   // ---- accesses --------------------------------------------------------------------------------
@@ -286,7 +282,7 @@ public final class Recorder extends Detector {
     } catch (Throwable error) {
       fail(error);
     } finally {
-      recorded(t, before);
+      t.inRuntime = before;
     }
   }
 
@@ -330,7 +326,7 @@ public final class Recorder extends Detector {
     } catch (Throwable error) {
       fail(error);
     } finally {
-      recorded(t, before);
+      t.inRuntime = before;
     }
   }
 
@@ -455,7 +451,7 @@ public final class Recorder extends Detector {
     } catch (Throwable error) {
       fail(error);
     } finally {
-      recorded(t, before);
+      t.inRuntime = before;
     }
   }
 
@@ -486,7 +482,7 @@ public final class Recorder extends Detector {
     } catch (Throwable error) {
       fail(error);
     } finally {
-      recorded(parent, before);
+      parent.inRuntime = before;
     }
   }
 
@@ -546,7 +542,7 @@ public final class Recorder extends Detector {
     } catch (Throwable error) {
       fail(error);
     } finally {
-      recorded(t, before);
+      t.inRuntime = before;
     }
   }
 
@@ -590,7 +586,7 @@ public final class Recorder extends Detector {
     } catch (Throwable error) {
       fail(error);
     } finally {
-      recorded(t, before);
+      t.inRuntime = before;
     }
   }
 

@@ -1,6 +1,9 @@
 package dev.redflag.runtime.detector;
 
+import org.jspecify.annotations.NullMarked;
+
 /** An event that a detector needs, or a shortcut that it allows. Hooks ask for each once. */
+@NullMarked
 public enum Capability {
   /**
    * It needs the acquires and releases of monitors, volatile fields, atomics and class

@@ -332,7 +332,7 @@ public final class HandleHooks {
       if (locked != null) {
         DETECTOR.acquire(t, locked, EdgeKind.VOLATILE);
       } else {
-        acquire(t, sync(place, target, index, false));
+        VolatileHooks.acquire(t, sync(place, target, index, false));
       }
     }
     if (isCheckedAfter(handle, place, target, mode)) {
@@ -345,15 +345,6 @@ public final class HandleHooks {
       } else if ((mode & AccessModes.RELEASE) != 0) {
         DETECTOR.release(t, locked, EdgeKind.VOLATILE);
       }
-    }
-  }
-
-  private static void acquire(ThreadState t, SyncObject sync) {
-    if (sync != null) {
-      if (sync.isLocked()) {
-        sync.awaitUpdate();
-      }
-      DETECTOR.acquire(t, sync, EdgeKind.VOLATILE);
     }
   }
 

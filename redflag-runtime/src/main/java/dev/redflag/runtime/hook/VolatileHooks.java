@@ -123,7 +123,7 @@ public final class VolatileHooks {
     }
   }
 
-  private static void acquire(ThreadState t, SyncObject sync) {
+  static void acquire(ThreadState t, SyncObject sync) {
     if (sync != null) {
       if (sync.isLocked()) {
         sync.awaitUpdate();
