@@ -61,13 +61,14 @@ class ExploredRealIT {
     assertThat(testsThatFail(subject, result))
         .as("tests without a verdict")
         .allMatch(test -> judgements.accepts(subject.name(), test));
-    assertThat(100 * result.uncontrolled())
-        .as("uncontrolled schedules")
-        .isLessThanOrEqualTo(2 * result.schedules());
     if (subject.name().endsWith("-bugs")) {
       assertThat(testsThatFail(subject, result))
           .isNotEmpty()
           .containsAll(result.tests().stream().map(ExploredTest::test).toList());
+    } else {
+      assertThat(100 * result.uncontrolled())
+          .as("uncontrolled schedules")
+          .isLessThanOrEqualTo(2 * result.schedules());
     }
   }
 

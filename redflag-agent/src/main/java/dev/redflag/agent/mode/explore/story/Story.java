@@ -18,7 +18,12 @@ import java.util.stream.IntStream;
 /** Selects the steps that explain a failure, and puts them into words. */
 public final class Story {
   /** A story with at most this many episodes is shown whole. */
-  private static final int WHOLE = 9;
+  private static final int WHOLE = 11;
+
+  /** A longer story shows further switches until it has this many episodes. */
+  private static final int ENOUGH = 7;
+
+  private static final int FEWEST = 4;
 
   /** With more preemptions, shrinking has not shown which of them matter. */
   private static final int MAX_CRITICAL = 3;
@@ -55,16 +60,16 @@ public final class Story {
     } else {
       selectLastOf(episodes.get(size - 1).thread());
     }
-    for (int i = size - 1; i > 0 && shown.cardinality() < WHOLE - 2; i--) {
+    for (int i = size - 1; i > 0 && shown.cardinality() < ENOUGH; i--) {
       if (episodes.get(i).preempts()) {
         selectAround(i);
       }
     }
-    for (int i = size - 1; i >= 0 && shown.cardinality() < WHOLE / 2; i--) {
+    for (int i = size - 1; i >= 0 && shown.cardinality() < FEWEST; i--) {
       shown.set(i, shown.get(i) || episodes.get(i).isInProject());
     }
     if (shown.isEmpty()) {
-      shown.set(size - WHOLE / 2, size);
+      shown.set(size - FEWEST, size);
     }
   }
 
