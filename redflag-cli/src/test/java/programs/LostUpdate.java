@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +22,13 @@ public final class LostUpdate {
     COUNTS.put("a", before + 1);
   }
 
-  /** Waits for a connection in a native call, which the scheduler does not control. */
+  /** Waits for another process, which the scheduler does not control. */
+  private static void awaitProcess() throws IOException, InterruptedException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    new ProcessBuilder(java, "-version").start().waitFor();
+  }
+
+  /** Waits for a connection from this JVM. */
   private static void blockInSocket() throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread acceptor =
@@ -45,6 +52,9 @@ public final class LostUpdate {
     List<String> variant = List.of(args);
     if (variant.contains("socket")) {
       blockInSocket();
+    }
+    if (variant.contains("process")) {
+      awaitProcess();
     }
     int start = Steps.count();
     Thread first =

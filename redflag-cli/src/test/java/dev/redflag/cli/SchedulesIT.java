@@ -235,7 +235,8 @@ class SchedulesIT {
   @CsvSource({
     "'', 2000, under the scheduler; the outcome differed: thread \"main\" exits with status 1",
     "late, 2000, under the scheduler; the outcome differed",
-    "socket, 30000, in real time; the outcome differed: exit status 1 instead of 0"
+    "socket, 2000, under the scheduler; the outcome differed",
+    "process, 30000, in real time; the outcome differed: exit status 1 instead of 0"
   })
   void confirmForcesALostUpdateAndKeepsTheSessionFormat(String variant, String delay, String result)
       throws IOException {
