@@ -105,19 +105,22 @@ public class Endless {
   }
 
   /** Correct: a long computation, and a timer that ends a spin after an hour. */
+  /** A field, because the collector would wake the thread of an unreachable timer. */
+  static java.util.Timer alarm;
+
   static void longButFinite() throws Exception {
     java.util.stream.IntStream.range(0, 60_000).forEach(i -> spoon = i);
     long sum = 0;
     for (int i = 0; i < 60_000; i++) sum += spoon + i;
-    new java.util.Timer(true)
-        .schedule(
-            new java.util.TimerTask() {
-              @Override
-              public void run() {
-                done = true;
-              }
-            },
-            3_600_000);
+    alarm = new java.util.Timer(true);
+    alarm.schedule(
+        new java.util.TimerTask() {
+          @Override
+          public void run() {
+            done = true;
+          }
+        },
+        3_600_000);
     while (!done) Thread.sleep(10);
   }
 }
