@@ -120,6 +120,11 @@ public final class StreamUse {
     boolean each = made.desc.equals("()Ljava/util/stream/Stream;"); // rows tell elements of these
     for (AbstractInsnNode insn = made.getNext(); insn != null; insn = insn.getNext()) {
       int opcode = insn.getOpcode();
+      if (insn.getPrevious() instanceof MethodInsnNode hook
+          && hook.owner.equals("java/redflag/ExploreHook")
+          && hook.name.equals("enter")) {
+        continue; // Exploration stores the result of its hook here, not the stream.
+      }
       if (insn instanceof MethodInsnNode call && isOfStream(call)) {
         boolean all = ENDS.contains(call.name);
         if (all || SHORT_ENDS.contains(call.name)) {

@@ -39,6 +39,15 @@ final class ProjectCalls {
           "java/redflag/",
           "[");
 
+  /**
+   * The detector instruments a method after this pass, and follows the stamps of these calls only
+   * through adjacent instructions.
+   */
+  private static final Prefixes FOLLOWED =
+      Prefixes.of(
+          "java/util/concurrent/locks/StampedLock.try",
+          "java/util/concurrent/locks/StampedLock.validate");
+
   private ProjectCalls() {}
 
   /** Runs after the points are inserted, and before calls are replaced by hooks. */
@@ -50,6 +59,7 @@ final class ProjectCalls {
     for (int i = 0; i < code.original.length; i++) {
       if (code.original[i] instanceof MethodInsnNode call
           && !PURE.match(call.owner + '.' + call.name)
+          && !FOLLOWED.match(call.owner + '.' + call.name)
           && !call.name.startsWith("$")) {
         code.before(
             call,
