@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,16 @@ class Release030IT {
 
     assertThat(outcome.stderr()).contains(text);
     assertThat(failures()).extracting(Failure::id).containsExactly(id);
+  }
+
+  @Test
+  void theBaselineCoversAHangInAReportOfToday() throws IOException {
+    explore(66, "hang", "--seed", "1");
+    redflag(0, "report", "out.json", "--json", "covered.json", "--baseline", copy("known.txt"));
+
+    assertThat(JsonInput.read(directory.resolve("covered.json")).failures())
+        .singleElement()
+        .matches(Failure::suppressed);
   }
 
   @ParameterizedTest

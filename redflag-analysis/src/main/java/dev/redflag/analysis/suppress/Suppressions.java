@@ -1,6 +1,9 @@
 package dev.redflag.analysis.suppress;
 
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.suppress.Suppression.Kind;
 import dev.redflag.text.LineReader;
@@ -208,11 +211,28 @@ public final class Suppressions {
 
   /** Returns a run whose failed schedules are marked as suppressed if a line names them. */
   public Run applyToFailures(Run run) {
-    return run.exploration() == null
-        ? run
-        : run.withExploration(
-            run.exploration()
-                .mapFailures(f -> f.suppressed() ? f : f.withSuppression(coveringId(f.id()))));
+    Exploration exploration = run.exploration();
+    if (exploration == null) {
+      return run;
+    }
+    // The failure of a program does not name it, but the entry of its exploration does.
+    String program = exploration.tests().size() == 1 ? exploration.tests().get(0).test() : "";
+    return run.withExploration(
+        exploration.mapFailures(
+            f ->
+                f.suppressed()
+                    ? f
+                    : f.withSuppression(coveringId(f, f.test() == null ? program : f.test()))));
+  }
+
+  /**
+   * Returns the id of the suppression that covers a failure of a test or a program, or null.
+   * Baselines of release 0.3.0 have one id for all hangs of that subject.
+   */
+  public String coveringId(Failure failure, String subject) {
+    String id = coveringId(failure.id());
+    boolean hang = failure.kind() == Failure.Kind.HANG;
+    return (id == null && hang) ? coveringId(FindingId.hash(subject, "hang", "")) : id;
   }
 
   private boolean isAnnotated(Suppression line, Finding finding) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.IOException;
@@ -62,6 +63,9 @@ class KindsOfBugIT {
           MethodRefs ref                 | calls Queue.add                          | ''
           MethodRefs subinterface        | Jobs.add                                 | ''
           FindsThese reflection          | calls Method.invoke                      | ''
+          Indirect handle                | calls MethodHandle.invoke                | ''
+          Indirect compute               | lost update                              | ''
+          Indirect pipe                  | announced too early                      | ''
           FileCheck                      | calls Files.exists                       | ''
           HttpCoupon                     | calls Set.contains                       | ''
           Polls                          | thread "job" to stall for 20 ms at Polls | stall
@@ -96,6 +100,7 @@ class KindsOfBugIT {
     "InitializerAndLock fixed, 50",
     "InsideTheMap fixed, 100",
     "StreamAndLock fixed, 50",
+    "Indirect pipe fixed, 50",
     "FileCheck fixed, 50",
     "Polls fixed, 100",
     "Polls sleep, 100"
@@ -159,6 +164,21 @@ class KindsOfBugIT {
             .start();
     assertThat(process.waitFor()).isEqualTo(66);
     assertThat(user().run().failures()).singleElement().matches(Failure::replayable);
+  }
+
+  @Test
+  void aClassThatIsTooLargeForSchedulingPointsIsNamed() throws IOException {
+    String source =
+        "public class Huge { static volatile int n; static void count() {"
+            + "n++;".repeat(6_000)
+            + "} public static void main(String[] args) {} }";
+    Path file = Files.writeString(directory.resolve("Huge.java"), source);
+    Javac.compile(Jdk.running(), List.of(file), directory);
+
+    Outcome outcome =
+        new Exploring(Jdk.running(), directory, directory).explore("--schedules 1", "Huge");
+
+    assertThat(outcome.stderr()).contains("Huge has no scheduling points");
   }
 
   @Test

@@ -113,7 +113,7 @@ public final class TestFinder {
           (Class<?>) Reflective.get(source, "getJavaClass"),
           (String) Reflective.get(source, "getMethodName"));
     }
-    TestId id = TestId.ofJunit4(name.replaceFirst("#.*", ""), name.replaceFirst("^[^#]*#", ""));
+    TestId id = TestId.ofJunit4(TestId.classOf(name), name.replaceFirst("^[^#]*#", ""));
     return new FoundTest(id, null, "the test engine " + engine + " is not supported", 0, Map.of());
   }
 

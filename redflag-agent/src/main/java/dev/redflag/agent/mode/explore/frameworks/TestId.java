@@ -82,4 +82,10 @@ public record TestId(Framework framework, String className, String name, String 
     String prefix = jupiterKey(descriptor);
     return !prefix.isEmpty() && (key + "/").startsWith(prefix + "/");
   }
+
+  /** Returns the class in a name of the form {@code Class#method}, or else the whole name. */
+  public static String classOf(String name) {
+    int end = name.indexOf('#');
+    return end < 0 ? name : name.substring(0, end);
+  }
 }

@@ -1,16 +1,13 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.suppress.Suppressions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Runs schedules in this JVM, for one subject at a time. Callers have the detector's hooks off. */
 public final class Explorer {
@@ -45,14 +42,6 @@ public final class Explorer {
   /** Returns true if this JVM has explored another subject. */
   boolean hasRunOthers(Subject subject) {
     return subjects.size() > (subjects.contains(subject.name()) ? 1 : 0);
-  }
-
-  /** Returns the id of the suppression that covers a failure of a subject, if there is one. */
-  public static @Nullable String suppressionOf(
-      Failure failure, String subject, Suppressions suppressions) {
-    String id = suppressions.coveringId(failure.id());
-    boolean hang = failure.kind() == Failure.Kind.HANG;
-    return (id == null && hang) ? suppressions.coveringId(Diagnosis.formerHangId(subject)) : id;
   }
 
   /** Returns the ids of the open findings since the last call, whose accesses are now points. */

@@ -189,7 +189,7 @@ final class Search {
     boolean known =
         limits.known().contains(failure.id())
             || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
-    String suppression = Explorer.suppressionOf(failure, subject.name(), explorer.suppressions);
+    String suppression = explorer.suppressions.coveringId(failure, subject.name());
     listener.onProgress(resultOf(entry(Stopped.TIME, null), true));
     if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis, experience.patience())) {
       patient = true;

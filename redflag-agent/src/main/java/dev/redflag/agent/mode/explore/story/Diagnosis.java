@@ -41,13 +41,6 @@ public record Diagnosis(
     return HangText.diagnose(subject, (Ending.Hang) outcome.ending(), names);
   }
 
-  /**
-   * Returns the id that release 0.3.0 gave to every hang of a subject. Baselines may contain it.
-   */
-  public static String formerHangId(String subject) {
-    return FindingId.hash(subject, "hang", "");
-  }
-
   /** Returns true if another schedule has failed in the same way, at the same line. */
   public boolean isLike(Diagnosis other) {
     return id.equals(other.id) && (kind == Kind.HANG || location.equals(other.location));

@@ -44,12 +44,8 @@ public final class ReplayedTests implements ControlledTests {
   @Override
   public synchronized void onTestsBegin() {
     if (Turns.active() == null && (replayed != null || jvm.steering() != null)) {
-      Schedules.beginSetUp(replayed == null ? 0 : classOf(replayed).hashCode());
+      Schedules.beginSetUp(replayed == null ? 0 : TestId.classOf(replayed).hashCode());
     }
-  }
-
-  private static String classOf(String test) {
-    return test.replaceFirst("#.*", "");
   }
 
   @Override
@@ -58,7 +54,7 @@ public final class ReplayedTests implements ControlledTests {
       return false;
     } else if (method == null) {
       // A suite, an enclosing class or a superclass may contain the test.
-      return hasTests(type) && !(classOf(replayed) + '$').startsWith(type.getName() + '$');
+      return !isSuite(type) && !(TestId.classOf(replayed) + '$').startsWith(type.getName() + '$');
     }
     String name = replayed.substring(replayed.indexOf('#') + 1);
     return !name.equals(method.getName())
@@ -66,8 +62,8 @@ public final class ReplayedTests implements ControlledTests {
         && !name.startsWith(method.getName() + '(');
   }
 
-  private static boolean hasTests(Class<?> type) {
-    return Stream.of(type.getAnnotations()).noneMatch(a -> a.toString().contains("Suite"));
+  private static boolean isSuite(Class<?> type) {
+    return Stream.of(type.getAnnotations()).anyMatch(a -> a.toString().contains("Suite"));
   }
 
   @Override

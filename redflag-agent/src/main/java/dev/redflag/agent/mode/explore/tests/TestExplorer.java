@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.explore.tests;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
 import dev.redflag.agent.mode.explore.frameworks.TestFinder;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.worker.Results;
@@ -81,7 +82,7 @@ public final class TestExplorer implements TestExtension {
     }
     if (exploring.tryLock()) {
       try {
-        workers.closeUnlessOf(execution.name().replaceFirst("#.*", ""));
+        workers.closeUnlessOf(TestId.classOf(execution.name()));
       } finally {
         exploring.unlock();
       }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Finds out from the detector's own records whether the ordinary run of a test used other threads.
  */
 final class ThreadUse {
-  /** The time in which the threads that a test has told to stop are expected to end. */
+  /** How long to wait after a test for the threads that are still shutting down. */
   private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final long forks = Threads.forks();

@@ -132,7 +132,7 @@ public final class Results {
       failure =
           failure
               .withSchedule(String.valueOf(options().replay()), true)
-              .withSuppression(Explorer.suppressionOf(failure, subject.name(), suppressions));
+              .withSuppression(suppressions.coveringId(failure, subject.name()));
     } else if (result.difference() != null) {
       RunNotices.add(Notice.Kind.WARNING, result.difference());
       test =
