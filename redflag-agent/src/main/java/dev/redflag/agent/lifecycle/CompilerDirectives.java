@@ -27,6 +27,8 @@ public final class CompilerDirectives {
        {match: "*.*", c1: {inline: ["-java/redflag/Hook.*", "-java/redflag/FastHook.*"]}}]
       """;
 
+  private static final String WITHOUT_C2 = "[{match: \"*.*\", c2: {Exclude: true}}]";
+
   /** Parts of the names of flags that choose the compilers, or tell them what to do. */
   private static final List<String> STEERING =
       List.of(
@@ -48,6 +50,15 @@ public final class CompilerDirectives {
    * @return why they were not given; null where they were
    */
   public static @Nullable String give(Instrumentation instrumentation) {
+    return give(instrumentation, DIRECTIVES);
+  }
+
+  /** Leaves all code to C1, unless the user steers the compilers. */
+  public static void excludeC2(Instrumentation instrumentation) {
+    give(instrumentation, WITHOUT_C2);
+  }
+
+  private static @Nullable String give(Instrumentation instrumentation, String directives) {
     String flag = steering(VM.getRuntimeArguments());
     if (flag != null) {
       return "the JVM was started with " + flag;
@@ -56,7 +67,7 @@ public final class CompilerDirectives {
       if (!DiagnosticCommands.open(instrumentation)) {
         return "the JVM is without the module jdk.management";
       }
-      String answer = add();
+      String answer = add(directives);
       return answer.contains("directives added") ? null : answer.strip();
     } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
       return (e.getCause() == null ? e : e.getCause()).toString();
@@ -76,7 +87,7 @@ public final class CompilerDirectives {
   }
 
   /** The JVM reads directives from a file alone. */
-  private static String add() throws IOException, ReflectiveOperationException {
+  private static String add(String directives) throws IOException, ReflectiveOperationException {
     // Not by createTempFile, which would set up the program's providers of security.
     // Not by Files either, whose channels take long to load.
     File file = new File(System.getProperty("java.io.tmpdir"), "redflag-" + System.nanoTime());
@@ -85,7 +96,7 @@ public final class CompilerDirectives {
     }
     try {
       try (FileOutputStream out = new FileOutputStream(file)) {
-        out.write(DIRECTIVES.getBytes(StandardCharsets.UTF_8));
+        out.write(directives.getBytes(StandardCharsets.UTF_8));
       }
       return DiagnosticCommands.execute("Compiler.directives_add \"" + file + "\"");
     } finally {

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore;
 
+import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
@@ -21,6 +22,7 @@ import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.schedule.Steering;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Watchdog;
@@ -56,6 +58,9 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
       throws IOException, OptionException {
     ScheduleFile replay = options.explore().readReplay();
     Installed full = new FullMode(options).install(suppressions, instrumentation);
+    if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
+      CompilerDirectives.excludeC2(instrumentation); // Each schedule loads its classes again.
+    }
     RuntimeClasses.initialize(RuntimeClasses.EXPLORE, RuntimeClasses.EXPLORE_HOOKS);
     SiteName.omitIndices();
     return new Installed(

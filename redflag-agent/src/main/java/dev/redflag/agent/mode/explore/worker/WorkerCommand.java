@@ -102,7 +102,8 @@ public record WorkerCommand(
         ((AgentLoader) Objects.requireNonNull(WorkerCommand.class.getClassLoader()))
             .file()
             .toPath();
-    List<String> arguments = new ArrayList<>();
+    // A search is too short for C2 to pay off. This comes first, so that the user's flags win.
+    List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
     String flag = AgentFlag.of(AgentFlag.usableJar(agent, directory.path()), directory.path());
     for (String argument : VM.getRuntimeArguments()) {
       boolean redflag = argument.startsWith("-javaagent:") && isRedflag(argument, agent);
