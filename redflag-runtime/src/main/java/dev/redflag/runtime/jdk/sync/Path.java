@@ -21,6 +21,9 @@ public final class Path {
   /** Where the fields were found; null until first needed. Idempotent, hence racy. */
   private final Found[] found;
 
+  /** Whether a missing field breaks the chain. Otherwise it is an error in the rule. */
+  private final boolean optional;
+
   /** Where a path starts. */
   public enum Base {
     SELF,
@@ -37,7 +40,9 @@ public final class Path {
   }
 
   /** A field's place in the objects of a class and its subclasses. */
-  private record Found(Class<?> in, long offset) {}
+  private record Found(Class<?> in, long offset) {
+    static final long MISSING = -1;
+  }
 
   /** A path without fields. */
   public Path(Base base) {
@@ -50,11 +55,21 @@ public final class Path {
    * @param declaring binary name of the class that declares the first field, or null
    */
   public Path(Base base, String declaring, String... fields) {
+    this(false, base, declaring, fields);
+  }
+
+  private Path(boolean optional, Base base, String declaring, String[] fields) {
+    this.optional = optional;
     this.base = base;
     this.declaring = declaring;
     this.fields = fields;
     this.global = base == Base.GLOBAL ? Globals.of(fields[0]) : null;
     this.found = new Found[base == Base.GLOBAL ? 0 : fields.length];
+  }
+
+  /** Returns this path for a library whose other releases may lack one of the fields. */
+  Path optional() {
+    return new Path(true, base, declaring, fields);
   }
 
   /** The object, or null where the chain breaks. */
@@ -81,7 +96,8 @@ public final class Path {
   private Object along(Object from) {
     Object o = from;
     for (int i = 0; i < found.length && o != null; i++) {
-      o = Memory.U.getReferenceVolatile(o, offset(i, o));
+      long offset = offset(i, o);
+      o = offset == Found.MISSING ? null : Memory.U.getReferenceVolatile(o, offset);
     }
     return o;
   }
@@ -95,7 +111,7 @@ public final class Path {
     return known.offset;
   }
 
-  private static Found find(Class<?> from, String in, String name) {
+  private Found find(Class<?> from, String in, String name) {
     Class<?> first = from;
     while (in != null && first != null && !first.getName().equals(in)) {
       first = first.getSuperclass();
@@ -106,6 +122,9 @@ public final class Path {
       } catch (InternalError notHere) {
         continue;
       }
+    }
+    if (optional) {
+      return new Found(from, Found.MISSING);
     }
     throw new IllegalStateException("no field " + name + " in " + from.getName());
   }

@@ -431,13 +431,13 @@ public final class RuleBuilder {
 
   /** A mock of a class is about to be called. */
   public RuleBuilder callMock(Path mock, Path type) {
-    before(new MockSteps.Call(mock, type));
+    before(new MockSteps.Call(mock.optional(), type.optional()));
     return this;
   }
 
   /** A mock is about to be stubbed, for the thread's last call or for its next one. */
   public RuleBuilder stubMock(Path mock, boolean lastCall) {
-    before(new MockSteps.Stub(mock, lastCall));
+    before(new MockSteps.Stub(mock.optional(), lastCall));
     return this;
   }
 
