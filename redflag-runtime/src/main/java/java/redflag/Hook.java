@@ -145,6 +145,13 @@ public final class Hook {
     FieldHooks.writeField(target, written, read, thread, site);
   }
 
+  /** After a constructor has written a long or double field. */
+  @Hidden
+  @ForceInline
+  public static void initialValue(Object target, ThreadState thread, int site) {
+    FieldHooks.initialValue(target, thread, site);
+  }
+
   /** Before a {@code getstatic} of a field known not to be volatile. */
   @Hidden
   @ForceInline

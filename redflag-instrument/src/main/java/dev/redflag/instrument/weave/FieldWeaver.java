@@ -77,6 +77,9 @@ final class FieldWeaver {
         before.op(SWAP).op(DUP_X1).op(SWAP); // target target value
       } //   putfield                           target
       Emitter after = Emitter.after(body.code, insn);
+      if (wide && body.method.name.equals("<init>")) {
+        after.op(DUP).pushThread(body).push(site).call(Hooks.INITIAL_VALUE); // target
+      }
       after
           .op(DUP) //                           target target
           .field(GETFIELD, insn.owner, field.writeMember(), "J"); // target written

@@ -13,6 +13,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
@@ -86,6 +87,19 @@ public final class FieldHooks {
   public static void writeField(Object target, long written, long read, ThreadState t, int site) {
     if (ON && !(WORDS && FAST_PATH.isRedundantWrite(t, written, read))) {
       firstWrite(target, SiteBindings.slot(site), t, site, Moment.AFTER_WRITE);
+    }
+  }
+
+  /**
+   * Remembers a value that is written while there is one thread, when no access is recorded. It
+   * shows whether a later racy write stores the same value, and therefore cannot tear it.
+   */
+  @ForceInline
+  public static void initialValue(Object target, ThreadState t, int site) {
+    if (ON && t.isAlone()) {
+      int added = t.history.added();
+      Stacks.remember(t, site);
+      Values.note(t, added, target, -1, site, Moment.AFTER_WRITE);
     }
   }
 

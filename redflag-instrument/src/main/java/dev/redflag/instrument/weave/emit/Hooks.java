@@ -15,6 +15,7 @@ public enum Hooks {
       "writeField", "(Ljava/lang/Object;JLdev/redflag/runtime/thread/ThreadState;I)V"),
   WRITE_FIELD_OF_OBJECT(
       "writeField", "(Ljava/lang/Object;JJLdev/redflag/runtime/thread/ThreadState;I)V"),
+  INITIAL_VALUE("initialValue", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;I)V"),
   READ_STATIC("readStatic", "(I)V"),
   WRITE_STATIC("writeStatic", "(I)V"),
   READ_ARRAY("readArray", "(Ljava/lang/Object;II)V"),
