@@ -170,6 +170,7 @@ final class Search {
   private @Nullable ExploredTest onPassed(Plan plan, Outcome outcome) {
     experience.onPassed(outcome);
     verifier.onPassed(plan, outcome);
+    damaged |= outcome.leftBusyThreads(); // They would slow down the class's other tests.
     boolean alone =
         outcome.trace().steps().stream().allMatch(step -> step.thread().equals(Roster.ROOT));
     if (limits.inSuite() && schedules == 1 && alone) {

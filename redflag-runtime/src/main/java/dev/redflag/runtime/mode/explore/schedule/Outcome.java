@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param survivors the ids of the threads that the schedule has started, and that have not ended
  * @param uncaught the classes of the tolerated exceptions that ended a thread
  * @param drewRandomNumbers whether another seed may give another result for the same steps
+ * @param leftBusyThreads whether threads kept running long after the test had returned
  */
 public record Outcome(
     Ending ending,
@@ -23,4 +24,5 @@ public record Outcome(
     boolean hasty,
     Set<String> survivors,
     Set<String> uncaught,
-    boolean drewRandomNumbers) {}
+    boolean drewRandomNumbers,
+    boolean leftBusyThreads) {}

@@ -11,6 +11,9 @@ public final class Referee {
   /** The steps that other threads may take after a test has returned. */
   private static final int STEPS_AFTER_TEST = 10_000;
 
+  /** How many of those steps one step of a loop uses up. It stands for thousands of iterations. */
+  private static final int LOOP_STEPS = 200;
+
   /** How often time may jump after {@code main} has returned. */
   private static final int JUMPS_AFTER_MAIN = 1_000;
 
@@ -128,6 +131,10 @@ public final class Referee {
     }
   }
 
+  void onLoop() {
+    sinceReturn += (returned == null || settings.isProgram()) ? 0 : LOOP_STEPS;
+  }
+
   void onJump() {
     sinceReturn += returned == null ? 0 : 1;
   }
@@ -157,6 +164,7 @@ public final class Referee {
         hasty,
         survivors,
         uncaught,
-        drewRandomNumbers);
+        drewRandomNumbers,
+        sinceReturn > STEPS_AFTER_TEST);
   }
 }

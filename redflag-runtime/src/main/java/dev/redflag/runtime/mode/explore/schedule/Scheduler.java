@@ -133,6 +133,9 @@ public final class Scheduler {
       @Nullable Object target,
       @Nullable Object monitor) {
     thread.monitor = monitor;
+    if (operation == Operation.LOOP) {
+      referee.onLoop();
+    }
     stop(thread, Status.READY, operation, target);
     if (thread.repetitions.count(thread.point, target, weight(operation), spinLimit)) {
       demote(thread);

@@ -172,6 +172,21 @@ class SchedulerTest {
   }
 
   @Test
+  void aLoopThatOutlivesItsTestIsLeftAfterFewSteps() {
+    ProgramThread poller = stage.start("poller");
+    stage.scheduler.onReturned(main);
+    assertThat(stage.next()).isSameAs(poller);
+    Point loop = Stage.inProject(Operation.LOOP, "");
+    int steps = 0;
+    while (stage.repeat(poller, loop) != null) {
+      steps++;
+    }
+    assertThat(steps).isLessThan(100);
+    assertThat(stage.scheduler.outcome().ending().isFailure()).isFalse();
+    assertThat(stage.scheduler.outcome().leftBusyThreads()).isTrue();
+  }
+
+  @Test
   void theNextScheduleControlsTheThreadsThatATestHasLeft() {
     leaveBlocked(stage);
     Stage next = new Stage(Guided.withoutPreemptions());
