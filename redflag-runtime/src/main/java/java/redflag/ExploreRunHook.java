@@ -49,8 +49,9 @@ public final class ExploreRunHook {
   }
 
   /** See {@link Takeover#runJunit4}. */
-  public static void junit4(Object statement, Object runner, Object description) throws Throwable {
-    installed().runJunit4(statement, runner, description);
+  public static void junit4(Object statement, Object runner, Object description, Object notifier)
+      throws Throwable {
+    installed().runJunit4(statement, runner, description, notifier);
   }
 
   /** See {@link Takeover#runJunit3}. */

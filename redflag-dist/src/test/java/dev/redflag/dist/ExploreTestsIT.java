@@ -116,6 +116,44 @@ class ExploreTestsIT {
         .contains("explored 0 of 1 tests", "CounterTest$OwnRunner");
   }
 
+  @Test
+  void aRunnerThatResetsItselfInAListenerIsRepeated() throws Exception {
+    Sample sample = Maven.withPlugin("junit4");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        import org.junit.runner.*;
+        import org.junit.runner.notification.*;
+        @RunWith(CounterTest.InjectingRunner.class)
+        public class CounterTest {
+          public static class InjectingRunner extends org.junit.runners.BlockJUnit4ClassRunner {
+            boolean injected;
+            public InjectingRunner(Class<?> type) throws Exception { super(type); }
+            protected Object createTest() {
+              CounterTest test = new CounterTest();
+              test.task = injected ? null : () -> {};
+              injected = true;
+              return test;
+            }
+            public void run(RunNotifier notifier) {
+              notifier.addListener(new RunListener() {
+                public void testFinished(Description test) { injected = false; }
+              });
+              super.run(notifier);
+            }
+          }
+          Runnable task;
+          @org.junit.Test public void usesAThread() throws Exception {
+            Thread t = new Thread(java.util.Objects.requireNonNull(task));
+            t.start(); t.join();
+          }
+        }
+        """);
+    assertThat(Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.schedules=10").passed())
+        .contains("explored 1 of 1 tests", "explored 10 schedules", "Tests run: 1,");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "junit5,org.junit.jupiter.api.Test,org.junit.jupiter.api.BeforeEach",

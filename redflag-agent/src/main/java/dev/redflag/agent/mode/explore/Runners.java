@@ -50,8 +50,9 @@ record Runners(ProgramExplorer program, ControlledTests tests) implements Takeov
   }
 
   @Override
-  public void runJunit4(Object statement, Object runner, Object description) throws Throwable {
-    tests.repeaters().runJunit4(statement, runner, description);
+  public void runJunit4(Object statement, Object runner, Object description, Object notifier)
+      throws Throwable {
+    tests.repeaters().runJunit4(statement, runner, description, notifier);
   }
 
   @Override

@@ -128,8 +128,8 @@ final class TestRunners {
 
   private static void weaveCall(MethodCode code, String method, MethodInsnNode call) {
     if (call.name.equals("evaluate") && method.equals("org/junit/runners/ParentRunner.runLeaf")) {
-      code.before(call, load(0), load(2));
-      ExploreHooks.redirect(code, call, RUN_OWNER, "junit4", "(" + OBJECT.repeat(3) + ")V");
+      code.before(call, load(0), load(2), load(3));
+      ExploreHooks.redirect(code, call, RUN_OWNER, "junit4", "(" + OBJECT.repeat(4) + ")V");
     } else if (call.name.equals("runBare") && method.startsWith("junit/framework/TestResult")) {
       ExploreHooks.redirect(code, call, RUN_OWNER, "junit3", "(" + OBJECT + ")V");
     }

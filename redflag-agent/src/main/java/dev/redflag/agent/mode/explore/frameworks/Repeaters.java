@@ -3,7 +3,6 @@ package dev.redflag.agent.mode.explore.frameworks;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -84,31 +83,15 @@ public final class Repeaters {
   }
 
   /** Runs the statement of a JUnit 4 test. */
-  public void runJunit4(Object statement, Object runner, Object description) throws Throwable {
+  public void runJunit4(Object statement, Object runner, Object description, Object notifier)
+      throws Throwable {
     TestId id = TestId.ofJunit4(description);
     boolean taken = Schedules.isInSetUp() && handler.takes(id);
-    Object method = taken ? childOf(runner, description) : null;
-    // Before JUnit 4.13, and in some runners, a statement keeps its instance of the test class.
     run(
         id,
-        () -> {
-          Object fresh =
-              method == null ? null : Reflective.callDeclared(runner, "methodBlock", method);
-          Reflective.call(fresh == null ? statement : fresh, "evaluate");
-        });
-  }
-
-  private static @Nullable Object childOf(Object runner, Object description) {
-    if (Reflective.declared(runner.getClass(), "methodBlock", 1) != null
-        && Reflective.callDeclared(runner, "getFilteredChildren")
-            instanceof Collection<?> children) {
-      for (Object child : children) {
-        if (description.equals(Reflective.callDeclared(runner, "describeChild", child))) {
-          return child;
-        }
-      }
-    }
-    return null;
+        taken
+            ? new Junit4Test(statement, runner, description, notifier)
+            : () -> Reflective.call(statement, "evaluate"));
   }
 
   /** Runs a JUnit 3 test. */

@@ -20,7 +20,8 @@ public interface Takeover {
   boolean tryRunJupiter(Object descriptor, Object context, Object executor) throws Throwable;
 
   /** Runs the statement of a JUnit 4 test. */
-  void runJunit4(Object statement, Object runner, Object description) throws Throwable;
+  void runJunit4(Object statement, Object runner, Object description, Object notifier)
+      throws Throwable;
 
   /** Runs a JUnit 3 test. */
   void runJunit3(Object testCase) throws Throwable;
