@@ -1,7 +1,11 @@
 package dev.redflag.instrument.mode.explore;
 
 import dev.redflag.instrument.schedule.MethodCode;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
@@ -14,66 +18,89 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Lets {@code Condition.await} return spuriously, which the JDK's implementation never does. The
- * scheduler interrupts the wait, and a generated method turns the exception into a normal return.
+ * Lets the waits of a {@code Condition} return spuriously, which the JDK's implementation never
+ * does. The scheduler interrupts the wait, and a generated method turns the exception into the
+ * result of a signal.
  */
 final class ConditionWaits {
   private static final String CONDITION = "java/util/concurrent/locks/Condition";
   private static final String INTERRUPTED = "java/lang/InterruptedException";
-  private static final String NAME = "redflag$await";
-  private static final String DESCRIPTOR = "(L" + CONDITION + ";)V";
+  private static final String AWAITED = "(L" + INTERRUPTED + ";)V";
+  private static final Set<String> WAITS = Set.of("await", "awaitNanos", "awaitUntil");
+
+  /** The local variable that holds the deadline of {@code awaitNanos}, after its arguments. */
+  private static final int DEADLINE = 3;
 
   private ConditionWaits() {}
 
-  /** Redirects the calls of a class to the generated method. Run this after all other changes. */
+  /** Redirects the calls of a class to generated methods. Run this after all other changes. */
   static void weave(ClassNode owner) {
-    boolean inInterface = (owner.access & Opcodes.ACC_INTERFACE) != 0;
-    boolean needed = false;
+    Map<String, MethodNode> generated = new LinkedHashMap<>();
     for (MethodNode method : owner.methods) {
       for (AbstractInsnNode insn : method.instructions) {
-        if (insn instanceof MethodInsnNode call && isAwait(call)) {
+        if (insn instanceof MethodInsnNode call
+            && call.owner.equals(CONDITION)
+            && WAITS.contains(call.name)) {
+          MethodNode wrapper = generated.computeIfAbsent(call.desc, key -> generate(owner, call));
           call.setOpcode(Opcodes.INVOKESTATIC);
           call.owner = owner.name;
-          call.name = NAME;
-          call.desc = DESCRIPTOR;
-          call.itf = inInterface;
-          needed = true;
+          call.name = wrapper.name;
+          call.desc = wrapper.desc;
+          call.itf = (owner.access & Opcodes.ACC_INTERFACE) != 0;
         }
       }
     }
-    if (needed) {
-      owner.methods.add(generate(owner));
-    }
+    owner.methods.addAll(generated.values());
   }
 
-  private static boolean isAwait(MethodInsnNode call) {
-    return call.owner.equals(CONDITION) && call.name.equals("await") && call.desc.equals("()V");
-  }
-
-  private static MethodNode generate(ClassNode owner) {
+  private static MethodNode generate(ClassNode owner, MethodInsnNode call) {
     int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
-    MethodNode method = new MethodNode(access, NAME, DESCRIPTOR, null, null);
+    String descriptor = "(L" + CONDITION + ';' + call.desc.substring(1);
+    MethodNode method = new MethodNode(access, "redflag$" + call.name, descriptor, null, null);
+    Type result = Type.getReturnType(descriptor);
+    boolean returnsTimeLeft = result.equals(Type.LONG_TYPE);
     LabelNode from = new LabelNode();
     LabelNode to = new LabelNode();
     LabelNode handler = new LabelNode();
-    String hook = "(L" + INTERRUPTED + ";)V";
     InsnList code = method.instructions;
+    if (returnsTimeLeft) {
+      code.add(MethodCode.list(new VarInsnNode(Opcodes.LLOAD, 1), now()));
+      code.add(new InsnNode(Opcodes.LADD));
+      code.add(new VarInsnNode(Opcodes.LSTORE, DEADLINE));
+    }
+    code.add(from);
+    int local = 0;
+    for (Type argument : Type.getArgumentTypes(descriptor)) {
+      code.add(new VarInsnNode(argument.getOpcode(Opcodes.ILOAD), local));
+      local += argument.getSize();
+    }
     code.add(
         MethodCode.list(
-            from,
-            new VarInsnNode(Opcodes.ALOAD, 0),
-            new MethodInsnNode(Opcodes.INVOKEINTERFACE, CONDITION, "await", "()V", true),
+            new MethodInsnNode(Opcodes.INVOKEINTERFACE, CONDITION, call.name, call.desc, true),
             to,
             new InsnNode(Opcodes.ACONST_NULL),
-            ExploreHooks.call("awaited", hook),
-            new InsnNode(Opcodes.RETURN),
+            ExploreHooks.call("awaited", AWAITED),
+            new InsnNode(result.getOpcode(Opcodes.IRETURN)),
             handler));
     if ((owner.version & 0xFFFF) >= Opcodes.V1_6) {
-      code.add(new FrameNode(Opcodes.F_NEW, 0, new Object[0], 1, new Object[] {INTERRUPTED}));
+      Object[] locals =
+          returnsTimeLeft ? new Object[] {CONDITION, Opcodes.LONG, Opcodes.LONG} : new Object[0];
+      code.add(new FrameNode(Opcodes.F_NEW, locals.length, locals, 1, new Object[] {INTERRUPTED}));
     }
-    code.add(MethodCode.list(ExploreHooks.call("awaited", hook), new InsnNode(Opcodes.RETURN)));
+    code.add(ExploreHooks.call("awaited", AWAITED));
+    if (returnsTimeLeft) {
+      code.add(MethodCode.list(new VarInsnNode(Opcodes.LLOAD, DEADLINE), now()));
+      code.add(new InsnNode(Opcodes.LSUB));
+    } else if (result.equals(Type.BOOLEAN_TYPE)) {
+      code.add(new InsnNode(Opcodes.ICONST_1));
+    }
+    code.add(new InsnNode(result.getOpcode(Opcodes.IRETURN)));
     method.tryCatchBlocks.add(new TryCatchBlockNode(from, to, handler, INTERRUPTED));
-    method.visitMaxs(1, 1);
+    method.visitMaxs(4, DEADLINE + 2);
     return method;
+  }
+
+  private static AbstractInsnNode now() {
+    return ExploreHooks.call("jdkNanoTime", "()J");
   }
 }

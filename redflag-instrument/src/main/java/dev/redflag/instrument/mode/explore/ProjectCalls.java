@@ -79,9 +79,6 @@ final class ProjectCalls {
       return "Object.wait";
     }
     String owner = call.itf ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
-    String subject =
-        ExploreHooks.subjectOf(owner.equals("java/lang/Object") ? call.owner : owner, call.name);
-    boolean timedAwait = subject.equals("Condition.await") && !call.desc.equals("()V");
-    return timedAwait ? "Condition.await with a timeout" : subject;
+    return ExploreHooks.subjectOf(owner.equals("java/lang/Object") ? call.owner : owner, call.name);
   }
 }

@@ -23,7 +23,9 @@ public record WakeUp(ProgramThread thread, Kind kind) {
     if (thread.awaits(Wait.Kind.NOTIFICATION)) {
       return called.equals("Object.wait") || called.equals("TimeUnit.timedWait");
     }
+    boolean interruptible =
+        called.startsWith("Condition.await") && !called.endsWith("Uninterruptibly");
     return thread.awaits(Wait.Kind.PERMIT)
-        && (called.startsWith("LockSupport.park") || called.equals("Condition.await"));
+        && (called.startsWith("LockSupport.park") || interruptible);
   }
 }
