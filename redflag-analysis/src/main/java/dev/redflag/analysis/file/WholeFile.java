@@ -37,7 +37,8 @@ public final class WholeFile {
   /** Writes a file in an encoding, into a directory that exists. */
   public static <E extends Exception> void write(Path file, Charset charset, Content<E> content)
       throws IOException, E {
-    if (Files.exists(file) && !Files.isRegularFile(file)) {
+    // In this order, a regular file that a reader moves away meanwhile is not taken for a device.
+    if (!Files.isRegularFile(file) && Files.exists(file)) {
       try (Writer out = Files.newBufferedWriter(file, charset, StandardOpenOption.WRITE)) {
         content.writeTo(out);
       }
