@@ -113,7 +113,8 @@ public record ChaseOptions(
                 + (isBudget ? "mode 'fast', or " : "")
                 + "detector 'racechaser' or 'datacollider', but the detector is '"
                 + detector
-                + "'");
+                + "'"
+                + (option == Option.SEED ? "; for tests with @Explore, add 'schedules'" : ""));
       }
     }
   }
