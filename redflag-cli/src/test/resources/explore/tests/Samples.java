@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.*;
 import dev.redflag.junit.Explore;
 import java.lang.reflect.Modifier;
 import java.net.*;
+import java.nio.file.*;
 import java.util.concurrent.*;
 import java.util.concurrent.atomic.*;
 import org.junit.jupiter.api.*;
@@ -51,6 +52,32 @@ class Samples {
     void fails() throws Exception {
       twice(() -> {});
       assertTrue(++runs % 5 != 0);
+    }
+  }
+
+  /** Its first worker is killed in the second schedule, before any can fail. */
+  static class KillsItsWorker {
+    static int runs;
+
+    @Explore
+    void fails() throws Exception {
+      if (isInWorker() && ++runs == 2 && Path.of("killed").toFile().createNewFile()) {
+        new ProcessBuilder("sh", "-c", "kill -9 $PPID").start().waitFor();
+      }
+      AtomicInteger n = new AtomicInteger();
+      twice(() -> n.set(n.get() + 1));
+      assertEquals(2, n.get());
+    }
+  }
+
+  /** Its worker cannot write its report. */
+  static class BreaksItsWorker {
+    @Explore(schedules = 3)
+    void passes() throws Exception {
+      if (isInWorker()) {
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Files.createDirectories(temporary.resolveSibling("report.json"));
+      }
     }
   }
 

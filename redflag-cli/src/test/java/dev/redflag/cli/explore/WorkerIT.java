@@ -20,6 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +167,22 @@ class WorkerIT {
     Outcome outcome = assertStatus(0, "--schedules 5 --for 4s", "Samples$Harmful");
     assertThat(outcome.stderr())
         .contains("explored 1 of 2 tests", "a_blocksForGood was not explored: no schedule ended");
+  }
+
+  @Tag("full")
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void aWorkerThatDiesIsNamedAndReplaced() throws IOException {
+    assertThat(assertStatus(66, "--schedules 200 --seed 1", "Samples$KillsItsWorker").stderr())
+        .contains("was cut off: its JVM ended with status 137");
+    assertThat(onlyFailure().replayable()).isTrue();
+  }
+
+  @Tag("full")
+  @Test
+  void anInternalErrorInAWorkerMakesTheRunIncomplete() {
+    assertThat(assertStatus(70, "", "Samples$BreaksItsWorker").stderr())
+        .contains("an exploration failed", "an internal error occurred");
   }
 
   @Tag("full")

@@ -31,8 +31,12 @@ public record SearchResult(
         ExploredTest.notExplored(test, reason), List.of(), null, Map.of(), false, true, false);
   }
 
-  /** Returns this result with another entry for its test, after the end of its JVM. */
-  public SearchResult endedWith(ExploredTest other) {
-    return new SearchResult(other, settled, suspect, raceSchedules, false, true, false);
+  /**
+   * Returns this result with another entry for its test, after the end of its JVM.
+   *
+   * @param continues whether the search should continue in a new JVM
+   */
+  public SearchResult endedWith(ExploredTest other, boolean continues) {
+    return new SearchResult(other, settled, suspect, raceSchedules, continues, true, false);
   }
 }

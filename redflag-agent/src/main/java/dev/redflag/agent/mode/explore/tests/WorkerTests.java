@@ -6,6 +6,7 @@ import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.Request;
+import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
@@ -131,7 +132,8 @@ public final class WorkerTests implements ControlledTests {
     } catch (RuntimeException | Error e) {
       StandardError.write(
           "an internal error occurred: " + e + " at " + e.getStackTrace()[0] + "\n");
-      Runtime.getRuntime().halt(1); // The framework would take the error for that of the test.
+      // The framework would take the error for that of the test.
+      Runtime.getRuntime().halt(Worker.INTERNAL_ERROR);
     }
     Schedules.beginSetUp(wanted().key().hashCode());
   }

@@ -7,10 +7,12 @@ import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.search.Suspect;
 import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
 import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.run.Notice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,8 +79,12 @@ public final class Investigation {
       SearchResult result = searcher.search(limits);
       boolean explored = total != null && total.isExplored();
       total = total == null ? result.test() : total.followedBy(result.test());
-      total =
-          (explored && !total.isExplored()) ? total.stoppedBy(Stopped.TIME, total.reason()) : total;
+      if (explored && !total.isExplored()) {
+        total = total.stoppedBy(Stopped.TIME, total.reason());
+        RunNotices.add(
+            Notice.Kind.WARNING,
+            "the search of " + total.test() + " could not continue: " + total.reason() + ".");
+      }
       failures.addAll(result.settled());
       raceSchedules.putAll(result.raceSchedules());
       boolean mayRestart =

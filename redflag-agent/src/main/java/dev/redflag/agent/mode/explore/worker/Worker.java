@@ -4,8 +4,10 @@ import com.google.gson.Gson;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.runtime.memory.Memory;
@@ -32,6 +34,9 @@ public final class Worker implements AutoCloseable {
   /** The reason for a test that a worker has not reached in time. */
   public static final String SET_UP_TOO_LONG =
       "its set-up took more than two minutes in a worker JVM";
+
+  /** The exit status of a worker in which Redflag has failed. */
+  public static final int INTERNAL_ERROR = 70;
 
   /** The time for a worker to start and to run the set-up of a test class. */
   private static final long START_MILLIS = 120_000;
@@ -108,7 +113,13 @@ public final class Worker implements AutoCloseable {
       last = reply == null ? last : reply;
     }
     String why = alive ? null : "its JVM ended with status " + process.exitValue() + endOfLog();
-    return new Reply(request.number(), true, unfinished(name, last, request, why), null, 0);
+    SearchResult result = unfinished(name, last, request, why);
+    if (!alive && process.exitValue() == INTERNAL_ERROR) {
+      RunNotices.add(Notice.Kind.INCOMPLETE, "an exploration failed: " + why + ".");
+    } else if (!alive && result.test().isExplored()) {
+      RunNotices.add(Notice.Kind.WARNING, "a search of " + name + " was cut off: " + why + ".");
+    }
+    return new Reply(request.number(), true, result, null, 0);
   }
 
   private static SearchResult unfinished(
@@ -131,7 +142,8 @@ public final class Worker implements AutoCloseable {
             keepsReason
                 ? test
                 : test.stoppedBy(
-                    test.stopped(), why == null ? "its last schedule did not end" : why));
+                    test.stopped(), why == null ? "its last schedule did not end" : why),
+            why != null && test.isExplored());
   }
 
   /** Returns the time until the reply after this one is overdue. */
