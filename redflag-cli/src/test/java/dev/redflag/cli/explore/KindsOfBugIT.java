@@ -54,10 +54,10 @@ class KindsOfBugIT {
           MainThrowsWithHandler          | lost update                              | ''
           SpuriousWakeUp                 | a spurious wake-up of Object.wait        | spurious-wakeup
           ParkOnce                       | a spurious wake-up of LockSupport.park   | spurious-wakeup
-          AwaitOnce                      | a spurious wake-up of Condition.await    | spurious-wakeup
-          TimedAwaitOnce await           | a spurious wake-up of Condition.await    | spurious-wakeup
-          TimedAwaitOnce nanos           | wake-up of Condition.awaitNanos          | spurious-wakeup
-          TimedAwaitOnce until           | wake-up of Condition.awaitUntil          | spurious-wakeup
+          AwaitOnce untimed              | a spurious wake-up of Condition.await    | spurious-wakeup
+          AwaitOnce timed                | a spurious wake-up of Condition.await    | spurious-wakeup
+          AwaitOnce nanos                | wake-up of Condition.awaitNanos          | spurious-wakeup
+          AwaitOnce until                | wake-up of Condition.awaitUntil          | spurious-wakeup
           ClassInitDeadlock              | waits for the initialization of          | ''
           InitCycle                      | into a holder class                      | ''
           InitializerAndLock             | the initialization of InitializerAndLock | ''
@@ -98,9 +98,10 @@ class KindsOfBugIT {
     "Endless pingPong, 12",
     "Endless longButFinite, 2",
     "ParkOnce fixed, 100",
-    "AwaitOnce fixed, 100",
-    "TimedAwaitOnce await fixed, 100",
-    "TimedAwaitOnce nanos fixed, 100",
+    "AwaitOnce untimed fixed, 100",
+    "AwaitOnce timed fixed, 100",
+    "AwaitOnce nanos fixed, 100",
+    "AwaitOnce until fixed, 100",
     "InitCycle fixed, 50",
     "InitializerAndLock fixed, 50",
     "InsideTheMap fixed, 100",
