@@ -21,6 +21,7 @@ import dev.redflag.benchmarks.numeric.Ejml;
 import dev.redflag.benchmarks.numeric.Fft;
 import dev.redflag.benchmarks.numeric.MathLu;
 import dev.redflag.benchmarks.real.CaffeineCache;
+import dev.redflag.benchmarks.real.Derby;
 import dev.redflag.benchmarks.real.H2;
 import dev.redflag.benchmarks.real.Hsqldb;
 import dev.redflag.benchmarks.real.Jackson;
@@ -65,6 +66,7 @@ public final class Kernels {
       case REAL ->
           List.of(
               new CaffeineCache(),
+              new Derby(),
               new H2(),
               new Hsqldb(),
               new Jackson(),
