@@ -6,7 +6,7 @@ import java.util.Deque;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A share of the time, both of the whole run and of the last minute. So an idle hour does not pay
+ * A share of the time, both of the whole run and of the last minute. So a cheap hour does not pay
  * for an expensive minute, and a debt is repaid in full. Times are in nanoseconds.
  */
 @NullMarked
@@ -39,12 +39,6 @@ final class Account {
   /** Gives up the credit that a period has earned. */
   void forfeit(long now, long period) {
     charge(now, (long) (share * period));
-  }
-
-  /** Drops the unused credit. A debt and the charges of the last minute remain. */
-  void restart(long now) {
-    spent = Math.max(0, spent - (long) (share * (now - start)));
-    start = now;
   }
 
   /** Returns what may be spent now. A debt is negative. */

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Charges what sampling has cost, and says what it may still spend. Instrumentation, which is the
- * agent's own work, the recompilation after it, and the hooks, may take a part of the budget. Half
- * of that part is reserved for preferred code while some is waiting.
+ * Charges what instrumentation has cost, and says what it may still spend. The agent's own work,
+ * the recompilation after it, and the hooks are charged to one account. The collider limits the
+ * pauses by itself, and they give way while the account is in debt.
  *
  * <p>All times are in nanoseconds. The caller serializes the calls.
  */
@@ -18,20 +18,11 @@ final class BatchBudget {
   /** The part of the budget for instrumentation. Pauses have the rest. */
   static final double INSTRUMENTATION = 0.5;
 
-  /** The largest part of the budget that work on loading classes may take. */
-  private static final double LOADING = 0.25;
-
   /**
    * Once sampling has begun, instrumentation counts this many times against its part. The JVM does
    * not show all of its cost, such as the profiles and the inlining that the program loses.
    */
   private static final int SAFETY_FACTOR = 2;
-
-  /**
-   * The part of its income that the budget loses while the compilers are saturated. Time taken from
-   * them prolongs the warm-up, so it costs requests at the program's later, higher rate.
-   */
-  private static final double WARM_UP_LOSS = 0.75;
 
   /** The time between two attempts to find a class for an overdue sample. */
   private static final long RETRY = 3_000_000_000L;
@@ -45,34 +36,22 @@ final class BatchBudget {
   /** A run without a sample for this time instruments one class, even if it has no credit. */
   private static final long PATIENCE = 5_000_000_000L;
 
-  /** The time after an idle phase in which the compilers show whether a warm-up has begun. */
-  private static final long WAKING = 750_000_000;
-
   private static final long PRICE_LIFETIME = 10_000_000_000L;
 
   private final Collider collider;
   private final Supplier<CodeCache> codeCache;
-  private final Account total;
-  private final Account instrumentation;
-  private final Account random;
-  private final Account loading;
+  private final Account account;
   private final ClassPrices prices;
-  private final IdlePhases idlePhases;
+  private final ProgramLoad load;
   private final HookCost hooks = new HookCost();
   private final JvmTime time = new JvmTime();
-  private CompilerLoad compilers;
-  private long start;
-
-  /** The start of the minute in which an overdue sample may exceed the credit. */
-  private long firstMinute;
+  private final long start;
 
   private long lastCharge;
   private long paused;
   private long pricedAt;
   private long lastSample;
-
   private boolean hadBatch;
-  private boolean restarted;
   private long overhead;
 
   /** After a batch that changed nothing, the next one waits for this credit. */
@@ -90,16 +69,11 @@ final class BatchBudget {
     this.prices = prices;
     this.collider = collider;
     this.codeCache = codeCache;
-    total = new Account(share, start);
-    instrumentation = new Account(share * INSTRUMENTATION, start);
-    random = new Account(share * INSTRUMENTATION / 2, start);
-    loading = new Account(share * LOADING, start);
     this.start = start;
-    firstMinute = start;
+    account = new Account(share * INSTRUMENTATION, start);
+    load = new ProgramLoad(start, time.ofProcess(), time.compiling());
     lastCharge = start;
     lastSample = start;
-    compilers = new CompilerLoad(start, time.compiling());
-    idlePhases = new IdlePhases(start, time.ofProcess());
   }
 
   /** Returns the processor time of the current thread. */
@@ -111,70 +85,34 @@ final class BatchBudget {
     return prices;
   }
 
-  /** Charges the pauses and hooks since the last call. */
+  /** Charges the hooks since the last call, and the income that the program has not earned. */
   void chargeElapsed() {
     long now = System.nanoTime();
-    if (idlePhases.update(now, time.ofProcess() - threadTime())) {
-      restart(now);
-    }
+    load.update(now, time.ofProcess() - threadTime(), time.compiling());
+    account.forfeit(now, (long) ((1 - load.income()) * (now - lastCharge)));
     long pausedNow = collider.waitedNanos();
-    total.charge(now, pausedNow - paused);
     lastSample = pausedNow == paused ? lastSample : now;
     paused = pausedNow;
     hooks.learn(collider.passes(), pausedNow);
     long inHooks = (long) (hooks.share() * (now - lastCharge));
-    compilers.update(now, time.compiling());
-    if (compilers.isSaturated()) {
-      total.forfeit(now, (long) (WARM_UP_LOSS * (now - lastCharge)));
-    }
     lastCharge = now;
     collider.costs().addHooks(inHooks);
     charge(inHooks);
   }
 
   /**
-   * Treats the end of an idle phase like the start of the program. Code that is about to become hot
-   * still looks cheap, and the savings of that phase would instrument all of it.
-   */
-  private void restart(long now) {
-    total.restart(now);
-    instrumentation.restart(now);
-    random.restart(now);
-    compilers = new CompilerLoad(now, time.compiling());
-    hooks.woven(collider.passes(), collider.waitedNanos());
-    if (!isInDebt()) { // Otherwise, each burst of load could add to the debt for an overdue sample.
-      firstMinute = now;
-    }
-    start = now;
-    lastSample = now;
-    restarted = true;
-  }
-
-  /**
-   * Returns true, once, if a warm-up has followed an idle phase. The existing hooks were then
-   * chosen without knowing the hot code, and are cheapest to remove before that code is compiled.
-   */
-  boolean takeWarmUp() {
-    if (!restarted || System.nanoTime() - start < WAKING) {
-      return false;
-    }
-    restarted = false;
-    return compilers.isSaturated();
-  }
-
-  /**
    * Charges the time spent on classes while they loaded. Most of it falls in the start of the
-   * program, before any pause, so the whole budget pays for it.
+   * program, before any pause, so the part for pauses bears its share.
    */
   void chargeLoading(long nanos) {
     collider.costs().addInstrumentation(nanos);
-    total.charge(System.nanoTime(), nanos);
-    loading.charge(System.nanoTime(), nanos);
+    account.charge(System.nanoTime(), (long) (INSTRUMENTATION * nanos));
   }
 
-  /** Returns true if work on loading classes, which cannot wait, is within its part. */
+  /** Returns true if work on loading classes, which cannot wait, leaves enough for the batches. */
   boolean affordsLoading() {
-    return loading.advance(System.nanoTime()) > 0;
+    long now = System.nanoTime();
+    return account.credit(now) > 0 || account.advance(now) > account.limit() / 4;
   }
 
   /** Charges the agent's work outside a batch. */
@@ -184,33 +122,28 @@ final class BatchBudget {
   }
 
   private void charge(long nanos) {
-    long now = System.nanoTime();
-    total.charge(now, nanos);
-    instrumentation.charge(now, hasSampled() ? SAFETY_FACTOR * nanos : nanos);
+    account.charge(System.nanoTime(), hasSampled() ? SAFETY_FACTOR * nanos : nanos);
   }
 
-  /** Returns true if pauses and instrumentation together have exceeded the budget. */
   boolean isInDebt() {
-    return total.credit(System.nanoTime()) < 0;
+    return account.credit(System.nanoTime()) < 0;
   }
 
-  /** Returns true if more pauses would not take the credit that a batch is waiting for. */
+  /** Returns true if the sites that have fired may fire again at the full rate. */
   boolean affordsMorePauses() {
-    long now = System.nanoTime();
-    return total.credit(now) >= Math.max(0, instrumentation.credit(now));
+    return !isInDebt() && !load.isWarmingUp();
   }
 
   /** Returns what a batch may spend on preferred code. */
   long credit() {
     long now = System.nanoTime();
-    return needsAdvance()
-        ? Math.min(total.advance(now), instrumentation.advance(now))
-        : Math.min(total.credit(now), instrumentation.credit(now));
+    long advance = needsAdvance() ? (long) (load.income() * account.advance(now)) : Long.MIN_VALUE;
+    return Math.max(account.credit(now), advance);
   }
 
   /** Returns true if so much credit is unused that cold code need not leave it to running code. */
   boolean isCreditFull() {
-    return instrumentation.credit(System.nanoTime()) > instrumentation.limit() * 3 / 4;
+    return account.credit(System.nanoTime()) > account.limit() * 3 / 4;
   }
 
   private boolean hasSampled() {
@@ -223,7 +156,7 @@ final class BatchBudget {
    */
   private boolean needsAdvance() {
     return !(hadBatch && hasSampled())
-        && !compilers.isSaturated()
+        && !load.isWarmingUp()
         && System.nanoTime() - start >= ADVANCE_AFTER;
   }
 
@@ -233,37 +166,36 @@ final class BatchBudget {
   long lastResortCredit() {
     long now = System.nanoTime();
     boolean overdue = now - lastSample >= PATIENCE;
-    return overdue && now - firstMinute < Account.MINUTE ? total.leftInMinute(now) : 0;
+    if (!overdue || now - start >= Account.MINUTE) {
+      return 0;
+    }
+    return (long) (account.leftInMinute(now) / INSTRUMENTATION); // No pause has used its part.
   }
 
-  /** Returns what a batch may spend on other code. */
+  /** Returns what a batch may spend on other code, which waits while preferred code does. */
   long creditForRandomCode() {
-    return (savingFor == 0 || needsAdvance())
-        ? credit()
-        : Math.min(credit(), random.credit(System.nanoTime()));
+    return (savingFor == 0 || needsAdvance()) ? credit() : 0;
   }
 
   boolean affordsBatch() {
-    if (idlePhases.isDormant()) {
-      return false; // The recompilation of all batches would fall on the next requests.
-    }
     if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= RETRY) {
       return true;
     }
-    long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), random.limit() / 2);
-    return creditForRandomCode() >= least || (savingFor > 0 && credit() >= savingFor + overhead);
+    long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), account.limit() / 4);
+    return credit() >= (savingFor == 0 ? least : savingFor + overhead)
+        || (savingFor > 0 && System.nanoTime() - pricedAt > Account.MINUTE);
   }
 
   /** Notes a preferred class that the credit does not cover yet. */
   void saveFor(long price) {
-    if (price + overhead <= instrumentation.limit()) {
+    if (price + overhead <= account.limit() * load.income()) {
       savingFor = savingFor == 0 ? price : Math.min(savingFor, price);
     }
   }
 
   /** Returns true if the hooks alone take more than half of the part for instrumentation. */
   boolean areHooksExpensive() {
-    return hooks.share() * Account.MINUTE > random.limit();
+    return hooks.share() * Account.MINUTE > account.limit() / 2.0;
   }
 
   /**
@@ -278,18 +210,13 @@ final class BatchBudget {
       chargeWork(threadTime() - begun);
     }
     return prices.of(classes)
-        <= Math.max(total.credit(now), (long) (hooks.share() * Account.MINUTE));
+        <= Math.max(account.credit(now), (long) (hooks.share() * Account.MINUTE));
   }
 
   /** Updates the prices for a batch. */
   void startBatch() {
-    startBatch(compilers.isSaturated());
-  }
-
-  /** Updates the prices for a batch, with or without the surcharge of a warm-up. */
-  void startBatch(boolean surcharge) {
     long begun = threadTime();
-    prices.update(codeCache.get(), time.compiling(), surcharge);
+    prices.update(codeCache.get(), time.compiling(), load.isWarmingUp());
     pricedAt = System.nanoTime();
     savingFor = 0;
     long cost = 2 * (threadTime() - begun); // A second snapshot follows the batch.
@@ -300,10 +227,9 @@ final class BatchBudget {
    * Charges a batch, with the compiled code that it has discarded.
    *
    * @param work the time that the agent and the JVM took for it
-   * @param preferred whether it was for preferred code
    */
-  void chargeBatch(Set<String> changed, long work, boolean preferred) {
-    inVain = changed.isEmpty() ? 2 * creditForRandomCode() : 0;
+  void chargeBatch(Set<String> changed, long work) {
+    inVain = changed.isEmpty() ? 2 * credit() : 0;
     long discarded = 0;
     long cost = work;
     if (changed.isEmpty()) {
@@ -324,6 +250,5 @@ final class BatchBudget {
       hooks.woven(collider.passes(), collider.waitedNanos());
     }
     charge(cost + discarded);
-    random.charge(System.nanoTime(), preferred ? 0 : cost + discarded);
   }
 }

@@ -69,9 +69,8 @@ final class BatchChooser {
    *
    * @param wanted how many groups should be armed
    * @param busy the classes that must keep their code
-   * @return whether a suspect or a shared class was chosen
    */
-  boolean choose(int wanted, Set<String> toChange, Set<String> busy) {
+  void choose(int wanted, Set<String> toChange, Set<String> busy) {
     changed = toChange;
     kept = busy;
     deadline = System.nanoTime() + CHOOSING_NANOS;
@@ -81,7 +80,6 @@ final class BatchChooser {
     // Classes share their callers, so one large batch discards less than several small ones.
     int most = before < wanted ? Rate.MOST : before;
     choose(shared, this::wholeClass, Math.max(most, sampling.size() + 1), credit);
-    boolean preferred = sampling.size() > before;
     long rest = budget.creditForRandomCode();
     choose(running, this::wholeClass, most, rest);
     // Most of the other code never runs again, but a class may be inlined without code of its own.
@@ -90,7 +88,6 @@ final class BatchChooser {
       choose(all, this::wholeClass, wanted, rest);
     }
     code.forget();
-    return preferred;
   }
 
   /**

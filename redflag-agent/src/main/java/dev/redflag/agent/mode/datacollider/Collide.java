@@ -1,13 +1,11 @@
 package dev.redflag.agent.mode.datacollider;
 
-import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.Reweaver;
 import dev.redflag.agent.mode.reweave.SiteRun;
 import dev.redflag.agent.options.CollideOptions;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.detectors.datacollider.ColliderSettings;
-import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
@@ -107,11 +105,6 @@ public final class Collide implements SiteRun {
     this.code = new LoadedCode(instrumentation, scope, suspects, refused);
     this.chooser = new BatchChooser(code, sampling, budget, options.seed());
     this.looked = start;
-  }
-
-  /** The detector of a run that samples. */
-  public static DataColliderDetector detector() {
-    return new DataColliderDetector(KnownLocks.find());
   }
 
   /**
@@ -280,9 +273,8 @@ public final class Collide implements SiteRun {
       sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
       Set<String> hooked = new HashSet<>(sampling.classes());
       hooked.addAll(stale);
-      boolean warmsUp = budget.takeWarmUp();
-      if (!hooked.isEmpty() && (warmsUp || budget.areHooksExpensive())) {
-        unweave(hooked, warmsUp);
+      if (!hooked.isEmpty() && budget.areHooksExpensive()) {
+        unweave(hooked);
       } else if (budget.affordsBatch()) {
         batch();
       }
@@ -347,20 +339,17 @@ public final class Collide implements SiteRun {
     if (sampling.size() >= Rate.MOST) {
       stale.addAll(sampling.removeSome(Rate.MOST / SOME));
     }
-    boolean preferred =
-        chooser.chooseCheapest(shared.takeRecent(), budget.lastResortCredit(), stale, kept);
-    if (!preferred) {
-      preferred = chooser.choose(rate.groups(), stale, kept);
+    if (!chooser.chooseCheapest(shared.takeRecent(), budget.lastResortCredit(), stale, kept)) {
+      chooser.choose(rate.groups(), stale, kept);
     }
     sampling.publish();
-    Set<String> changed = change(kept, false);
-    budget.chargeBatch(changed, workSince(begun), preferred);
+    budget.chargeBatch(change(kept, false), workSince(begun));
     sampling.arm();
   }
 
   /** Removes all hooks that can be removed, if that is cheaper than keeping them. */
-  private void unweave(Set<String> hooked, boolean beforeWarmUp) {
-    if (!beforeWarmUp && !budget.shouldRemoveHooks(hooked)) {
+  private void unweave(Set<String> hooked) {
+    if (!budget.shouldRemoveHooks(hooked)) {
       return;
     }
     long begun = budget.threadTime();
@@ -369,13 +358,9 @@ public final class Collide implements SiteRun {
       budget.chargeWork(budget.threadTime() - begun);
       return;
     }
-    if (beforeWarmUp) {
-      budget.startBatch(false);
-    } else {
-      budget.startBatch();
-    }
+    budget.startBatch();
     stale.addAll(sampling.removeSome(sampling.size()));
-    budget.chargeBatch(change(kept, true), workSince(begun), true);
+    budget.chargeBatch(change(kept, true), workSince(begun));
   }
 
   private long workSince(long threadTime) {

@@ -5,6 +5,7 @@ import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.ProbeDetectors;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.OptionException;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 public record DataColliderMode(Options options) implements AgentMode {
   /** Installs DataCollider as the detector of this JVM. */
   public static DataColliderDetector installDetector() throws IOException {
-    DataColliderDetector detector = Collide.detector();
+    DataColliderDetector detector = new DataColliderDetector(KnownLocks.find());
     ProbeDetectors.install(detector, detector.collider());
     return detector;
   }

@@ -33,16 +33,19 @@ class AccountTest {
   }
 
   @Test
-  void aRestartDropsTheSavings() {
-    account.restart(40 * SECOND);
-    assertThat(account.credit(44 * SECOND)).isEqualTo(SECOND);
+  void aMinuteWithoutIncomeDropsTheSavings() {
+    for (int second = 61; second <= 120; second++) {
+      account.forfeit(second * SECOND, SECOND);
+    }
+    assertThat(account.credit(120 * SECOND)).isZero();
+    assertThat(account.credit(124 * SECOND)).isEqualTo(SECOND);
   }
 
   @Test
-  void aRestartKeepsADebt() {
+  void aPeriodWithoutIncomeRepaysNoDebt() {
     account.charge(4 * SECOND, 5 * SECOND);
-    account.restart(8 * SECOND);
-    assertThat(account.credit(12 * SECOND)).isEqualTo(-2 * SECOND);
+    account.forfeit(8 * SECOND, 4 * SECOND);
+    assertThat(account.credit(8 * SECOND)).isEqualTo(-4 * SECOND);
   }
 
   @Test
