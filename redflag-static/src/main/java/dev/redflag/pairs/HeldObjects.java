@@ -5,6 +5,7 @@ import dev.redflag.analysis.pairs.PairGroup;
 import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.instrument.mode.sampling.ObjectCalls;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.runtime.site.SiteName;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -27,14 +27,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceInterpreter;
-import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
  * Groups the calls on JDK objects by the field that holds the object. The sound analysis treats all
@@ -137,9 +132,9 @@ public final class HeldObjects {
         .noneMatch(i -> i instanceof MethodInsnNode call && ObjectCalls.isWatchable(call))) {
       return;
     }
-    Frame<SourceValue>[] frames;
+    ValueSources sources;
     try {
-      frames = new Analyzer<>(new Sources()).analyze(owner, method);
+      sources = ValueSources.of(owner, method);
     } catch (AnalyzerException e) {
       return; // the JVM will not run this method either
     }
@@ -148,10 +143,8 @@ public final class HeldObjects {
     for (int i = 0; i < code.length; i++) {
       if (code[i] instanceof LineNumberNode number) {
         line = number.line;
-      } else if (code[i] instanceof MethodInsnNode call
-          && ObjectCalls.isWatchable(call)
-          && frames[i] != null) {
-        String holder = holderOf(call, method.instructions, frames);
+      } else if (code[i] instanceof MethodInsnNode call && ObjectCalls.isWatchable(call)) {
+        String holder = holderOf(call, sources);
         if (holder != null) {
           calls.put(new Position(method.name, line, indices[i]), new HeldCall(holder, call.name));
         }
@@ -163,34 +156,16 @@ public final class HeldObjects {
    * Follows the receiver of a call back to a field. The {@code next} of an iterator reads its
    * collection.
    */
-  private static @Nullable String holderOf(
-      MethodInsnNode call, InsnList code, Frame<SourceValue>[] frames) {
-    Frame<SourceValue> frame = frames[code.indexOf(call)];
-    Set<AbstractInsnNode> sources =
-        frame.getStack(frame.getStackSize() - 1 - Type.getArgumentTypes(call.desc).length).insns;
-    AbstractInsnNode source = sources.size() == 1 ? sources.iterator().next() : null;
+  private static @Nullable String holderOf(MethodInsnNode call, ValueSources sources) {
+    AbstractInsnNode source = sources.onlyProducer(call, Type.getArgumentCount(call.desc));
     if (source instanceof FieldInsnNode field) {
       return field.owner.replace('/', '.') + "." + field.name;
     }
-    boolean iterates =
-        call.name.equals("next")
+    return (call.name.equals("next")
             && source instanceof MethodInsnNode factory
             && ITERATORS.contains(factory.name)
-            && ObjectCalls.isWatchable(factory);
-    return iterates
-        ? holderOf((MethodInsnNode) Objects.requireNonNull(source), code, frames)
+            && ObjectCalls.isWatchable(factory))
+        ? holderOf(factory, sources)
         : null;
-  }
-
-  /** Names the instruction that created a value, not the one that last copied it. */
-  private static final class Sources extends SourceInterpreter {
-    Sources() {
-      super(Opcodes.ASM9);
-    }
-
-    @Override
-    public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
-      return value;
-    }
   }
 }

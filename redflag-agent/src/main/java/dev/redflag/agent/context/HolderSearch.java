@@ -1,7 +1,8 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.ValueSources;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,14 +14,9 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceInterpreter;
-import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
  * Finds the field from which one source line takes the array or object that it uses. The value is
@@ -51,16 +47,7 @@ final class HolderSearch {
   }
 
   /** An instruction on the line, with the analysis of its method. */
-  private record Use(
-      AbstractInsnNode instruction, MethodNode method, List<Frame<SourceValue>> frames) {
-    Frame<SourceValue> frame() {
-      return frames.get(method.instructions.indexOf(instruction));
-    }
-
-    Use at(AbstractInsnNode other) {
-      return new Use(other, method, frames);
-    }
-  }
+  private record Use(AbstractInsnNode instruction, ValueSources sources) {}
 
   private final List<Use> uses = new ArrayList<>();
 
@@ -81,25 +68,15 @@ final class HolderSearch {
   }
 
   private void addUses(ClassNode code, MethodNode method, int wantedLine) {
-    List<AbstractInsnNode> onLine = new ArrayList<>();
-    int line = -1;
-    for (AbstractInsnNode instruction : method.instructions) {
-      if (instruction instanceof LineNumberNode number) {
-        line = number.line;
-      } else if (line == wantedLine) {
-        onLine.add(instruction);
-      }
-    }
+    List<AbstractInsnNode> onLine = Instructions.onLine(method, wantedLine);
     if (onLine.isEmpty()) {
       return;
     }
     try {
-      List<Frame<SourceValue>> frames =
-          Arrays.asList(new Analyzer<>(new Sources()).analyze(code.name, method));
+      ValueSources sources = ValueSources.of(code.name, method);
       onLine.stream()
-          .map(i -> new Use(i, method, frames))
-          .filter(use -> use.frame() != null)
-          .forEach(uses::add);
+          .filter(insn -> sources.isReachable(method.instructions.indexOf(insn)))
+          .forEach(insn -> uses.add(new Use(insn, sources)));
     } catch (AnalyzerException e) {
       uses.clear(); // the finding does without a holder
     }
@@ -163,13 +140,11 @@ final class HolderSearch {
     Use use = start;
     int depth = startDepth;
     for (int steps = 0; steps < 8; steps++) {
-      Frame<SourceValue> frame = use.frame();
-      Set<AbstractInsnNode> sources = frame.getStack(frame.getStackSize() - 1 - depth).insns;
-      if (sources.size() != 1) {
+      AbstractInsnNode source = use.sources().onlyProducer(use.instruction(), depth);
+      if (source == null) {
         break;
       }
-      use = use.at(sources.iterator().next());
-      AbstractInsnNode source = use.instruction();
+      use = new Use(source, use.sources());
       if (source instanceof FieldInsnNode field && !isCaptured(field)) {
         boolean isStatic = field.getOpcode() == Opcodes.GETSTATIC;
         return List.of(
@@ -221,17 +196,5 @@ final class HolderSearch {
           default -> Opcodes.AALOAD;
         };
     return load - Opcodes.IALOAD;
-  }
-
-  /** Names the instruction that created a value, not the one that last copied it. */
-  static final class Sources extends SourceInterpreter {
-    Sources() {
-      super(Opcodes.ASM9);
-    }
-
-    @Override
-    public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
-      return value;
-    }
   }
 }

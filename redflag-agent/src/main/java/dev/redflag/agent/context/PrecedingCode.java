@@ -1,6 +1,7 @@
 package dev.redflag.agent.context;
 
-import java.util.ArrayList;
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.ValueSources;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +12,9 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
  * What a method does before it reaches the line of a stack frame. "Before" means earlier in the
@@ -48,15 +45,7 @@ final class PrecedingCode {
       if (!method.name.equals(frame.getMethodName())) {
         continue;
       }
-      List<AbstractInsnNode> onLine = new ArrayList<>();
-      int line = -1;
-      for (AbstractInsnNode instruction : method.instructions) {
-        if (instruction instanceof LineNumberNode number) {
-          line = number.line;
-        } else if (line == frame.getLineNumber()) {
-          onLine.add(instruction);
-        }
-      }
+      List<AbstractInsnNode> onLine = Instructions.onLine(method, frame.getLineNumber());
       if (!onLine.isEmpty()) {
         return new PrecedingCode(code.name, method, onLine);
       }
@@ -81,22 +70,15 @@ final class PrecedingCode {
    */
   boolean initializesAfterHandOver(String field) {
     try {
-      Frame<SourceValue>[] frames =
-          new Analyzer<>(new HolderSearch.Sources()).analyze(owner, method);
-      for (AbstractInsnNode store : onLine) {
-        if (isStore(store, field) && isLate(store, frames)) {
-          return true;
-        }
-      }
-      return false;
+      ValueSources sources = ValueSources.of(owner, method);
+      return onLine.stream().anyMatch(store -> isStore(store, field) && isLate(store, sources));
     } catch (AnalyzerException e) {
       return false;
     }
   }
 
-  private boolean isLate(AbstractInsnNode store, Frame<SourceValue>[] frames) {
-    Set<AbstractInsnNode> sources = operand(frames, store, 1);
-    AbstractInsnNode creation = sources.size() == 1 ? sources.iterator().next() : null;
+  private boolean isLate(AbstractInsnNode store, ValueSources sources) {
+    AbstractInsnNode creation = sources.onlyProducer(store, 1);
     if (creation == null || creation.getOpcode() != Opcodes.NEW || isInLoop(store, creation)) {
       return false;
     }
@@ -105,7 +87,7 @@ final class PrecedingCode {
         return false;
       }
       for (int depth = 0; depth < passedOperands(at); depth++) {
-        if (operand(frames, at, depth).contains(creation)) {
+        if (sources.operand(at, depth).contains(creation)) {
           return true;
         }
       }
@@ -127,13 +109,6 @@ final class PrecedingCode {
     return instruction instanceof InvokeDynamicInsnNode lambda
         ? Type.getArgumentTypes(lambda.desc).length
         : 0;
-  }
-
-  /** Returns the instructions that may have created an operand. Unreachable code has none. */
-  private Set<AbstractInsnNode> operand(
-      Frame<SourceValue>[] frames, AbstractInsnNode instruction, int depth) {
-    Frame<SourceValue> frame = frames[indexOf(instruction)];
-    return frame == null ? Set.of() : frame.getStack(frame.getStackSize() - 1 - depth).insns;
   }
 
   /**

@@ -18,6 +18,7 @@ public final class Sampled implements AutoCloseable {
   private static final String REFUSAL = "refused";
   private static final String NOTES = "notes";
   private static final String STATISTICS = "statistics";
+  private static final String NOTHING_CHECKED = "nothing-checked";
   private static final long LOOK_MILLIS = 100;
 
   /** How much longer than it was asked for sampling may take before it is asked to end. */
@@ -124,7 +125,7 @@ public final class Sampled implements AutoCloseable {
 
   /** Returns true if the JVM checked nothing, for a reason that the notes give; once it is over. */
   public boolean checkedNothing() {
-    return Files.exists(folder.resolve("nothing-checked"));
+    return Files.exists(folder.resolve(NOTHING_CHECKED));
   }
 
   /** The counters, a line each, where they were asked for; once it is over. */
@@ -150,7 +151,8 @@ public final class Sampled implements AutoCloseable {
       // it is at work
     }
     try {
-      for (String name : List.of(ANSWER, REFUSAL, NOTES, STATISTICS, OptionReader.SESSION_FILE)) {
+      for (String name :
+          List.of(ANSWER, REFUSAL, NOTES, STATISTICS, NOTHING_CHECKED, OptionReader.SESSION_FILE)) {
         Files.deleteIfExists(folder.resolve(name));
       }
       Files.deleteIfExists(folder);

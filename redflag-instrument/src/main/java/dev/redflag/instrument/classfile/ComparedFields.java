@@ -2,6 +2,7 @@ package dev.redflag.instrument.classfile;
 
 import dev.redflag.instrument.config.ObjectsCalls;
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -203,20 +204,11 @@ final class ComparedFields {
   }
 
   private static boolean returnsFalse(AbstractInsnNode from) {
-    AbstractInsnNode first = real(from);
-    AbstractInsnNode second = first == null ? null : real(first.getNext());
+    AbstractInsnNode first = Instructions.isReal(from) ? from : Instructions.nextReal(from);
+    AbstractInsnNode second = first == null ? null : Instructions.nextReal(first);
     return second != null
         && first.getOpcode() == Opcodes.ICONST_0
         && second.getOpcode() == Opcodes.IRETURN;
-  }
-
-  /** The first instruction from there on, past labels and lines; null at the end. */
-  private static AbstractInsnNode real(AbstractInsnNode from) {
-    AbstractInsnNode insn = from;
-    while (insn != null && insn.getOpcode() < 0) {
-      insn = insn.getNext();
-    }
-    return insn;
   }
 
   private boolean isCompared(FieldInsnNode insn) {

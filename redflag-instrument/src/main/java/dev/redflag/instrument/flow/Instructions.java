@@ -17,6 +17,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -35,6 +36,16 @@ public final class Instructions {
     return insn.getOpcode() >= 0;
   }
 
+  /** Whether an instruction reads or writes a field or an array element. */
+  public static boolean isAccess(int opcode) {
+    return (opcode >= Opcodes.GETSTATIC && opcode <= Opcodes.PUTFIELD) || Elements.isAccess(opcode);
+  }
+
+  /** Whether an instruction writes a field or an array element. */
+  public static boolean isWrite(int opcode) {
+    return opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC || Elements.isStore(opcode);
+  }
+
   /** Returns the first executable instruction after a node. */
   public static @Nullable AbstractInsnNode nextReal(AbstractInsnNode insn) {
     AbstractInsnNode next = insn.getNext();
@@ -42,6 +53,20 @@ public final class Instructions {
       next = next.getNext();
     }
     return next;
+  }
+
+  /** Returns the nodes of a source line, in code order. */
+  public static List<AbstractInsnNode> onLine(MethodNode method, int wantedLine) {
+    List<AbstractInsnNode> found = new ArrayList<>();
+    int line = -1;
+    for (AbstractInsnNode insn : method.instructions) {
+      if (insn instanceof LineNumberNode number) {
+        line = number.line;
+      } else if (line == wantedLine) {
+        found.add(insn);
+      }
+    }
+    return found;
   }
 
   /** Returns the stack map frame at a label. */

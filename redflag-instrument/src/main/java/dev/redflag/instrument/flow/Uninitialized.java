@@ -135,11 +135,6 @@ public final class Uninitialized {
     return false;
   }
 
-  /** Whether variable 0 may not hold {@code this} everywhere in an instance method. */
-  public static boolean losesThis(MethodNode method) {
-    return Instructions.losesThis(method);
-  }
-
   private static boolean holdsUninitializedThis(Frame<BasicValue> frame) {
     BasicValue self = Marking.marked("this");
     for (int i = 0; i < frame.getLocals(); i++) {

@@ -1,6 +1,8 @@
 package dev.redflag.instrument.library;
 
 import dev.redflag.instrument.classfile.WovenClassWriter;
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.Operands;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
@@ -18,7 +19,6 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Makes each call of a {@code Vector} method in a Swing model an access to that vector.
@@ -97,30 +97,16 @@ public final class VectorCallWeaver {
     return sites.computeIfAbsent(site, Sites::register);
   }
 
-  /**
-   * The arguments wait in unused locals, which no frame mentions, while the hook takes the vector.
-   */
   private static InsnList hook(MethodInsnNode call, int site, int firstFreeLocal) {
-    InsnList hook = new InsnList();
-    InsnList reload = new InsnList();
-    int local = firstFreeLocal;
-    for (Type argument : Type.getArgumentTypes(call.desc)) {
-      hook.insert(new VarInsnNode(argument.getOpcode(Opcodes.ISTORE), local));
-      reload.add(new VarInsnNode(argument.getOpcode(Opcodes.ILOAD), local));
-      local += argument.getSize();
-    }
     boolean writes = WRITING_PREFIXES.stream().anyMatch(call.name::startsWith);
-    hook.add(new InsnNode(Opcodes.DUP)); // vector vector
-    hook.add(new InsnNode(writes ? Opcodes.ICONST_1 : Opcodes.ICONST_0));
-    hook.add(new LdcInsnNode(site)); // vector vector writes site
-    hook.add(
+    String descriptor = "(Ljava/lang/Object;ZI)V";
+    return Operands.below(
+        Operands.aboveTarget(call),
+        firstFreeLocal,
+        new InsnNode(Opcodes.DUP), // vector vector
+        new InsnNode(writes ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
+        new LdcInsnNode(site), // vector vector writes site
         new MethodInsnNode(
-            Opcodes.INVOKESTATIC,
-            "java/redflag/Hook",
-            "modelVector",
-            "(Ljava/lang/Object;ZI)V",
-            false));
-    hook.add(reload); // vector arguments
-    return hook;
+            Opcodes.INVOKESTATIC, Instructions.HOOK_CLASS, "modelVector", descriptor, false));
   }
 }

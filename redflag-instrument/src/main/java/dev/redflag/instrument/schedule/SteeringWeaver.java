@@ -2,10 +2,11 @@ package dev.redflag.instrument.schedule;
 
 import dev.redflag.instrument.config.SteeringPoint;
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.Operands;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
@@ -45,18 +46,14 @@ final class SteeringWeaver {
     int opcode = insn.getOpcode();
     if (insn instanceof MethodInsnNode call) {
       code.passReceiver(call, ContainerMethods.isKeyed(call), "arrive", parties);
-    } else if (insn instanceof FieldInsnNode field) {
+    } else if (insn instanceof FieldInsnNode) {
       boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
-      Type[] value =
-          opcode == Opcodes.PUTFIELD ? new Type[] {Type.getType(field.desc)} : new Type[0];
-      code.below(
-          insn, value, arrive(new InsnNode(isStatic ? Opcodes.ACONST_NULL : Opcodes.DUP), parties));
+      InsnNode target = new InsnNode(isStatic ? Opcodes.ACONST_NULL : Opcodes.DUP);
+      code.below(insn, Operands.aboveTarget(insn), arrive(target, parties));
     } else {
-      Type[] value =
-          opcode >= Opcodes.IASTORE ? new Type[] {Elements.storedType(opcode)} : new Type[0];
       code.below(
           insn,
-          value,
+          Operands.aboveTarget(insn),
           new InsnNode(Opcodes.DUP2),
           MethodCode.push(parties),
           MethodCode.hook("arriveAtElement", "(Ljava/lang/Object;II)V"));
@@ -81,16 +78,13 @@ final class SteeringWeaver {
     String member = point.member();
     AbstractInsnNode insn = code.original[index];
     int opcode = insn.getOpcode();
-    boolean named = insn instanceof FieldInsnNode field && field.name.equals(member);
+    boolean accesses =
+        member.isEmpty()
+            ? Elements.isAccess(opcode)
+            : (insn instanceof FieldInsnNode field && field.name.equals(member));
     return switch (point.action()) {
-      case READ ->
-          member.isEmpty()
-              ? (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD)
-              : (named && (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC));
-      case WRITE ->
-          member.isEmpty()
-              ? (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)
-              : (named && (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC));
+      case READ -> accesses && !Instructions.isWrite(opcode);
+      case WRITE -> accesses && Instructions.isWrite(opcode);
       case CALL ->
           insn instanceof MethodInsnNode call
               && MethodCode.isVirtual(call)

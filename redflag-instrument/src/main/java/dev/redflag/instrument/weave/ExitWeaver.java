@@ -6,7 +6,7 @@ import static org.objectweb.asm.Opcodes.ATHROW;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.RETURN;
 
-import dev.redflag.instrument.classfile.FrameLocals;
+import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;

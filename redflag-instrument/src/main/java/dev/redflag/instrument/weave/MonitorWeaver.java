@@ -15,7 +15,7 @@ import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.SWAP;
 
-import dev.redflag.instrument.classfile.FrameLocals;
+import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Prologue;
 import dev.redflag.instrument.weave.emit.Body;

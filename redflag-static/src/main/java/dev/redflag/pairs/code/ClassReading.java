@@ -2,6 +2,8 @@ package dev.redflag.pairs.code;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.ObjectsCalls;
+import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.optimize.LocalObjects;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,7 +104,7 @@ final class ClassReading extends ClassVisitor {
     method.catches = !read.tryCatchBlocks.isEmpty();
     List<Set<String>> held = HeldLocks.of(read, method.owner().name());
     ValueTypes values = ValueTypes.of(read, method.owner().name());
-    Set<AbstractInsnNode> fresh = FreshObjects.uses(read, method.owner().name());
+    Set<AbstractInsnNode> fresh = LocalObjects.accesses(read, method.owner().name());
     Map<AbstractInsnNode, ObjectsCalls.Called> compared =
         ObjectsCalls.in(read.instructions.toArray());
     for (int i = 0; i < indices.length; i++) {
@@ -128,7 +130,7 @@ final class ClassReading extends ClassVisitor {
                     : null,
                 false,
                 held.get(i)));
-      } else if (isElement(opcode)) {
+      } else if (Elements.isAccess(opcode)) {
         method.accesses.add(
             new MethodCode.Access(
                 opcode,
@@ -245,11 +247,6 @@ final class ClassReading extends ClassVisitor {
       case Opcodes.H_INVOKEINTERFACE -> Opcodes.INVOKEINTERFACE;
       default -> Opcodes.INVOKESPECIAL;
     };
-  }
-
-  private static boolean isElement(int opcode) {
-    return opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD
-        || opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
   }
 
   private static void note(Object constant, MethodCode method) {

@@ -1,5 +1,6 @@
 package dev.redflag.pairs.code;
 
+import dev.redflag.instrument.flow.Producers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +64,7 @@ final class HeldLocks {
   private static Frame<SourceValue>[] frames(MethodNode method, String owner) {
     boolean isInstance = (method.access & Opcodes.ACC_STATIC) == 0;
     Analyzer<SourceValue> analyzer =
-        new Analyzer<>(new Origins()) {
+        new Analyzer<>(new ThroughCasts()) {
           @Override
           protected Frame<SourceValue> newFrame(int locals, int stack) {
             return new Locking(locals, stack, isInstance ? owner : null);
@@ -110,6 +111,14 @@ final class HeldLocks {
 
   private static String ofClass(String name) {
     return word(name.replace('/', '.')) + ".class";
+  }
+
+  /** A cast of a lock is the same lock. */
+  private static final class ThroughCasts extends Producers {
+    @Override
+    public SourceValue unaryOperation(AbstractInsnNode insn, SourceValue value) {
+      return insn.getOpcode() == Opcodes.CHECKCAST ? value : super.unaryOperation(insn, value);
+    }
   }
 
   /** A frame that knows which locks are held, as often as each is. */

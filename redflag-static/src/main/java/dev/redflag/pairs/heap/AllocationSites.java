@@ -4,6 +4,7 @@ import static dev.redflag.pairs.heap.ContainerTypes.OBJECT;
 
 import dev.redflag.analysis.pairs.ObjectSet;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.pairs.code.ArrayCalls;
 import dev.redflag.pairs.code.ClassTable;
 import dev.redflag.pairs.code.CodeSource;
@@ -11,7 +12,6 @@ import dev.redflag.pairs.code.JdkCalls;
 import dev.redflag.pairs.code.MethodBodies;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.code.StateCalls;
-import dev.redflag.pairs.code.ValueSources;
 import dev.redflag.pairs.flow.TypeFlow;
 import java.io.IOException;
 import java.util.BitSet;

@@ -3,8 +3,8 @@ package dev.redflag.pairs.heap;
 import static dev.redflag.pairs.heap.ContainerTypes.OBJECT;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.pairs.code.MethodCode;
-import dev.redflag.pairs.code.ValueSources;
 import dev.redflag.pairs.flow.CallTargets;
 import dev.redflag.pairs.flow.TypeFlow;
 import dev.redflag.pairs.heap.HeapObject.Kind;

@@ -1,8 +1,9 @@
 package dev.redflag.pairs.threads;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.Producers;
+import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.pairs.code.MethodCode;
-import dev.redflag.pairs.code.ValueSources;
 import dev.redflag.pairs.flow.CallTargets;
 import dev.redflag.pairs.flow.TypeFlow;
 import java.util.ArrayDeque;
@@ -58,7 +59,7 @@ final class RunningThreads {
     this.code = body.instructions.toArray();
     this.unknown = code.length;
     Set<ValueSources.Edge> edges = new HashSet<>();
-    this.sources = ValueSources.of(owner, body, edges);
+    this.sources = ValueSources.of(owner, body, new Producers(), edges);
     edges.forEach(
         edge -> successors.computeIfAbsent(edge.from(), key -> new ArrayList<>()).add(edge));
   }

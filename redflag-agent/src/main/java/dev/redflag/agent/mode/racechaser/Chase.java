@@ -1,12 +1,10 @@
 package dev.redflag.agent.mode.racechaser;
 
-import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.Reweaver;
 import dev.redflag.agent.mode.reweave.SiteRun;
 import dev.redflag.agent.options.ChaseOptions;
 import dev.redflag.detectors.racechaser.Chaser;
 import dev.redflag.detectors.racechaser.ChaserSettings;
-import dev.redflag.detectors.racechaser.RaceChaserDetector;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.site.SitePair;
@@ -52,11 +50,6 @@ public final class Chase implements SiteRun {
 
     this.calls = new LongCalls(selector.classNames(), Thread::getAllStackTraces);
     this.forNanos = forMillis == 0 ? Long.MAX_VALUE : forMillis * NANOS_A_MILLI;
-  }
-
-  /** The detector of a run that chases a pair. */
-  public static RaceChaserDetector detector() {
-    return new RaceChaserDetector(KnownLocks.find());
   }
 
   /**

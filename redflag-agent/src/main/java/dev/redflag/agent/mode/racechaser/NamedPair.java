@@ -130,6 +130,11 @@ final class NamedPair {
     return problem;
   }
 
+  /** Notes that a class of the pair gets no hooks. */
+  void refuseClass(String className, String reason) {
+    refuse(className + " cannot be instrumented: " + reason);
+  }
+
   private void refuse(String reason) {
     problem = problem == null ? reason : problem;
   }

@@ -16,8 +16,6 @@ final class PairLook implements SiteSelector {
   /** Guarded by this, as all below. */
   private final NamedPair named;
 
-  private String problem;
-
   private PairLook(SitePair pair) {
     this.named = new NamedPair(pair);
   }
@@ -35,7 +33,7 @@ final class PairLook implements SiteSelector {
   }
 
   private synchronized String problem() {
-    return problem != null ? problem : named.problem();
+    return named.problem();
   }
 
   @Override
@@ -56,8 +54,6 @@ final class PairLook implements SiteSelector {
 
   @Override
   public synchronized void refused(String className, String reason) {
-    if (problem == null) {
-      problem = className + " cannot be instrumented: " + reason;
-    }
+    named.refuseClass(className, reason);
   }
 }

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.racechaser;
 
-import dev.redflag.agent.mode.reweave.SiteSelector;
 import dev.redflag.detectors.racechaser.Chaser;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.sampling.AccessSite;
@@ -20,9 +19,7 @@ import java.util.function.Consumer;
  * Finds the two accesses that a pair names in the classes as they are loaded, and has them armed. A
  * pair that names none, or none that can race, is given up in a sentence.
  */
-final class PairSelector implements SiteSelector {
-  private final SitePair pair;
-
+final class PairSelector {
   /** The number of the pair among those of the run. */
   private final int index;
 
@@ -46,7 +43,6 @@ final class PairSelector implements SiteSelector {
   private boolean over;
 
   PairSelector(SitePair pair, int index, Chaser chaser, Coverage coverage, Consumer<String> says) {
-    this.pair = pair;
     this.index = index;
     this.named = new NamedPair(pair);
     this.chaser = chaser;
@@ -54,31 +50,13 @@ final class PairSelector implements SiteSelector {
     this.says = says;
   }
 
-  /** Internal names of the classes that hold the pair. */
-  Set<String> classes() {
-    return NamedPair.classes(pair);
+  /** Whether a class, given by its binary name, holds one of the two accesses. */
+  boolean concerns(String className) {
+    return named.concerns(className);
   }
 
-  /** Binary names of the classes that hold the pair. */
-  Set<String> classNames() {
-    Set<String> names = new HashSet<>();
-    names.add(pair.first().className());
-    names.add(pair.second().className());
-    return names;
-  }
-
-  @Override
-  public boolean concerns(String internalName) {
-    return isNamed(pair.first(), internalName) || isNamed(pair.second(), internalName);
-  }
-
-  private static boolean isNamed(SiteName site, String internalName) {
-    return site.className().length() == internalName.length()
-        && site.className().replace('.', '/').equals(internalName);
-  }
-
-  @Override
-  public synchronized Map<AccessSite, Integer> armed(String className, List<AccessSite> accesses) {
+  /** Returns the accesses of a class that get hooks, with their numbers. */
+  synchronized Map<AccessSite, Integer> armed(String className, List<AccessSite> accesses) {
     Map<AccessSite, Integer> armed = new HashMap<>();
     if (over || chaser.isOver()) {
       return armed;
@@ -121,14 +99,10 @@ final class PairSelector implements SiteSelector {
     return registered.computeIfAbsent(access, a -> Sites.register(a.site()));
   }
 
-  @Override
-  public void ofJdk(String className) {
-    refused(className, NamedPair.OF_JDK);
-  }
-
-  @Override
-  public void refused(String className, String reason) {
-    giveUp(className + " cannot be instrumented: " + reason);
+  /** Gives up because a class of the pair gets no hooks. */
+  synchronized void refused(String className, String reason) {
+    named.refuseClass(className, reason);
+    giveUp(named.problem());
   }
 
   /** Ends the chase with a sentence, unless it ended before. */

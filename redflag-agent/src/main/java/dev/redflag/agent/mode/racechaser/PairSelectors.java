@@ -7,6 +7,7 @@ import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.runtime.site.SitePair;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,38 +19,31 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PairSelectors implements SiteSelector {
   private final List<PairSelector> selectors = new ArrayList<>();
+  private final Set<String> classes = new HashSet<>();
 
   PairSelectors(List<SitePair> pairs, Chaser chaser, Coverage coverage, Consumer<String> says) {
     for (SitePair pair : pairs) {
       Consumer<String> ofPair =
           pairs.size() == 1 ? says : sentence -> says.accept("for " + pair + ", " + sentence);
       selectors.add(new PairSelector(pair, selectors.size(), chaser, coverage, ofPair));
+      classes.addAll(NamedPair.classes(pair));
     }
   }
 
   /** Returns the internal names of the classes that hold the pairs. */
   Set<String> classes() {
-    return selectors.stream()
-        .flatMap(selector -> selector.classes().stream())
-        .collect(Collectors.toSet());
+    return classes;
   }
 
   /** Returns the binary names of the classes that hold the pairs. */
   Set<String> classNames() {
-    return selectors.stream()
-        .flatMap(selector -> selector.classNames().stream())
-        .collect(Collectors.toSet());
+    return classes.stream().map(name -> name.replace('/', '.')).collect(Collectors.toSet());
   }
 
   /** The JVM asks this for every class, so it must not need a class that is not loaded yet. */
   @Override
   public boolean concerns(String internalName) {
-    for (int i = 0; i < selectors.size(); i++) {
-      if (selectors.get(i).concerns(internalName)) {
-        return true;
-      }
-    }
-    return false;
+    return classes.contains(internalName);
   }
 
   @Override
@@ -86,7 +80,7 @@ final class PairSelectors implements SiteSelector {
   private List<PairSelector> of(String className) {
     List<PairSelector> concerned = new ArrayList<>();
     for (PairSelector selector : selectors) {
-      if (selector.concerns(className.replace('.', '/'))) {
+      if (selector.concerns(className)) {
         concerned.add(selector);
       }
     }

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.racechaser;
 
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.reweave.KnownLocks;
 import dev.redflag.agent.mode.reweave.ProbeDetectors;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 public record RaceChaserMode(Options options) implements AgentMode {
   /** Installs RaceChaser as the detector of this JVM. */
   public static RaceChaserDetector installDetector() throws IOException {
-    RaceChaserDetector detector = Chase.detector();
+    RaceChaserDetector detector = new RaceChaserDetector(KnownLocks.find());
     ProbeDetectors.install(detector, detector.chaser());
     return detector;
   }

@@ -5,7 +5,7 @@ import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.publish;
 import static dev.redflag.instrument.mode.escape.EscapeHooks.publishTop;
 
-import dev.redflag.instrument.flow.Uninitialized;
+import dev.redflag.instrument.flow.Instructions;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class ConstructorWeaver {
 
   /** Returns a constructor's {@code super(...)} or {@code this(...)} call, if it is unambiguous. */
   static @Nullable MethodInsnNode findDelegation(MethodNode constructor) {
-    if (Uninitialized.losesThis(constructor)) {
+    if (Instructions.losesThis(constructor)) {
       return null;
     }
     int pendingAllocations = 0;

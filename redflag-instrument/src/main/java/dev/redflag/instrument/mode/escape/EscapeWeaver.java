@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.escape;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.classfile.WovenClassWriter;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.runtime.site.SiteName;
 import java.util.Map;
@@ -164,12 +165,12 @@ public final class EscapeWeaver {
                   && other != null
                   && EscapeClass.isRoot(other.owner)
                   && !owner.hasFinalizer()
-              ? FreshThis.accesses(method, owner.name, other)
+              ? FreshAccesses.ofThis(method, owner.name)
               : Set.of();
       // Other methods may publish a container unsafely, and the races on its contents are kept.
       Set<AbstractInsnNode> initializing =
           probes.hasChosenSites() && method.name.equals("<clinit>")
-              ? FreshContainers.fillsIn(method, owner.name)
+              ? FreshAccesses.ofContainers(method, owner.name)
               : Set.of();
       int line = -1;
       for (int i = 0; i < code.length; i++) {
@@ -177,11 +178,14 @@ public final class EscapeWeaver {
         int opcode = insn.getOpcode();
         if (insn instanceof LineNumberNode number) {
           line = number.line;
-        } else if (isAccess(opcode)) {
+        } else if (Instructions.isAccess(opcode)) {
           SiteProbes.Position at = new SiteProbes.Position(method, insn, line, indices[i]);
-          probes.countAccess(at, isWrite(opcode));
+          probes.countAccess(at, Instructions.isWrite(opcode));
           if (!uninitialized.contains(insn)) {
-            probes.probe(at, isWrite(opcode), fresh.contains(insn) || initializing.contains(insn));
+            probes.probe(
+                at,
+                Instructions.isWrite(opcode),
+                fresh.contains(insn) || initializing.contains(insn));
             if (opcode
                 == Opcodes.AASTORE) { // Objects.hash reads each argument that is stored here.
               probes.probe(at, false, false);
@@ -204,17 +208,5 @@ public final class EscapeWeaver {
       }
       barriers.weaveEntry();
     }
-  }
-
-  private static boolean isAccess(int opcode) {
-    return opcode >= Opcodes.GETSTATIC && opcode <= Opcodes.PUTFIELD
-        || opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD
-        || opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
-  }
-
-  private static boolean isWrite(int opcode) {
-    return opcode == Opcodes.PUTFIELD
-        || opcode == Opcodes.PUTSTATIC
-        || opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
   }
 }

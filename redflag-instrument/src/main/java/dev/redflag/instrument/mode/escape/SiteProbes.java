@@ -2,7 +2,10 @@ package dev.redflag.instrument.mode.escape;
 
 import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
 
+import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Operands;
 import dev.redflag.runtime.site.SiteName;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,8 +22,8 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** Inserts the hooks that report whether the chosen sites of a class access shared objects. */
 @NullMarked
@@ -101,7 +104,7 @@ final class SiteProbes {
       return;
     }
     if (chosen.measuresHeat()) {
-      HeatProbes.weave(at.method, at.insn, number);
+      probeHeat(at, number);
     }
     int opcode = at.insn.getOpcode();
     if (opcode != Opcodes.GETFIELD && opcode != Opcodes.PUTFIELD) {
@@ -115,47 +118,53 @@ final class SiteProbes {
     if (owner.isMarkSufficient() && access.owner.equals(owner.name)) {
       probeMark(at.method, access, number);
     } else {
-      probeObject(at, access, number);
+      probeObject(at, number);
     }
   }
 
-  private void probeObject(Position at, FieldInsnNode access, int number) {
+  private void probeObject(Position at, int number) {
     // An access in an overload may have the same number, but an object of another class.
     boolean oneClass =
         chosen.isOfOneClass() && !ambiguousLines.contains(lineKey(at.method.name, at.line));
-    boolean write = access.getOpcode() == Opcodes.PUTFIELD;
-    Type type = Type.getType(access.desc);
-    InsnList code = new InsnList();
-    if (write) {
-      code.add(new VarInsnNode(type.getOpcode(Opcodes.ISTORE), at.method.maxLocals)); // base
+    passObject(at, oneClass ? "look" : "access", number, new InsnNode(Opcodes.DUP));
+  }
+
+  /** Reports which object a site accesses. A call without a receiver gets no hook. */
+  private static void probeHeat(Position at, int number) {
+    int opcode = at.insn.getOpcode();
+    boolean hasReceiver =
+        at.insn instanceof MethodInsnNode call
+            && opcode != Opcodes.INVOKESTATIC
+            && !call.name.equals("<init>");
+    if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
+      passObject(at, "touched", number, new InsnNode(Opcodes.ACONST_NULL));
+    } else if (Elements.isAccess(opcode)) { // array index -> array index array
+      passObject(at, "touched", number, new InsnNode(Opcodes.DUP2), new InsnNode(Opcodes.POP));
+    } else if (hasReceiver || at.insn instanceof FieldInsnNode) {
+      passObject(at, "touched", number, new InsnNode(Opcodes.DUP));
     }
-    code.add(new InsnNode(Opcodes.DUP)); // base base
-    code.add(new LdcInsnNode(number));
-    code.add(hook(oneClass ? "look" : "access", "(Ljava/lang/Object;I)V")); // base
-    if (write) {
-      code.add(new VarInsnNode(type.getOpcode(Opcodes.ILOAD), at.method.maxLocals)); // base value
-    }
-    at.method.instructions.insertBefore(access, code);
+  }
+
+  /** Calls a hook before an instruction, with the object that {@code push} puts on the stack. */
+  private static void passObject(Position at, String hook, int number, AbstractInsnNode... push) {
+    AbstractInsnNode[] code = Arrays.copyOf(push, push.length + 2);
+    code[push.length] = new LdcInsnNode(number);
+    code[push.length + 1] = hook(hook, "(Ljava/lang/Object;I)V");
+    at.method.instructions.insertBefore(
+        at.insn, Operands.below(Operands.aboveTarget(at.insn), at.method.maxLocals, code));
   }
 
   /** Reads the mark after the access, so that a null reference fails with its original message. */
   private void probeMark(MethodNode method, FieldInsnNode access, int number) {
     Type type = Type.getType(access.desc);
-    InsnList before = new InsnList();
+    InsnList before = // base base [value]
+        Operands.below(Operands.aboveTarget(access), method.maxLocals, new InsnNode(Opcodes.DUP));
     InsnList after = new InsnList();
-    if (access.getOpcode() == Opcodes.GETFIELD) {
-      before.add(new InsnNode(Opcodes.DUP)); // base base
-      if (type.getSize() == 1) { // base value
-        after.add(new InsnNode(Opcodes.SWAP)); // value base
-      } else {
-        after.add(new InsnNode(Opcodes.DUP2_X1)); // value base value
-        after.add(new InsnNode(Opcodes.POP2)); // value base
-      }
-    } else {
-      int free = method.maxLocals;
-      before.add(new VarInsnNode(type.getOpcode(Opcodes.ISTORE), free)); // base
-      before.add(new InsnNode(Opcodes.DUP)); // base base
-      before.add(new VarInsnNode(type.getOpcode(Opcodes.ILOAD), free)); // base base value
+    if (access.getOpcode() == Opcodes.GETFIELD && type.getSize() == 1) { // base value
+      after.add(new InsnNode(Opcodes.SWAP)); // value base
+    } else if (access.getOpcode() == Opcodes.GETFIELD) {
+      after.add(new InsnNode(Opcodes.DUP2_X1)); // value base value
+      after.add(new InsnNode(Opcodes.POP2)); // value base
     }
     after.add(new FieldInsnNode(Opcodes.GETFIELD, owner.name, EscapeClass.MARK, "Z"));
     after.add(new LdcInsnNode(number));

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.mode.explore;
 
-import dev.redflag.instrument.classfile.FrameLocals;
+import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.schedule.MethodCode;
 import java.util.List;
 import org.objectweb.asm.Opcodes;

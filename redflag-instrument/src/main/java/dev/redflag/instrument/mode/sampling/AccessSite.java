@@ -1,5 +1,7 @@
 package dev.redflag.instrument.mode.sampling;
 
+import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteName;
@@ -40,7 +42,7 @@ public record AccessSite(
 
   /** Whether it writes. */
   public boolean isWrite() {
-    return opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC || isStore(opcode) || isCall();
+    return Instructions.isWrite(opcode) || isCall();
   }
 
   /**
@@ -91,20 +93,6 @@ public record AccessSite(
 
   /** For an element a number that tells the types of array apart that instructions know. */
   public int elementType() {
-    return isCall() ? -1 : opcode - (isLoad(opcode) ? Opcodes.IALOAD : Opcodes.IASTORE);
-  }
-
-  static boolean isLoad(int opcode) {
-    return opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
-  }
-
-  static boolean isStore(int opcode) {
-    return opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
-  }
-
-  static boolean isAccess(int opcode) {
-    return opcode >= Opcodes.GETSTATIC && opcode <= Opcodes.PUTFIELD
-        || isLoad(opcode)
-        || isStore(opcode);
+    return isCall() ? -1 : opcode - (Elements.isLoad(opcode) ? Opcodes.IALOAD : Opcodes.IASTORE);
   }
 }

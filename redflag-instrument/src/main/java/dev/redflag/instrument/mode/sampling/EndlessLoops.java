@@ -1,6 +1,7 @@
 package dev.redflag.instrument.mode.sampling;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.Instructions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -80,7 +81,7 @@ public final class EndlessLoops {
           int[] indices = method.indices();
           for (int i = first + 1; i < last; i = loops.getOrDefault(i, i) + 1) {
             AbstractInsnNode instruction = code.get(i);
-            if (AccessSite.isAccess(instruction.getOpcode())
+            if (Instructions.isAccess(instruction.getOpcode())
                 || (instruction instanceof MethodInsnNode call && ObjectCalls.isWatchable(call))) {
               found.add(new Position(method.name, method.desc, indices[i]));
             }

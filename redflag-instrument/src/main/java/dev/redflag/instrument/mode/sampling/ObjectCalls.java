@@ -1,18 +1,17 @@
 package dev.redflag.instrument.mode.sampling;
 
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.flow.Operands;
 import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.runtime.mode.sampling.CallPlaces;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** The calls at which the sampling detectors can watch a non-thread-safe JDK object. */
 @NullMarked
@@ -49,21 +48,12 @@ public final class ObjectCalls {
   /** Returns the code that passes the receiver to the hook. The arguments wait in unused locals. */
   static InsnList hook(MethodInsnNode call, int firstFreeLocal, int number) {
     Objects.requireNonNull(Table.STATES);
-    InsnList hook = new InsnList();
-    InsnList reload = new InsnList();
-    int local = firstFreeLocal;
-    for (Type argument : Type.getArgumentTypes(call.desc)) {
-      hook.insert(new VarInsnNode(argument.getOpcode(Opcodes.ISTORE), local));
-      reload.add(new VarInsnNode(argument.getOpcode(Opcodes.ILOAD), local));
-      local += argument.getSize();
-    }
-    hook.add(new InsnNode(Opcodes.DUP)); // receiver receiver
-    hook.add(new LdcInsnNode(CallPlaces.INDEX));
-    hook.add(new LdcInsnNode(number)); // receiver receiver index number
-    hook.add(
-        new MethodInsnNode(
-            Opcodes.INVOKESTATIC, SiteWeaver.OWNER, "read", "(Ljava/lang/Object;II)V", false));
-    hook.add(reload); // receiver arguments
-    return hook;
+    return Operands.below(
+        Operands.aboveTarget(call),
+        firstFreeLocal,
+        new InsnNode(Opcodes.DUP), // receiver receiver
+        new LdcInsnNode(CallPlaces.INDEX),
+        new LdcInsnNode(number), // receiver receiver index number
+        SiteWeaver.call("read", "(Ljava/lang/Object;II)V"));
   }
 }

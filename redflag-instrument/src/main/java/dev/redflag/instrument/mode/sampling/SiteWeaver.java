@@ -4,6 +4,7 @@ import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.flow.AccessShapes;
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.instrument.optimize.LocalObjects;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ public final class SiteWeaver {
                 0,
                 null,
                 false));
-      } else if (AccessSite.isAccess(insn.getOpcode())) {
+      } else if (Instructions.isAccess(insn.getOpcode())) {
         FieldInsnNode field = insn instanceof FieldInsnNode f ? f : null;
         accesses.add(
             new AccessSite(
@@ -210,7 +211,7 @@ public final class SiteWeaver {
     int[] indices = method.indices();
     for (int i = 0; i < code.length; i++) {
       boolean isSite =
-          AccessSite.isAccess(code[i].getOpcode()) || code[i] instanceof MethodInsnNode;
+          Instructions.isAccess(code[i].getOpcode()) || code[i] instanceof MethodInsnNode;
       Integer number = isSite ? hooks.get(indices[i]) : null;
       if (number != null && code[i] instanceof MethodInsnNode call) {
         method.instructions.insertBefore(call, ObjectCalls.hook(call, method.maxLocals, number));
@@ -243,7 +244,7 @@ public final class SiteWeaver {
   }
 
   private static InsnList element(int opcode, int free, int number) {
-    if (AccessSite.isLoad(opcode)) {
+    if (Elements.isLoad(opcode)) {
       InsnList hook = new InsnList();
       hook.add(new InsnNode(Opcodes.DUP2)); // array index array index
       hook.add(new LdcInsnNode(number)); // .. array index number
@@ -273,7 +274,7 @@ public final class SiteWeaver {
     };
   }
 
-  private static MethodInsnNode call(String name, String descriptor) {
+  static MethodInsnNode call(String name, String descriptor) {
     return new MethodInsnNode(Opcodes.INVOKESTATIC, OWNER, name, descriptor, false);
   }
 }

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.weave.emit;
 
-import dev.redflag.instrument.classfile.FrameLocals;
+import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.MethodFacts;
 import dev.redflag.instrument.optimize.CountedLoop;
 import dev.redflag.instrument.optimize.MethodPlan;

@@ -1,5 +1,6 @@
-package dev.redflag.pairs.code;
+package dev.redflag.instrument.flow;
 
+import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -10,12 +11,13 @@ import org.objectweb.asm.tree.analysis.SourceInterpreter;
 import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
- * Values as the instructions that made them, through variables and casts. No value is without one,
- * so that one from elsewhere is still seen where it is merged with others: a parameter is as if its
- * variable were loaded, a caught exception as if the start of its handler made it.
+ * Names the instructions that produced a value, not those that last copied it. A cast produces a
+ * new value. Every value has a producer, so that it remains visible when it merges with others: a
+ * parameter has a load that is not part of the method, and a caught exception has its handler.
  */
-class Origins extends SourceInterpreter {
-  Origins() {
+@NullMarked
+public class Producers extends SourceInterpreter {
+  public Producers() {
     super(Opcodes.ASM9);
   }
 
@@ -33,10 +35,5 @@ class Origins extends SourceInterpreter {
   @Override
   public SourceValue copyOperation(AbstractInsnNode insn, SourceValue value) {
     return value;
-  }
-
-  @Override
-  public SourceValue unaryOperation(AbstractInsnNode insn, SourceValue value) {
-    return insn.getOpcode() == Opcodes.CHECKCAST ? value : super.unaryOperation(insn, value);
   }
 }

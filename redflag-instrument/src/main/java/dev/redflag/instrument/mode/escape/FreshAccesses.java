@@ -1,5 +1,7 @@
 package dev.redflag.instrument.mode.escape;
 
+import dev.redflag.instrument.flow.Producers;
+import dev.redflag.instrument.flow.ValueSources;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -15,20 +17,16 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceInterpreter;
 import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
- * Finds the instructions with which a method fills a new array or collection before it lets any
- * other code have it. These objects have no mark, but they are certain to be local there.
+ * Finds the accesses that a method makes to a new object before it lets any other code have it. The
+ * object is certain to be local there, even if it has no mark.
  */
 @NullMarked
-final class FreshContainers extends SourceInterpreter {
+final class FreshAccesses extends Producers {
   private static final Set<String> COLLECTIONS =
       Set.of(
           "java/util/ArrayList",
@@ -42,7 +40,13 @@ final class FreshContainers extends SourceInterpreter {
   /** Their methods that access only the receiver, and do not publish it. */
   private static final Set<String> FILLING = Set.of("add", "put");
 
-  /** The instructions that may produce the array or receiver of each filling instruction. */
+  /** Stands for the allocation of the object that a constructor initializes. */
+  private final AbstractInsnNode self = new InsnNode(Opcodes.NOP);
+
+  /** Whether the fresh object is {@code this}, and not the arrays and collections. */
+  private final boolean ofThis;
+
+  /** The instructions that may produce the object of each access. */
   private final Map<AbstractInsnNode, Set<AbstractInsnNode>> targets = new HashMap<>();
 
   /** The instructions that may publish the result of each instruction. */
@@ -50,46 +54,45 @@ final class FreshContainers extends SourceInterpreter {
 
   private final Map<Integer, Set<Integer>> successors = new HashMap<>();
 
-  private FreshContainers() {
-    super(Opcodes.ASM9);
+  private FreshAccesses(boolean ofThis) {
+    this.ofThis = ofThis;
   }
 
-  /** Returns the filling instructions of a method that has not been instrumented yet. */
-  static Set<AbstractInsnNode> fillsIn(MethodNode method, String owner) {
-    FreshContainers uses = new FreshContainers();
-    try {
-      new Analyzer<>(uses) {
-        @Override
-        protected void newControlFlowEdge(int from, int to) {
-          uses.successors.computeIfAbsent(from, key -> new HashSet<>()).add(to);
-        }
+  /** Returns the instructions that fill a fresh array or collection, in uninstrumented code. */
+  static Set<AbstractInsnNode> ofContainers(MethodNode method, String owner) {
+    return new FreshAccesses(false).find(method, owner);
+  }
 
-        @Override
-        protected boolean newControlFlowExceptionEdge(int from, int to) {
-          newControlFlowEdge(from, to);
-          return true;
-        }
-      }.analyze(owner, method);
+  /**
+   * Returns the accesses of an uninstrumented constructor to the fields of a fresh {@code this}.
+   * The constructor must call that of {@code Object}, which does not publish the object.
+   */
+  static Set<AbstractInsnNode> ofThis(MethodNode constructor, String owner) {
+    return new FreshAccesses(true).find(constructor, owner);
+  }
+
+  private Set<AbstractInsnNode> find(MethodNode method, String owner) {
+    Set<ValueSources.Edge> edges = new HashSet<>();
+    try {
+      ValueSources.of(owner, method, this, edges);
     } catch (AnalyzerException e) {
       return Set.of(); // The verifier will reject the class.
     }
-    return uses.fills(method.instructions);
-  }
-
-  private Set<AbstractInsnNode> fills(InsnList code) {
+    edges.forEach(e -> successors.computeIfAbsent(e.from(), key -> new HashSet<>()).add(e.to()));
+    InsnList code = method.instructions;
     Map<AbstractInsnNode, BitSet> published = new HashMap<>();
-    Set<AbstractInsnNode> fills = new HashSet<>();
+    Set<AbstractInsnNode> fresh = new HashSet<>();
     targets.forEach(
         (insn, producers) -> {
           if (producers.size() == 1 && isAllocation(producers.iterator().next())) {
             BitSet late =
                 published.computeIfAbsent(producers.iterator().next(), at -> afterEscape(at, code));
             if (!late.get(code.indexOf(insn))) {
-              fills.add(insn);
+              fresh.add(insn);
             }
           }
         });
-    return fills;
+    return fresh;
   }
 
   /** Returns the instructions that may publish an allocation's objects, or run after that. */
@@ -107,7 +110,10 @@ final class FreshContainers extends SourceInterpreter {
     return reached;
   }
 
-  private static boolean isAllocation(AbstractInsnNode insn) {
+  private boolean isAllocation(AbstractInsnNode insn) {
+    if (ofThis) {
+      return insn.equals(self);
+    }
     return insn.getOpcode() == Opcodes.NEWARRAY
         || insn.getOpcode() == Opcodes.ANEWARRAY
         || (insn.getOpcode() == Opcodes.NEW && COLLECTIONS.contains(((TypeInsnNode) insn).desc));
@@ -117,34 +123,30 @@ final class FreshContainers extends SourceInterpreter {
     value.insns.forEach(from -> escapes.computeIfAbsent(from, key -> new HashSet<>()).add(insn));
   }
 
-  /** A parameter needs a producer, so that it remains visible when it merges with an allocation. */
   @Override
   public SourceValue newParameterValue(boolean isInstanceMethod, int local, Type type) {
-    return new SourceValue(type.getSize(), new InsnNode(Opcodes.NOP));
-  }
-
-  @Override
-  public SourceValue newExceptionValue(
-      TryCatchBlockNode block, Frame<SourceValue> frame, Type type) {
-    return new SourceValue(1, block.handler);
-  }
-
-  @Override
-  public SourceValue copyOperation(AbstractInsnNode insn, SourceValue value) {
-    return value;
+    return (isInstanceMethod && local == 0)
+        ? new SourceValue(1, self)
+        : super.newParameterValue(isInstanceMethod, local, type);
   }
 
   @Override
   public SourceValue unaryOperation(AbstractInsnNode insn, SourceValue value) {
-    if (insn.getOpcode() != Opcodes.ARRAYLENGTH) {
-      addEscape(insn, value);
+    switch (insn.getOpcode()) {
+      case Opcodes.GETFIELD -> targets.put(insn, value.insns);
+      case Opcodes.ARRAYLENGTH, Opcodes.INSTANCEOF, Opcodes.IFNULL, Opcodes.IFNONNULL -> {}
+      case Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> {}
+      default -> addEscape(insn, value); // The result of a cast is not followed.
     }
     return super.unaryOperation(insn, value);
   }
 
   @Override
   public SourceValue binaryOperation(AbstractInsnNode insn, SourceValue first, SourceValue second) {
-    addEscape(insn, second); // The first operand of a binary instruction is never stored.
+    if (insn.getOpcode() == Opcodes.PUTFIELD) { // No other binary instruction stores an operand.
+      targets.put(insn, first.insns);
+      addEscape(insn, second);
+    }
     return super.binaryOperation(insn, first, second);
   }
 
@@ -160,10 +162,11 @@ final class FreshContainers extends SourceInterpreter {
   public SourceValue naryOperation(AbstractInsnNode insn, List<? extends SourceValue> values) {
     int firstEscaping = 0;
     if (insn instanceof MethodInsnNode call && call.getOpcode() != Opcodes.INVOKESTATIC) {
-      if (FILLING.contains(call.name)) {
+      boolean fills = !ofThis && FILLING.contains(call.name);
+      if (fills) {
         targets.put(call, values.get(0).insns);
       }
-      firstEscaping = FILLING.contains(call.name) || call.name.equals("<init>") ? 1 : 0;
+      firstEscaping = (fills || call.name.equals("<init>")) ? 1 : 0;
     }
     values.subList(firstEscaping, values.size()).forEach(value -> addEscape(insn, value));
     return super.naryOperation(insn, values);

@@ -13,7 +13,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-class FreshContainersTest {
+class FreshAccessesTest {
   static final class Subject {
     static Object shared;
 
@@ -57,6 +57,6 @@ class FreshContainersTest {
     new ClassReader(Subject.class.getName()).accept(subject, 0);
     MethodNode method =
         subject.methods.stream().filter(m -> m.name.equals(name)).findFirst().orElseThrow();
-    assertThat(FreshContainers.fillsIn(method, subject.name)).hasSize(fills);
+    assertThat(FreshAccesses.ofContainers(method, subject.name)).hasSize(fills);
   }
 }
