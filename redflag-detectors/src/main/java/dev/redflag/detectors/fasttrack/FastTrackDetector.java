@@ -219,6 +219,14 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (!FastTrackAtomics.enter(t, slot, side, site, write)) {
       return false; // already recorded in this epoch; later plain accesses were checked against it
     }
+    if (Settings.FAST_MODE) {
+      long w = Memory.U.getLong(base, Slot.writeOffset(slot));
+      if (write) {
+        SharedSites.noteWrite(t, site, w, Memory.U.getLong(base, Slot.readOffset(slot)));
+      } else {
+        SharedSites.noteRead(t, site, w);
+      }
+    }
     Stacks.remember(t, site);
     return RangedAccesses.check(t, base, slot, side, site, write);
   }

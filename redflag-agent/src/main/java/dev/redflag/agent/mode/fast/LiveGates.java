@@ -31,6 +31,11 @@ final class LiveGates implements Rearming.Jvm {
   }
 
   @Override
+  public boolean hasBusyThreads() {
+    return Retirement.hasBusyThreads();
+  }
+
+  @Override
   public int progress() {
     return Retirement.progress();
   }

@@ -9,10 +9,13 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>One <em>cycle</em> opens some gates with new credit, closes them when the threads have stopped
  * reaching fresh sites or the account is empty, and waits until the JIT compiler has recovered. Its
- * cost is the window plus the compiler's time beyond its usual load, and is charged to an account
- * that the budget fills. Gates are requested when a thread starts and when a cold write hits a
- * retired field. What the account has to spare goes to the gates in rotation. Nothing is spent
- * while the program has only one thread.
+ * cost is the window plus the compiler's time, and is charged to an account that the budget fills.
+ * Gates are requested when a thread starts and when a cold write hits a retired field. What the
+ * account has to spare goes to the gates in rotation. Nothing is spent while the program has only
+ * one thread.
+ *
+ * <p>The compiler's time includes the program's own warm-up, so an early cycle leaves a debt. Until
+ * a window has seen several busy threads, a new thread therefore gets a cycle despite that debt.
  *
  * <p>Tests start too often for a cycle each. From the first test on, the project's gates stay open,
  * and each test only renews their credit. The checks that this causes are charged to a second
@@ -54,6 +57,9 @@ final class Rearming {
     /** Returns a number that grows when a thread starts. It is 0 while there is only one thread. */
     long threadsStarted();
 
+    /** Returns true if several threads have done substantial work. */
+    boolean hasBusyThreads();
+
     /** Returns a number that keeps changing while threads find sites with fresh credit. */
     int progress();
 
@@ -74,20 +80,15 @@ final class Rearming {
 
   private final Jvm jvm;
   private final double budget;
-  private final long start;
 
   private Phase phase = Phase.IDLE;
   private long phaseStart;
   private long lastTick;
   private long periodStart;
   private long compilerTime;
-  private long measuredAt;
 
-  /** The compiler's time that was charged to cycles. The rest is the program's own. */
-  private long charged;
-
-  /** The compiler's average load for the program's own sake, before the current cycle. */
-  private double ownLoad;
+  /** The time for which gates may still be open in cycles that ignore the account. */
+  private long startUp;
 
   private long threads;
   private int progress;
@@ -106,12 +107,12 @@ final class Rearming {
   Rearming(Jvm jvm, double budget, long now) {
     this.jvm = jvm;
     this.budget = budget;
-    start = now;
     phaseStart = now;
     lastTick = now;
     threads = jvm.threadsStarted();
     cycleAccount = budget > 0 ? ALLOWANCE : 0;
     testAccount = cycleAccount;
+    startUp = cycleAccount;
   }
 
   /** Advances the policy. It is called several times per window. */
@@ -122,13 +123,19 @@ final class Rearming {
     testAccount = Math.min(ALLOWANCE, testAccount + income);
 
     long started = jvm.threadsStarted();
-    requested |= jvm.takeRequests() | (started == threads ? 0 : ALL_GATES);
+    boolean newThread = started != threads;
     threads = started;
+    requested |= jvm.takeRequests();
+    if (newThread && phase == Phase.OPEN && cycleGates == ALL_GATES) {
+      lastProgress = now; // The new thread has fresh credit behind the open gates.
+    } else if (newThread) {
+      requested = ALL_GATES;
+    }
     if (progress != jvm.progress()) {
       progress = jvm.progress();
       lastProgress = now;
     }
-    if (phase == Phase.IDLE && started > 0) {
+    if (started > 0 && (phase == Phase.IDLE || (phase == Phase.RECOVERING && isStartingUp()))) {
       open(now);
     } else if (phase == Phase.OPEN && isWindowOver(now)) {
       close(now);
@@ -137,12 +144,19 @@ final class Rearming {
     }
   }
 
+  /** Returns true if a new thread is waiting for a cycle that ignores the account. */
+  private boolean isStartingUp() {
+    return startUp > 0 && requested == ALL_GATES;
+  }
+
   private boolean isWindowOver(long now) {
     long open = now - phaseStart;
-    return open >= WINDOW && (now - lastProgress >= WINDOW || open >= cycleAccount);
+    return open >= WINDOW
+        && (now - lastProgress >= WINDOW || open >= Math.max(startUp, cycleAccount));
   }
 
   private void open(long now) {
+    boolean startingUp = isStartingUp();
     boolean due = now - phaseStart >= ROTATION_PAUSE;
     if (requested == 0 && due && cycleAccount >= ALLOWANCE / 2) {
       requested = takeInTurn(jvm.gatesInUse(), ALLOWANCE / 2);
@@ -154,16 +168,14 @@ final class Rearming {
       requested &= ~Gates.PROJECT;
       phaseStart = now;
     }
-    if (requested == 0 || cycleAccount <= 0) {
+    if (requested == 0 || (cycleAccount <= 0 && !startingUp)) {
       return;
     }
     long inUse = jvm.gatesInUse();
-    long rearmed = takeInTurn(requested & inUse, cycleAccount);
+    long rearmed = takeInTurn(requested & inUse, startingUp ? Long.MAX_VALUE : cycleAccount);
     cycleGates = rearmed | (requested & ~inUse);
     requested &= ~cycleGates;
     compilerTime = jvm.compilerTime();
-    measuredAt = now;
-    ownLoad = (double) (compilerTime - charged) / (now - start);
     jvm.renewCredit(rearmed);
     jvm.setOpen(cycleGates, true);
     rearmings++;
@@ -186,16 +198,18 @@ final class Rearming {
     jvm.setOpen(testing ? cycleGates & ~Gates.PROJECT : cycleGates, false);
     cycleCost = now - phaseStart;
     cycleAccount -= cycleCost;
+    startUp =
+        ((cycleGates | Gates.PROJECT) == ALL_GATES && jvm.hasBusyThreads())
+            ? 0
+            : startUp - cycleCost;
     periodStart = now;
     enter(Phase.RECOVERING, now);
   }
 
   private void chargeCompiler(long now) {
     long total = jvm.compilerTime();
-    long used = Math.max(0, total - compilerTime - (long) (ownLoad * (now - measuredAt)));
+    long used = total - compilerTime;
     compilerTime = total;
-    measuredAt = now;
-    charged += used;
     cycleCost += used;
     cycleAccount -= used;
     if (used < (now - periodStart) / 5 || now - phaseStart >= MAX_RECOVERY) {

@@ -82,7 +82,13 @@ class FastModeIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"library.jar, own, 1", "library.jar, foreign, 0", "target/project.jar, own, 0"})
+  @CsvSource({
+    "library.jar, own, 1",
+    "library.jar, foreign, 0",
+    "library.jar, handle, 0",
+    "library.jar, setUp, 0",
+    "target/project.jar, own, 0"
+  })
   void onlyADependencysThreadLocalSiteRetiresEarly(String name, String data, int retired)
       throws IOException {
     Path jar = directory.resolve(name);

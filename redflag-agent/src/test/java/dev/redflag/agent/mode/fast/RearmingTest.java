@@ -24,6 +24,7 @@ class RearmingTest {
     int renewals;
     int progress;
     boolean reachesFreshSites;
+    boolean busyThreads = true;
 
     @Override
     public long gatesInUse() {
@@ -40,6 +41,11 @@ class RearmingTest {
     @Override
     public long threadsStarted() {
       return threads;
+    }
+
+    @Override
+    public boolean hasBusyThreads() {
+      return busyThreads;
     }
 
     @Override
@@ -111,12 +117,46 @@ class RearmingTest {
   @Test
   void theCompilationsOfAWarmUpDoNotBlockTheNextThread() {
     jvm.threads = 0;
+    jvm.busyThreads = false;
     for (int tick = 0; tick < 200; tick++) {
       jvm.threads += (tick == 100 || tick == 150) ? 1 : 0;
       jvm.compilerTime += TICK;
       advance(20);
     }
     assertThat(jvm.renewals).isGreaterThanOrEqualTo(2);
+  }
+
+  @Test
+  void afterTheWorkersWindowEvenAWarmUpIsCharged() {
+    jvm.compilerTime = 2 * ALLOWANCE;
+    for (int tick = 0; tick < 1_000; tick++) {
+      jvm.threads += tick % 50 == 0 ? 1 : 0;
+      jvm.compilerTime += TICK;
+      advance(20);
+    }
+    assertThat(jvm.renewals).isEqualTo(1);
+  }
+
+  @Test
+  void backgroundThreadsGetOneAllowanceOfWindowsInAll() {
+    jvm.busyThreads = false;
+    for (int tick = 0; tick < 1_000; tick++) {
+      jvm.threads += tick % 50 == 0 ? 1 : 0;
+      jvm.compilerTime += TICK;
+      advance(20);
+    }
+    assertThat(timeOpen).isEqualTo(ALLOWANCE);
+  }
+
+  @Test
+  void aThreadThatStartsDuringAWindowExtendsIt() {
+    jvm.threads++;
+    advance(80);
+    jvm.threads++;
+    advance(80);
+    assertThat(jvm.open).isEqualTo(-1L);
+    advance(900);
+    assertThat(jvm.renewals).isEqualTo(1);
   }
 
   @Test

@@ -31,6 +31,10 @@ public final class Retirement {
   private static final int PAGE_SIZE = 1 << PAGE_BITS;
   private static final int INDEX_MASK = PAGE_SIZE - 1;
   private static final long THREAD_ID = Memory.offset(Thread.class, "tid");
+
+  /** The agent initializes this class in the main thread. */
+  private static final int MAIN_LANE = lane();
+
   private static final int CREDIT = RuntimeConfig.get().retireAfter();
 
   /**
@@ -40,7 +44,7 @@ public final class Retirement {
   private static final int PROBATION = Math.max(50, CREDIT / 20);
 
   /** The credit of a re-armed site among the {@link SharedSites}. */
-  private static final int SHARED_CREDIT = (int) Math.min(32L * CREDIT, Character.MAX_VALUE);
+  private static final int SHARED_CREDIT = (int) Math.min(4L * CREDIT, Character.MAX_VALUE);
 
   @Stable
   private static final @Nullable Page[] PAGES = new Page[(Epoch.MAX_SITE >>> PAGE_BITS) + 1];
@@ -51,7 +55,13 @@ public final class Retirement {
   /** The lanes that have ever spent credit. A lost update is repaired at the lane's next site. */
   private static int lanesUsed;
 
-  /** How often a lane has begun to spend a portion of {@link #CREDIT} checks at a retired site. */
+  /** The lanes that have spent a site's whole credit, which background threads rarely do. */
+  private static int busyLanes;
+
+  /**
+   * How often a lane has begun to spend a portion of {@link #CREDIT} checks at a retired site. The
+   * main thread does not count, because it would keep the gates open while it works alone.
+   */
   private static int progress;
 
   /** Guarded by this class's monitor. */
@@ -133,9 +143,12 @@ public final class Retirement {
       if (hasCredit(site, checks[lane], gate != null)) {
         if (checks[lane] % CREDIT == 0) {
           lanesUsed |= 1 << lane;
-          progress += gate == null ? 0 : 1;
+          progress += (gate == null || lane == MAIN_LANE) ? 0 : 1;
         }
         return ++checks[lane];
+      }
+      if (checks[lane] >= CREDIT && ((busyLanes >>> lane) & 1) == 0) {
+        busyLanes |= 1 << lane;
       }
       page.exhaustedLanes[i] |= (char) (1 << lane);
       if (gate == null) {
@@ -153,13 +166,13 @@ public final class Retirement {
   }
 
   /**
-   * Only FastTrack notes where threads meet, so other detectors spend the whole credit. So does a
-   * program that has only one thread so far.
+   * Only FastTrack notes where threads meet, so other detectors spend the whole credit. So does the
+   * main thread while it sets the program up, because its sites cannot meet the workers yet.
    */
   private static boolean retiresEarly(int number) {
     Site site = Sites.site(number);
     return RuntimeConfig.get().layout() == ShadowLayout.WORDS
-        && lanesUsed() > 1
+        && (lane() == MAIN_LANE ? hasBusyThreads() : lanesUsed() > 1)
         && site != null
         && Gates.isDependency(site)
         && !SharedSites.hasMetAnotherThread(number);
@@ -226,6 +239,11 @@ public final class Retirement {
   /** Returns how many lanes have executed a site. */
   public static int lanesUsed() {
     return Integer.bitCount(lanesUsed);
+  }
+
+  /** Returns true if several lanes have each spent the whole credit of some site. */
+  public static boolean hasBusyThreads() {
+    return Integer.bitCount(busyLanes) > 1;
   }
 
   /** Returns a number that keeps changing while threads find retired sites with fresh credit. */
