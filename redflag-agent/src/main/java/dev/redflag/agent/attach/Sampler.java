@@ -8,6 +8,7 @@ import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.datacollider.Collide;
 import dev.redflag.agent.mode.datacollider.DataColliderMode;
 import dev.redflag.agent.mode.racechaser.Chase;
+import dev.redflag.agent.mode.racechaser.PairLook;
 import dev.redflag.agent.mode.racechaser.RaceChaserMode;
 import dev.redflag.agent.mode.reweave.ProbeDetectors;
 import dev.redflag.agent.mode.reweave.SiteRun;
@@ -113,7 +114,7 @@ final class Sampler {
       return null;
     }
     String problem =
-        options.chase() == null ? null : Chase.problem(options.chase().pair(), instrumentation);
+        options.chase() == null ? null : PairLook.problem(options.chase().pair(), instrumentation);
     if (problem != null) { // before a detector is installed, for good
       refuse(in, "cannot check the pair: " + problem);
       return null;

@@ -136,16 +136,9 @@ public record ChaseOptions(
   }
 
   static int delay(String text, int byDefault) throws OptionException {
-    if (text == null) {
-      return byDefault;
-    }
-    try {
-      int millis = Integer.parseInt(text);
-      if (millis >= 1 && millis <= LONGEST_DELAY) {
-        return millis;
-      }
-    } catch (NumberFormatException e) {
-      // said below
+    int millis = text == null ? byDefault : OptionValues.wholeNumber(text, LONGEST_DELAY);
+    if (millis >= 1) {
+      return millis;
     }
     throw OptionException.invalid(
         "delay", text, "a number of milliseconds from 1 to " + LONGEST_DELAY);

@@ -109,13 +109,9 @@ public record CollideOptions(
     }
     boolean minutes = text.endsWith("m");
     String number = minutes || text.endsWith("s") ? text.substring(0, text.length() - 1) : text;
-    try {
-      int count = Integer.parseInt(number);
-      if (count > 0) {
-        return count * (minutes ? 60_000L : 1_000L);
-      }
-    } catch (NumberFormatException e) {
-      // said below
+    int count = OptionValues.wholeNumber(number, Integer.MAX_VALUE);
+    if (count > 0) {
+      return count * (minutes ? 60_000L : 1_000L);
     }
     throw OptionException.invalid("for", text, "a time like 60s or 5m");
   }

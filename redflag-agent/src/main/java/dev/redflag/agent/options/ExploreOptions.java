@@ -2,7 +2,6 @@ package dev.redflag.agent.options;
 
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.text.Excerpt;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -81,12 +80,8 @@ public record ExploreOptions(
     if (text == null) {
       return 0;
     } else if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw new OptionException(
-          "option '"
-              + option.key()
-              + "' is '"
-              + Excerpt.of(text)
-              + "', but must be a whole number of at least 1, without separators");
+      throw OptionException.invalid(
+          option.key(), text, "a whole number of at least 1, without separators");
     }
     return Integer.parseInt(text);
   }

@@ -29,6 +29,16 @@ final class OptionValues {
     };
   }
 
+  /** Parses a whole number, and returns -1 if the text is none or exceeds {@code max}. */
+  static int wholeNumber(String text, int max) {
+    try {
+      int number = Integer.parseInt(text);
+      return number <= max ? number : -1;
+    } catch (NumberFormatException e) {
+      return -1;
+    }
+  }
+
   /** Removes quotes and blanks, and writes keywords in lower case. Paths stay as they are. */
   static String normalize(Option option, String text) {
     if (isPath(option) || option == Option.PROGRAM) {

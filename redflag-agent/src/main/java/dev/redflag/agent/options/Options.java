@@ -339,32 +339,19 @@ public record Options(
   }
 
   private static int history(String text) throws OptionException {
-    if (text == null) {
-      return RuntimeConfig.DEFAULT_HISTORY_SIZE;
+    int max = RuntimeConfig.MAX_HISTORY_SIZE;
+    int accesses =
+        text == null ? RuntimeConfig.DEFAULT_HISTORY_SIZE : OptionValues.wholeNumber(text, max);
+    if (accesses >= 1) {
+      return accesses;
     }
-    try {
-      int accesses = Integer.parseInt(text);
-      if (accesses >= 1 && accesses <= RuntimeConfig.MAX_HISTORY_SIZE) {
-        return accesses;
-      }
-    } catch (NumberFormatException e) {
-      // said below
-    }
-    throw OptionException.invalid(
-        "history", text, "a number of accesses from 1 to " + RuntimeConfig.MAX_HISTORY_SIZE);
+    throw OptionException.invalid("history", text, "a number of accesses from 1 to " + max);
   }
 
   private static int exitCode(String text) throws OptionException {
-    if (text == null) {
-      return RACE_FOUND;
-    }
-    try {
-      int code = Integer.parseInt(text);
-      if (code >= 0 && code <= 255) {
-        return code;
-      }
-    } catch (NumberFormatException e) {
-      // said below
+    int code = text == null ? RACE_FOUND : OptionValues.wholeNumber(text, 255);
+    if (code >= 0) {
+      return code;
     }
     throw OptionException.invalid("exit-code", text, "a number from 0 to 255");
   }

@@ -1,6 +1,5 @@
 package dev.redflag.instrument.flow;
 
-import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 import static org.objectweb.asm.Opcodes.MONITOREXIT;
@@ -15,11 +14,8 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
-import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
@@ -82,7 +78,7 @@ public final class Uninitialized {
     Set<AbstractInsnNode> prologue = Collections.newSetFromMap(new IdentityHashMap<>());
     AbstractInsnNode[] code = constructor.instructions.toArray();
     int end = endOfStraightPrologue(constructor, code);
-    if (end >= 0) {
+    if (end >= 0 && !keepsUninitializedThis(code)) {
       for (int i = 0; i <= end; i++) {
         prologue.add(code[i]);
       }
@@ -110,7 +106,7 @@ public final class Uninitialized {
     for (int i = 0; i < code.length; i++) {
       int opcode = code[i].getOpcode();
       if (opcode == INVOKESPECIAL && ((MethodInsnNode) code[i]).name.equals("<init>")) {
-        return isGuarded(constructor, code[i]) || keepsUninitializedThis(code) ? -1 : i;
+        return isGuarded(constructor, code[i]) ? -1 : i;
       }
       if (opcode == NEW || JumpTargets.hasAny(opcode) || !Instructions.fallsThrough(opcode)) {
         return -1;
@@ -186,28 +182,14 @@ public final class Uninitialized {
    * Whether a constructor calls another one first, in straight code without a write or a handler.
    */
   private static boolean startsWithSuper(MethodNode method) {
-    int created = 0;
-    for (AbstractInsnNode insn = method.instructions.getFirst();
-        insn != null;
-        insn = insn.getNext()) {
-      int opcode = insn.getOpcode();
-      if (opcode == NEW) {
-        created++;
-      } else if (opcode == INVOKESPECIAL && ((MethodInsnNode) insn).name.equals("<init>")) {
-        if (created == 0) {
-          return !isGuarded(method, insn);
-        }
-        created--;
-      } else if (insn instanceof JumpInsnNode
-          || insn instanceof TableSwitchInsnNode
-          || insn instanceof LookupSwitchInsnNode
-          || isCandidate(insn)
-          || opcode >= GOTO && opcode <= Opcodes.RETURN
-          || opcode == Opcodes.ATHROW) {
+    AbstractInsnNode[] code = method.instructions.toArray();
+    int end = endOfStraightPrologue(method, code);
+    for (int i = 0; i < end; i++) {
+      if (isCandidate(code[i])) {
         return false;
       }
     }
-    return false;
+    return end >= 0;
   }
 
   private static boolean isGuarded(MethodNode method, AbstractInsnNode end) {

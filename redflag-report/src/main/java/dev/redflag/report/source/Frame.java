@@ -1,5 +1,6 @@
 package dev.redflag.report.source;
 
+import dev.redflag.analysis.finding.Frames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,9 +18,6 @@ public record Frame(String text, String method, String path, int line) {
       Pattern.compile("(?:[^/]*/(?!0x))?([^()]+)\\.([^.]+)\\(([^()]*)\\)");
 
   private static final Pattern PLACE = Pattern.compile("([^:]+\\.\\w+)(?::(\\d{1,9}))?");
-
-  /** The packages whose sources are the JDK's, and never the program's. */
-  private static final Pattern JDK = Pattern.compile("(?:java|javax|jdk|sun|com\\.sun)\\..*");
 
   /** Takes a line apart. */
   public static Frame of(String text) {
@@ -42,6 +40,6 @@ public record Frame(String text, String method, String path, int line) {
 
   /** Whether the method is one of the JDK's. */
   public boolean isOfJdk() {
-    return method != null && JDK.matcher(method).matches();
+    return method != null && Frames.isJdk(method);
   }
 }

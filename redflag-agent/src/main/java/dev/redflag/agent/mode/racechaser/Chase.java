@@ -7,7 +7,6 @@ import dev.redflag.detectors.racechaser.Chaser;
 import dev.redflag.detectors.racechaser.ChaserSettings;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
-import dev.redflag.runtime.site.SitePair;
 import java.lang.instrument.Instrumentation;
 import java.util.function.Consumer;
 
@@ -50,15 +49,6 @@ public final class Chase implements SiteRun {
 
     this.calls = new LongCalls(selector.classNames(), Thread::getAllStackTraces);
     this.forNanos = forMillis == 0 ? Long.MAX_VALUE : forMillis * NANOS_A_MILLI;
-  }
-
-  /**
-   * Looks at a pair in the classes that are loaded; no class is changed.
-   *
-   * @return why it cannot be chased, as a clause; null where nothing is wrong so far
-   */
-  public static String problem(SitePair pair, Instrumentation instrumentation) {
-    return PairLook.problem(pair, instrumentation);
   }
 
   /**

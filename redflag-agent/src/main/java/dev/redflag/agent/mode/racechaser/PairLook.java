@@ -12,7 +12,7 @@ import java.util.Map;
  * A look at a pair in the classes that are loaded, before anything is woven: whether its names
  * stand for accesses that may race. Of a class that is not loaded yet nothing is said.
  */
-final class PairLook implements SiteSelector {
+public final class PairLook implements SiteSelector {
   /** Guarded by this, as all below. */
   private final NamedPair named;
 
@@ -21,7 +21,7 @@ final class PairLook implements SiteSelector {
   }
 
   /** Why the pair cannot be chased, as a clause; null where nothing is wrong so far. */
-  static String problem(SitePair pair, Instrumentation instrumentation) {
+  public static String problem(SitePair pair, Instrumentation instrumentation) {
     PairLook look = new PairLook(pair);
     Reweaver reader = Reweaver.begin(instrumentation, look);
     try {
