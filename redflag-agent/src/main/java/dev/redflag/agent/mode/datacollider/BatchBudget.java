@@ -85,6 +85,10 @@ final class BatchBudget {
     return prices;
   }
 
+  ProgramLoad load() {
+    return load;
+  }
+
   /** Charges the hooks since the last call, and the income that the program has not earned. */
   void chargeElapsed() {
     long now = System.nanoTime();
@@ -206,17 +210,17 @@ final class BatchBudget {
     long now = System.nanoTime();
     if (now - pricedAt > PRICE_LIFETIME) {
       long begun = threadTime();
-      startBatch();
+      startBatch(false);
       chargeWork(threadTime() - begun);
     }
     return prices.of(classes)
         <= Math.max(account.credit(now), (long) (hooks.share() * Account.MINUTE));
   }
 
-  /** Updates the prices for a batch. */
-  void startBatch() {
+  /** Updates the prices for a batch. Before a warm-up, little code is there to be discarded. */
+  void startBatch(boolean beforeWarmUp) {
     long begun = threadTime();
-    prices.update(codeCache.get(), time.compiling(), load.isWarmingUp());
+    prices.update(codeCache.get(), time.compiling(), !beforeWarmUp && load.isWarmingUp());
     pricedAt = System.nanoTime();
     savingFor = 0;
     long cost = 2 * (threadTime() - begun); // A second snapshot follows the batch.

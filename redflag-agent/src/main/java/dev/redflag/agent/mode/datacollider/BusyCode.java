@@ -14,8 +14,6 @@ import java.util.function.Supplier;
  * Calls that wait, or leave the work to others, lose nothing. Virtual threads are not seen.
  */
 final class BusyCode {
-  private static final StackTraceElement[] NONE = {};
-
   private final Supplier<Map<Thread, StackTraceElement[]>> stacks;
 
   /** Calls seen at the last look, by thread, method and distance from the bottom of the stack. */

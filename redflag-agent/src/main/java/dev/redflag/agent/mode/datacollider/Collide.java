@@ -19,7 +19,6 @@ import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -163,7 +162,7 @@ public final class Collide implements SiteRun {
   /** Has what makes up a batch loaded, too, and reads the classes that are loaded already. */
   private void look() {
     if (options.rate() > 0 && options.sites().isEmpty()) {
-      budget.startBatch();
+      budget.startBatch(false);
       chooser.update(Set.of());
       busy.look(code::isKnown);
     }
@@ -234,9 +233,7 @@ public final class Collide implements SiteRun {
 
   /** Returns a sentence if sampling was asked for but no access was sampled, and otherwise null. */
   public String nothingSampled() {
-    List<String> counters = List.of(collider.statistics());
-    boolean sampled = !counters.get(counters.indexOf("waits") + 1).equals("0");
-    if (sampled || options.rate() == 0) {
+    if (collider.fired() > 0 || options.rate() == 0) {
       return null;
     }
     return "datacollider sampled no access, so nothing was checked. "
@@ -273,8 +270,9 @@ public final class Collide implements SiteRun {
       sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
       Set<String> hooked = new HashSet<>(sampling.classes());
       hooked.addAll(stale);
-      if (!hooked.isEmpty() && budget.areHooksExpensive()) {
-        unweave(hooked);
+      boolean wokeUp = budget.load().takeWakeUp();
+      if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
+        unweave(hooked, wokeUp);
       } else if (budget.affordsBatch()) {
         batch();
       }
@@ -333,7 +331,7 @@ public final class Collide implements SiteRun {
 
   private void batch() {
     long begun = budget.threadTime();
-    budget.startBatch();
+    budget.startBatch(false);
     chooser.update(shared.classes());
     Set<String> kept = busy.look(code::isKnown);
     if (sampling.size() >= Rate.MOST) {
@@ -348,8 +346,8 @@ public final class Collide implements SiteRun {
   }
 
   /** Removes all hooks that can be removed, if that is cheaper than keeping them. */
-  private void unweave(Set<String> hooked) {
-    if (!budget.shouldRemoveHooks(hooked)) {
+  private void unweave(Set<String> hooked, boolean beforeWarmUp) {
+    if (!beforeWarmUp && !budget.shouldRemoveHooks(hooked)) {
       return;
     }
     long begun = budget.threadTime();
@@ -358,7 +356,7 @@ public final class Collide implements SiteRun {
       budget.chargeWork(budget.threadTime() - begun);
       return;
     }
-    budget.startBatch();
+    budget.startBatch(beforeWarmUp);
     stale.addAll(sampling.removeSome(sampling.size()));
     budget.chargeBatch(change(kept, true), workSince(begun));
   }

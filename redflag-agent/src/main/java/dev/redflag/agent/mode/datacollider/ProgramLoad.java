@@ -15,6 +15,9 @@ final class ProgramLoad {
   /** A program that uses this part of one core is fully active. */
   private static final double BUSY = 0.25;
 
+  /** A program is idle below this activity. */
+  private static final double IDLE = 0.2;
+
   /**
    * The income during a warm-up. Time taken from the compilers prolongs it, and so costs requests
    * at the program's later, higher rate.
@@ -22,8 +25,10 @@ final class ProgramLoad {
   private static final double WARM_UP_INCOME = 0.5;
 
   private final MovingRate processor;
-  private final MovingRate compilers;
+  private MovingRate compilers;
   private double activity = 1;
+  private boolean wasIdle;
+  private boolean wokeUp;
 
   ProgramLoad(long now, long processorTime, long compilerTime) {
     processor = new MovingRate(MEMORY, now, processorTime);
@@ -37,6 +42,23 @@ final class ProgramLoad {
       processor.update(now, processorTime);
       activity = Math.max(0, Math.min(1, processor.get() / BUSY));
     }
+    if (activity < IDLE) {
+      wasIdle = true;
+      compilers = new MovingRate(MEMORY, now, compilerTime); // Idle time would hide a warm-up.
+    } else if (wasIdle && activity == 1) {
+      wasIdle = false;
+      wokeUp = isWarmingUp();
+    }
+  }
+
+  /**
+   * Returns true, once, if a warm-up has followed an idle phase. The existing hooks were then
+   * chosen without knowing the hot code, and are cheapest to remove before that code is compiled.
+   */
+  boolean takeWakeUp() {
+    boolean result = wokeUp;
+    wokeUp = false;
+    return result;
   }
 
   /** Returns true if the program is waiting for the compilers. */

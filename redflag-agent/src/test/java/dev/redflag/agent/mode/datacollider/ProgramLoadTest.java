@@ -38,6 +38,23 @@ class ProgramLoadTest {
   }
 
   @Test
+  void aWarmUpAfterAnIdlePhaseIsReportedOnce() {
+    load.update(40 * SECOND, 1, 0);
+    assertThat(load.takeWakeUp()).isFalse();
+    load.update(52 * SECOND, 12 * SECOND, 12 * SECOND);
+    assertThat(load.takeWakeUp()).isTrue();
+    load.update(53 * SECOND, 13 * SECOND, 13 * SECOND);
+    assertThat(load.takeWakeUp()).isFalse();
+  }
+
+  @Test
+  void compiledCodeThatWakesUpKeepsItsHooks() {
+    load.update(40 * SECOND, 1, 0);
+    load.update(60 * SECOND, 20 * SECOND, 0);
+    assertThat(load.takeWakeUp()).isFalse();
+  }
+
+  @Test
   void aLightLoadEarnsInProportion() {
     load.update(20 * SECOND, 1 + SECOND, 0);
     assertThat(load.income()).isEqualTo(0.2);
