@@ -42,21 +42,21 @@ import java.util.List;
  * outside wants: it begins, it ends, and it can begin again. The program's standard error is left
  * alone: who asked is told.
  */
-final class Sampler {
+public final class Sampler {
   /** Name of the file with the findings, in the folder of who asks. */
-  private static final String ANSWER = "findings.json";
+  public static final String ANSWER = "findings.json";
 
   /** Name of the file with sentences about what could not be sampled, a line each. */
-  private static final String NOTES = "notes";
+  public static final String NOTES = "notes";
 
   /** Name of the file that says why nothing is sampled. */
-  private static final String REFUSAL = "refused";
+  public static final String REFUSAL = "refused";
 
   /** Name of the file with the counters, a line each, where they are wanted. */
-  private static final String STATISTICS = "statistics";
+  public static final String STATISTICS = "statistics";
 
   /** Name of the file that exists if nothing was checked. */
-  private static final String NOTHING_CHECKED = "nothing-checked";
+  public static final String NOTHING_CHECKED = "nothing-checked";
 
   private final Instrumentation instrumentation;
 

@@ -1,5 +1,6 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.agent.attach.Sampler;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.cli.status.CommandException;
@@ -11,14 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A JVM that is being sampled, with the folder by which it is told and tells. */
 public final class Sampled implements AutoCloseable {
-  private static final String ANSWER = "findings.json";
-  private static final String REFUSAL = "refused";
-  private static final String NOTES = "notes";
-  private static final String STATISTICS = "statistics";
-  private static final String NOTHING_CHECKED = "nothing-checked";
   private static final long LOOK_MILLIS = 100;
 
   /** How much longer than it was asked for sampling may take before it is asked to end. */
@@ -73,7 +70,7 @@ public final class Sampled implements AutoCloseable {
   }
 
   private void refusal() throws CommandException {
-    Path refused = folder.resolve(REFUSAL);
+    Path refused = folder.resolve(Sampler.REFUSAL);
     if (Files.exists(refused)) {
       try {
         throw new CommandException(
@@ -92,7 +89,7 @@ public final class Sampled implements AutoCloseable {
    * @return the file with the findings
    */
   public Path await(long millis) throws CommandException {
-    Path answer = folder.resolve(ANSWER);
+    Path answer = folder.resolve(Sampler.ANSWER);
     long begun = System.nanoTime();
     boolean asked = false;
     while (!Files.exists(answer)) {
@@ -120,17 +117,17 @@ public final class Sampled implements AutoCloseable {
 
   /** What the JVM says could not be sampled, in sentences; once it is over. */
   public List<String> notes() {
-    return lines(NOTES);
+    return lines(Sampler.NOTES);
   }
 
   /** Returns true if the JVM checked nothing, for a reason that the notes give; once it is over. */
   public boolean checkedNothing() {
-    return Files.exists(folder.resolve(NOTHING_CHECKED));
+    return Files.exists(folder.resolve(Sampler.NOTHING_CHECKED));
   }
 
   /** The counters, a line each, where they were asked for; once it is over. */
   public List<String> statistics() {
-    return lines(STATISTICS);
+    return lines(Sampler.STATISTICS);
   }
 
   private List<String> lines(String name) {
@@ -151,9 +148,8 @@ public final class Sampled implements AutoCloseable {
       // it is at work
     }
     try {
-      for (String name :
-          List.of(ANSWER, REFUSAL, NOTES, STATISTICS, NOTHING_CHECKED, OptionReader.SESSION_FILE)) {
-        Files.deleteIfExists(folder.resolve(name));
+      try (Stream<Path> files = Files.list(folder)) {
+        files.forEach(file -> file.toFile().delete());
       }
       Files.deleteIfExists(folder);
     } catch (IOException e) {

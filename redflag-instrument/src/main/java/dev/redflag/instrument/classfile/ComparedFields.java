@@ -56,6 +56,9 @@ final class ComparedFields {
   /** Names of those that refer to objects. */
   private final Set<String> found = new LinkedHashSet<>();
 
+  /** Whether {@code equals} has been seen to compare the classes of its objects. */
+  private boolean checksClass;
+
   private ComparedFields(ClassShape shape) {
     this.shape = shape;
   }
@@ -89,9 +92,7 @@ final class ComparedFields {
     MethodNode first = methods.get(0);
     MethodNode second = methods.get(1);
     boolean isFinal = ((shape.access | (first.access & second.access)) & Opcodes.ACC_FINAL) != 0;
-    if (!fields.compares(first)
-        || !fields.compares(second)
-        || !(isFinal || fields.comparesClasses(first) || fields.comparesClasses(second))) {
+    if (!fields.compares(first) || !fields.compares(second) || !(isFinal || fields.checksClass)) {
       return null;
     }
     return fields.found.toArray(new String[0]);
@@ -117,6 +118,7 @@ final class ComparedFields {
           return false;
         }
       }
+      checksClass |= method.name.equals("equals") && comparesClasses(method, frames);
       return true;
     } catch (AnalyzerException notFollowed) {
       return false;
@@ -166,32 +168,23 @@ final class ComparedFields {
    * looks at a field: no jump goes back, and nothing else that comes before could tell an object of
    * another class from one of this class.
    */
-  private boolean comparesClasses(MethodNode method) {
-    if (!method.name.equals("equals")) {
-      return false;
-    }
-    try {
-      Frame<SourceValue>[] frames =
-          new Analyzer<>(new SourceInterpreter()).analyze(shape.internalName, method);
-      for (int i = 0; i < frames.length; i++) {
-        AbstractInsnNode insn = method.instructions.get(i);
-        switch (insn.getOpcode()) {
-          case Opcodes.INSTANCEOF, Opcodes.CHECKCAST, Opcodes.GETFIELD, Opcodes.INVOKESTATIC -> {
-            return false;
-          }
-          case Opcodes.IF_ACMPEQ, Opcodes.IF_ACMPNE -> {
-            if (frames[i] != null && isClass(top(frames[i], 0)) && isClass(top(frames[i], 1))) {
-              boolean jumps = insn.getOpcode() == Opcodes.IF_ACMPNE;
-              return returnsFalse(jumps ? ((JumpInsnNode) insn).label : insn.getNext());
-            }
-          }
-          default -> {}
+  private static boolean comparesClasses(MethodNode method, Frame<SourceValue>[] frames) {
+    for (int i = 0; i < frames.length; i++) {
+      AbstractInsnNode insn = method.instructions.get(i);
+      switch (insn.getOpcode()) {
+        case Opcodes.INSTANCEOF, Opcodes.CHECKCAST, Opcodes.GETFIELD, Opcodes.INVOKESTATIC -> {
+          return false;
         }
+        case Opcodes.IF_ACMPEQ, Opcodes.IF_ACMPNE -> {
+          if (frames[i] != null && isClass(top(frames[i], 0)) && isClass(top(frames[i], 1))) {
+            boolean jumps = insn.getOpcode() == Opcodes.IF_ACMPNE;
+            return returnsFalse(jumps ? ((JumpInsnNode) insn).label : insn.getNext());
+          }
+        }
+        default -> {}
       }
-      return false;
-    } catch (AnalyzerException notFollowed) {
-      return false;
     }
+    return false;
   }
 
   private static boolean isClass(SourceValue value) {

@@ -1,5 +1,6 @@
 package dev.redflag.pairs.code;
 
+import dev.redflag.instrument.flow.Instructions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,9 +34,7 @@ public final class MethodCode {
       Set<String> held) {
     /** Whether it writes. */
     public boolean isWrite() {
-      return opcode == Opcodes.PUTFIELD
-          || opcode == Opcodes.PUTSTATIC
-          || opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+      return Instructions.isWrite(opcode);
     }
 
     /** Whether it is to an array element. */
