@@ -131,7 +131,8 @@
                     <include>dev/redflag/instrument/jdk/JdkStates*.class</include>
                     <include>dev/redflag/instrument/classfile/RecordedMethod*.class</include>
                     <include>dev/redflag/instrument/mode/sampling/ObjectCalls.class</include>
-                    <include>dev/redflag/instrument/flow/StreamUse.class</include>
+                    <include>dev/redflag/instrument/flow/*.class</include>
+                    <include>dev/redflag/instrument/optimize/Local*.class</include>
                     <include>dev/redflag/instrument/config/UnsafeModes.class</include>
                   </includes>
                 </filter>
