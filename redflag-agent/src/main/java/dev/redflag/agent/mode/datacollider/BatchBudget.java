@@ -106,7 +106,7 @@ final class BatchBudget {
 
   /**
    * Charges the time spent on classes while they loaded. Most of it falls in the start of the
-   * program, before any pause, so the part for pauses bears its share.
+   * program, before any pause, so this account pays only its part of it.
    */
   void chargeLoading(long nanos) {
     collider.costs().addInstrumentation(nanos);
