@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore;
 
 import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.explore.tests.MarkWatcher;
 import dev.redflag.agent.mode.explore.tests.TestExplorer;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.full.FullMode;
@@ -20,6 +21,8 @@ public record TestJvmMode(Options options, Map<Option, String> texts) implements
   public Installed install(Suppressions suppressions, Instrumentation instrumentation)
       throws IOException, OptionException {
     Installed full = new FullMode(options).install(suppressions, instrumentation);
+    MarkWatcher marks = new MarkWatcher();
+    instrumentation.addTransformer(marks);
     return new Installed(
         full.suppressions(),
         full.recording(),
@@ -33,7 +36,8 @@ public record TestJvmMode(Options options, Map<Option, String> texts) implements
                           texts,
                           context.explorations(),
                           context.printer(),
-                          full.suppressions())));
+                          full.suppressions()),
+                      marks));
           return full.starter().start(context);
         });
   }

@@ -40,6 +40,7 @@ public final class TestExplorer implements TestExtension {
 
   private final Results results;
   private final ExploreOptions options;
+  private final MarkWatcher marks;
   private final TestFinder finder = new TestFinder();
   private final ClassWorkers workers;
 
@@ -57,14 +58,23 @@ public final class TestExplorer implements TestExtension {
     static final Explored NOTHING = new Explored(List.of(), List.of());
   }
 
-  public TestExplorer(Results results) {
+  public TestExplorer(Results results, MarkWatcher marks) {
+    this.marks = marks;
     this.results = results;
     this.options = results.options();
     this.workers = new ClassWorkers(results);
   }
 
+  /** Returns true while no test can need exploration. */
+  private boolean isIdle() {
+    return !options.all() && !marks.hasSeenMark();
+  }
+
   @Override
   public boolean replaces(Object descriptor) {
+    if (isIdle()) {
+      return false;
+    }
     noteRunner();
     if (!TestFinder.isMarkedJupiterTest(descriptor)) {
       return false;
@@ -76,6 +86,9 @@ public final class TestExplorer implements TestExtension {
 
   @Override
   public void onStart(Object test, TestCase execution) {
+    if (isIdle()) {
+      return;
+    }
     noteRunner();
     if (options.all()) {
       running.put(test, new ThreadUse());
@@ -99,6 +112,9 @@ public final class TestExplorer implements TestExtension {
 
   @Override
   public Addition onFinish(Object test, TestCase execution, boolean passed) {
+    if (isIdle()) {
+      return Addition.NONE;
+    }
     ThreadUse use = running.remove(test);
     Explored explored = exploredEarly.remove(test);
     if (explored == null) {
