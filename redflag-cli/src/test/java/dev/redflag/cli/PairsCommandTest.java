@@ -70,6 +70,15 @@ class PairsCommandTest {
   }
 
   @Test
+  void aStringThatNoFileCanBeNamedIsNoClass() throws Exception {
+    compile(
+        "M",
+        "class M { public static void main(String[] a) throws Exception { Class.forName(a[0] + a[1]).getConstructor().newInstance(); System.out.println(\"7123\\0\\0712\"); } }");
+    assertThat(redflag("pairs", "-cp", folder, "-o", folder.resolve("m.pairs"), "M")).isZero();
+    assertThat(err.toString()).doesNotContain("unreadable");
+  }
+
+  @Test
   void leavesOutWhatLocksOfOneNameGuard() throws Exception {
     compile(
         "M",

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,8 +71,12 @@ public final class CodeSource implements Closeable {
   }
 
   private static byte[] inFolder(Path folder, String name) throws IOException {
-    Path file = folder.resolve(name);
-    return Files.isRegularFile(file) ? Files.readAllBytes(file) : null;
+    try {
+      Path file = folder.resolve(name);
+      return Files.isRegularFile(file) ? Files.readAllBytes(file) : null;
+    } catch (InvalidPathException e) {
+      return null; // The name is a string constant that no file can have.
+    }
   }
 
   private static byte[] inJar(JarFile jar, String name) throws IOException {
