@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,13 +23,16 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Explores the test suites and programs in {@code src/real/explored.txt}. Every failure needs a
- * verdict in {@code failures.tsv}, and in a suite whose name ends with "-bugs" every test must
- * fail. {@code -Dredflag.real=a,b} selects suites.
+ * verdict in {@code failures.tsv}, and in a suite whose name ends with "-bugs" exploration must
+ * make every test fail. {@code -Dredflag.real=a,b} selects suites.
  */
 @Tag("real")
 class ExploredRealIT {
   private static final Path TABLES = Path.of("src/real");
   private static final String ORDINARY_FAILURE = "its ordinary run did not pass";
+
+  /** A test with a known bug may fail in its ordinary run, and is then not explored. */
+  private static final int ATTEMPTS = 3;
 
   private final Judgements judgements = Judgements.read(TABLES.resolve("failures.tsv"));
 
@@ -38,6 +43,26 @@ class ExploredRealIT {
   }
 
   private void check(Subject subject) throws IOException {
+    Exploration result = explore(subject);
+    if (!subject.name().endsWith("-bugs")) {
+      assertThat(100 * result.uncontrolled())
+          .as("uncontrolled schedules")
+          .isLessThanOrEqualTo(2 * result.schedules());
+      return;
+    }
+    Set<String> missed = new TreeSet<>(result.tests().stream().map(ExploredTest::test).toList());
+    assertThat(missed).isNotEmpty();
+    missed.removeAll(failedSchedules(subject, result));
+    for (int attempt = 2;
+        attempt <= ATTEMPTS && !missed.isEmpty() && failedOrdinaryRuns(result).containsAll(missed);
+        attempt++) {
+      result = explore(subject);
+      missed.removeAll(failedSchedules(subject, result));
+    }
+    assertThat(missed).as("tests in which exploration found no failure").isEmpty();
+  }
+
+  private Exploration explore(Subject subject) throws IOException {
     Jdk jdk = Jdk.running();
     List<String> options = new ArrayList<>(List.of("explore", "quiet", "fail-on=project"));
     boolean program = !subject.isSuite() && !subject.sources().isEmpty();
@@ -58,27 +83,24 @@ class ExploredRealIT {
             + FailureText.summary(result));
 
     assertThat(result.schedules()).isPositive();
-    assertThat(testsThatFail(subject, result))
+    assertThat(
+            Stream.concat(
+                failedSchedules(subject, result).stream(), failedOrdinaryRuns(result).stream()))
         .as("tests without a verdict")
         .allMatch(test -> judgements.accepts(subject.name(), test));
-    if (subject.name().endsWith("-bugs")) {
-      assertThat(testsThatFail(subject, result))
-          .isNotEmpty()
-          .containsAll(result.tests().stream().map(ExploredTest::test).toList());
-    } else {
-      assertThat(100 * result.uncontrolled())
-          .as("uncontrolled schedules")
-          .isLessThanOrEqualTo(2 * result.schedules());
-    }
+    return result;
   }
 
-  /** A test with a known bug may also fail in its ordinary run. Any other must pass there. */
-  private static List<String> testsThatFail(Subject subject, Exploration result) {
-    return Stream.concat(
-            result.openFailures().stream().map(f -> f.test() == null ? subject.main() : f.test()),
-            result.tests().stream()
-                .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
-                .map(ExploredTest::test))
+  private static List<String> failedSchedules(Subject subject, Exploration result) {
+    return result.openFailures().stream()
+        .map(f -> f.test() == null ? subject.main() : f.test())
+        .toList();
+  }
+
+  private static List<String> failedOrdinaryRuns(Exploration result) {
+    return result.tests().stream()
+        .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
+        .map(ExploredTest::test)
         .toList();
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +99,6 @@ class RealIT {
         .as("an error of Redflag's own")
         .doesNotContain("an internal error");
     Set<String> variables = watched.variables();
-    variables.removeIf(variable -> isShipped(watched, variable));
     variables.removeIf(variable -> judgements.accepts(subject.name(), variable));
     int sightings = REPEATED.contains(subject.name()) ? SIGHTINGS : 1;
     for (int run = 2; run <= sightings && !variables.isEmpty(); run++) {
@@ -109,13 +107,6 @@ class RealIT {
       variables.retainAll(RealRun.watched(subject, jdk, "watched" + run).variables());
     }
     assertThat(variables).as("not judged in findings.tsv: %s on %s", subject.name(), jdk).isEmpty();
-  }
-
-  /** A race that a shipped suppression covers has been classified there. */
-  private static boolean isShipped(RealRun run, String variable) {
-    return run.findings().findings().stream()
-        .filter(finding -> finding.variable().equals(variable))
-        .allMatch(Findings.Finding::suppressed);
   }
 
   private static synchronized void row(
