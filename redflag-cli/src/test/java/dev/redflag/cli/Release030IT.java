@@ -97,6 +97,18 @@ class Release030IT {
         .matches(Failure::suppressed);
   }
 
+  @Test
+  void theBaselineCoversAHangInAMergedReport() throws IOException {
+    explore(66, "hang", "--replay=" + copy("hang.schedule"));
+    Path other = Path.of("src/test/resources/compat/0.4.0/run.json").toAbsolutePath();
+    redflag(0, "report", "out.json", other.toString(), "--json", "merged.json");
+    redflag(0, "report", "merged.json", "--json", "out.json", "--baseline", copy("known.txt"));
+    assertThat(failures())
+        .filteredOn(Failure::suppressed)
+        .extracting(Failure::id)
+        .containsExactly(THIS_HANG);
+  }
+
   @ParameterizedTest
   @CsvSource({"sold," + SOLD, "hang," + THIS_HANG})
   void theBaselineCoversWhatExplorationFindsToday(String scenario, String id) throws IOException {

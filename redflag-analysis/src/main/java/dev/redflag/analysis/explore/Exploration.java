@@ -66,12 +66,14 @@ public record Exploration(
     return merge(List.of(one, other));
   }
 
-  /** Adds up at least one exploration. Of failures with one id, the best confirmed one is kept. */
+  /**
+   * Adds up at least one exploration. A test that ran several times counts once. Of failures with
+   * one id, the best confirmed one is kept.
+   */
   public static Exploration merge(List<Exploration> parts) {
     Map<String, Failure> failures = new LinkedHashMap<>();
     Map<String, String> raceSchedules = new HashMap<>();
-    Map<String, ExploredTest> programs = new LinkedHashMap<>();
-    List<ExploredTest> tests = new ArrayList<>();
+    Map<String, ExploredTest> tests = new LinkedHashMap<>();
     for (Exploration part : parts) {
       for (Failure failure : part.failures) {
         failures.merge(
@@ -82,14 +84,9 @@ public record Exploration(
       }
       part.raceSchedules.forEach(raceSchedules::putIfAbsent);
       for (ExploredTest test : part.tests) {
-        if (test.isProgram()) {
-          programs.merge(test.test(), test, ExploredTest::beside);
-        } else {
-          tests.add(test);
-        }
+        tests.merge(test.test() + '\n' + test.displayName(), test, ExploredTest::beside);
       }
     }
-    tests.addAll(programs.values());
     return new Exploration(
         parts.stream().mapToLong(Exploration::schedules).sum(),
         parts.stream().mapToLong(Exploration::distinct).sum(),
@@ -97,6 +94,6 @@ public record Exploration(
         parts.get(0).seed,
         new ArrayList<>(failures.values()),
         raceSchedules,
-        tests);
+        new ArrayList<>(tests.values()));
   }
 }

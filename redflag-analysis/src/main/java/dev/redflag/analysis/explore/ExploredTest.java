@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param millis the time of the search, without that of starting JVMs and confirming a failure
  * @param reason why the test was not explored, or why the search ended early
  * @param outside what happened outside the scheduler's control
+ * @param displayName the name that the test's framework shows, if it says more than the method's
  */
 public record ExploredTest(
     String test,
@@ -19,7 +20,20 @@ public record ExploredTest(
     long millis,
     Stopped stopped,
     @Nullable String reason,
-    @Nullable String outside) {
+    @Nullable String outside,
+    @Nullable String displayName) {
+  /** Creates an entry without a display name. */
+  public ExploredTest(
+      String test,
+      long schedules,
+      long distinct,
+      long uncontrolled,
+      long millis,
+      Stopped stopped,
+      @Nullable String reason,
+      @Nullable String outside) {
+    this(test, schedules, distinct, uncontrolled, millis, stopped, reason, outside, null);
+  }
 
   /** Why a search stopped. If several searches are added up, the first kind counts. */
   public enum Stopped {
@@ -50,7 +64,19 @@ public record ExploredTest(
 
   /** Returns this entry with another end. */
   public ExploredTest stoppedBy(Stopped how, @Nullable String why) {
-    return new ExploredTest(test, schedules, distinct, uncontrolled, millis, how, why, outside);
+    return new ExploredTest(
+        test, schedules, distinct, uncontrolled, millis, how, why, outside, displayName);
+  }
+
+  /** Returns this entry with the name that the test's framework shows. */
+  public ExploredTest withDisplayName(@Nullable String name) {
+    return new ExploredTest(
+        test, schedules, distinct, uncontrolled, millis, stopped, reason, outside, name);
+  }
+
+  /** Returns the name of a test without what distinguishes its variants. */
+  public static String methodOf(String test) {
+    return test.replaceFirst("(?s)(#.[^\\[(]*)[\\[(].*", "$1");
   }
 
   /** Adds the counts of a later search, whose end becomes that of the sum. */
@@ -63,7 +89,8 @@ public record ExploredTest(
         millis + later.millis,
         later.stopped,
         later.reason,
-        outside == null ? later.outside : outside);
+        outside == null ? later.outside : outside,
+        displayName);
   }
 
   /** Adds the counts of a search in another JVM. */

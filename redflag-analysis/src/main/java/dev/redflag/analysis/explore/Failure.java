@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param needs what the failure needs besides an order of threads, as the keys of {@link Need}
  * @param notes sentences that explain those needs, and why a failure is only suspected
  * @param suspected whether the failure is too uncertain to fail the run
+ * @param names the other names of the failure and of what failed
  */
 public record Failure(
     String id,
@@ -36,7 +37,19 @@ public record Failure(
     @Nullable String suppression,
     List<String> needs,
     List<String> notes,
-    boolean suspected) {
+    boolean suspected,
+    Names names) {
+  /**
+   * The other names of a failure and of what failed.
+   *
+   * @param program the main class, if a program failed
+   * @param displayName the name that the test's framework shows, if it says more than the method's
+   * @param sharedId the id that this failure has in all variants of a parameterized or dynamic test
+   */
+  public record Names(
+      @Nullable String program, @Nullable String displayName, @Nullable String sharedId) {
+    public static final Names NONE = new Names(null, null, null);
+  }
 
   /** How a schedule failed. */
   public enum Kind {
@@ -96,6 +109,36 @@ public record Failure(
     notes = List.copyOf(notes);
   }
 
+  /** Returns the id that a baseline needs for this failure. */
+  public String baselineId() {
+    return names.sharedId() == null ? id : names.sharedId();
+  }
+
+  /** Returns this failure with other names. */
+  public Failure withNames(Names other) {
+    return new Failure(
+        id,
+        kind,
+        test,
+        message,
+        location,
+        details,
+        schedule,
+        replayable,
+        steps,
+        output,
+        suppression,
+        needs,
+        notes,
+        suspected,
+        other);
+  }
+
+  /** Returns this failure with the name that its test's framework shows. */
+  public Failure withDisplayName(@Nullable String displayName) {
+    return withNames(new Names(names.program(), displayName, names.sharedId()));
+  }
+
   public boolean suppressed() {
     return suppression != null;
   }
@@ -121,7 +164,8 @@ public record Failure(
         other,
         needs,
         notes,
-        suspected);
+        suspected,
+        names);
   }
 
   /** Returns this failure with its schedule file. */
@@ -141,7 +185,8 @@ public record Failure(
         suppression,
         needs,
         notes,
-        suspected);
+        suspected,
+        names);
   }
 
   /** Returns this failure as one that does not fail the run, with a sentence that says why. */
@@ -161,6 +206,7 @@ public record Failure(
         suppression,
         needs,
         more,
-        true);
+        true,
+        names);
   }
 }

@@ -86,7 +86,7 @@ public final class Baseline {
     Set<String> lines = new TreeSet<>();
     failures.stream()
         .filter(failure -> !failure.suspected())
-        .forEach(failure -> lines.add(line(Kind.FINDING, failure.id())));
+        .forEach(failure -> lines.add(line(Kind.FINDING, failure.baselineId())));
     for (Finding f : findings) {
       String jar = f.context().jar();
       if (f.context().origin() == Origin.DEPENDENCY && jar != null) {

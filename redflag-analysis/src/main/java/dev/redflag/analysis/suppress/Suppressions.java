@@ -215,14 +215,13 @@ public final class Suppressions {
     if (exploration == null) {
       return run;
     }
-    // The failure of a program does not name it, but the entry of its exploration does.
-    String program = exploration.tests().size() == 1 ? exploration.tests().get(0).test() : "";
     return run.withExploration(
         exploration.mapFailures(
-            f ->
-                f.suppressed()
-                    ? f
-                    : f.withSuppression(coveringId(f, f.test() == null ? program : f.test()))));
+            f -> f.suppressed() ? f : f.withSuppression(coveringId(f, subjectOf(f)))));
+  }
+
+  private static String subjectOf(Failure failure) {
+    return String.valueOf(failure.test() == null ? failure.names().program() : failure.test());
   }
 
   /**
@@ -231,6 +230,7 @@ public final class Suppressions {
    */
   public String coveringId(Failure failure, String subject) {
     String id = coveringId(failure.id());
+    id = id == null ? coveringId(failure.baselineId()) : id;
     boolean hang = failure.kind() == Failure.Kind.HANG;
     return (id == null && hang) ? coveringId(FindingId.hash(subject, "hang", "")) : id;
   }

@@ -77,7 +77,9 @@ public final class ExplorationJson {
       out.beginObject().name("test").value(test.test()).name("schedules").value(test.schedules());
       out.name("distinct").value(test.distinct()).name("uncontrolled").value(test.uncontrolled());
       out.name("millis").value(test.millis()).name("stopped").value(test.stopped().key());
-      out.name("reason").value(test.reason()).name("outside").value(test.outside()).endObject();
+      out.name("reason").value(test.reason()).name("outside").value(test.outside());
+      writeIfPresent(out, "displayName", test.displayName());
+      out.endObject();
     }
     out.endArray().endObject();
   }
@@ -86,6 +88,9 @@ public final class ExplorationJson {
     out.beginObject().name("id").value(failure.id());
     out.name("kind").value(failure.kind().key());
     out.name("test").value(failure.test());
+    writeIfPresent(out, "displayName", failure.names().displayName());
+    writeIfPresent(out, "program", failure.names().program());
+    writeIfPresent(out, "sharedId", failure.names().sharedId());
     out.name("message").value(failure.message());
     out.name("location").value(failure.location());
     write(out.name("details"), failure.details());
@@ -110,6 +115,13 @@ public final class ExplorationJson {
     out.endObject();
   }
 
+  private static void writeIfPresent(JsonWriter out, String key, @Nullable String value)
+      throws IOException {
+    if (value != null) {
+      out.name(key).value(value);
+    }
+  }
+
   private static void write(JsonWriter out, List<String> lines) throws IOException {
     out.beginArray();
     for (String line : lines) {
@@ -130,16 +142,20 @@ public final class ExplorationJson {
       }
     }
     JsonObject counts = required(root, "exploration").getAsJsonObject();
+    List<ExploredTest> tests =
+        counts.has("tests")
+            ? objects(counts, "tests").stream().map(ExplorationJson::test).toList()
+            : List.of();
+    // Older reports name the program only in the entry of its exploration.
+    String program = (tests.size() == 1 && tests.get(0).isProgram()) ? tests.get(0).test() : null;
     return new Exploration(
         required(counts, "schedules").getAsLong(),
         required(counts, "distinct").getAsLong(),
         required(counts, "uncontrolled").getAsLong(),
         required(counts, "seed").getAsLong(),
-        objects(root, "failures").stream().map(ExplorationJson::failure).toList(),
+        objects(root, "failures").stream().map(o -> failure(o, program)).toList(),
         schedules,
-        counts.has("tests")
-            ? objects(counts, "tests").stream().map(ExplorationJson::test).toList()
-            : List.of());
+        tests);
   }
 
   private static ExploredTest test(JsonObject o) {
@@ -152,10 +168,11 @@ public final class ExplorationJson {
         required(o, "millis").getAsLong(),
         ExploredTest.Stopped.valueOf(stopped.toUpperCase(Locale.ROOT).replace('-', '_')),
         optional(o, "reason"),
-        optional(o, "outside"));
+        optional(o, "outside"),
+        optional(o, "displayName"));
   }
 
-  private static Failure failure(JsonObject o) {
+  private static Failure failure(JsonObject o, @Nullable String onlyProgram) {
     List<Failure.Step> steps = new ArrayList<>();
     for (JsonObject step : objects(o, "steps")) {
       steps.add(
@@ -182,7 +199,11 @@ public final class ExplorationJson {
         optional(o, "suppression"),
         optionalStrings(o, "needs"),
         optionalStrings(o, "notes"),
-        isSet(o, "suspected"));
+        isSet(o, "suspected"),
+        new Failure.Names(
+            o.has("program") ? optional(o, "program") : onlyProgram,
+            optional(o, "displayName"),
+            optional(o, "sharedId")));
   }
 
   private static boolean isSet(JsonObject o, String key) {

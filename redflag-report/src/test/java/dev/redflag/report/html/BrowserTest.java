@@ -115,7 +115,8 @@ class BrowserTest {
             null,
             List.of(),
             List.of(),
-            false);
+            false,
+            Failure.Names.NONE);
     ExploredTest test =
         new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null);
     HtmlReport.write(

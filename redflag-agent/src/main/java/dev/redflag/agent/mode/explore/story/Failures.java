@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.story;
 
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.Failure.Need;
 import dev.redflag.report.text.FailureText;
@@ -23,6 +24,7 @@ public final class Failures {
   public static Failure describe(String subject, Outcome outcome, List<String> output) {
     Diagnosis diagnosis = Diagnosis.of(subject, outcome);
     Map<Need, String> needs = needsOf(outcome);
+    String method = ExploredTest.methodOf(subject);
     return new Failure(
         diagnosis.id(),
         diagnosis.kind(),
@@ -37,7 +39,11 @@ public final class Failures {
         null,
         needs.keySet().stream().map(Need::key).toList(),
         List.copyOf(needs.values()),
-        false);
+        false,
+        new Failure.Names(
+            subject.contains("#") ? null : subject,
+            null,
+            method.equals(subject) ? null : Diagnosis.of(method, outcome).id()));
   }
 
   /** Returns true if a wait in test code has returned spuriously. */
