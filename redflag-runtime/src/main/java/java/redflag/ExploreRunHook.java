@@ -37,6 +37,31 @@ public final class ExploreRunHook {
     installed().onTestsBegin();
   }
 
+  /** See {@link Takeover#onClassEnd}. */
+  public static void classEnd(@Nullable Object context) {
+    installed().onClassEnd(context);
+  }
+
+  /** See {@link Takeover#skipsTearDown}. */
+  public static boolean skipsTearDown() {
+    return installed().skipsTearDown();
+  }
+
+  /** See {@link Takeover#listenerFor}. */
+  public static Object listener(Object listener, Object type) {
+    return installed().listenerFor(listener, (Class<?>) type);
+  }
+
+  /** See {@link Takeover#guardJunit4}. */
+  public static Object junit4Guard(Object statement) {
+    return installed().guardJunit4(statement);
+  }
+
+  /** See {@link Takeover#runJunit4BeforeTearDown}. */
+  public static void junit4BeforeTearDown(Object statement) throws Throwable {
+    installed().runJunit4BeforeTearDown(statement);
+  }
+
   /** See {@link Takeover#onJupiterPrepare}. */
   public static void jupiterPrepare(Object descriptor, Object parentContext) {
     installed().onJupiterPrepare(descriptor, parentContext);

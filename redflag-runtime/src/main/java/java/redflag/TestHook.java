@@ -33,6 +33,11 @@ public final class TestHook {
     return to != null;
   }
 
+  /** See {@link TestListener#platformRegistered}. */
+  public static void platformRegistered(Object descriptor) {
+    installed().platformRegistered(descriptor);
+  }
+
   /** See {@link TestListener#platformStarted}. */
   public static void platformStarted(Object descriptor) {
     installed().platformStarted(descriptor);
@@ -64,7 +69,7 @@ public final class TestHook {
 
   /** See {@link TestControl#platformSkip}. */
   public static Object platformSkip(Object node, Object context, Object result) {
-    return control().platformSkip(node, result);
+    return control().platformSkip(node, context, result);
   }
 
   /** See {@link TestControl#junit4Ignores}. */

@@ -2,8 +2,11 @@ package dev.redflag.agent.options;
 
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.detectors.DetectorCatalog;
+import dev.redflag.text.Glob;
+import dev.redflag.text.Quotes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param replay the file of the only schedule to run
  * @param directory where schedule files are written
  * @param failsTests whether a failed schedule fails its test
+ * @param totalMillis the time for all exploration of a run or a build, or 0 for no limit
+ * @param notExplored the patterns of the tests that only run
+ * @param showsProgress whether a test JVM prints its progress and its failures at once
+ * @param cacheDirectory the cache directory that the user chose
  */
 @NullMarked
 public record ExploreOptions(
@@ -36,7 +43,11 @@ public record ExploreOptions(
     boolean earlyTimeouts,
     @Nullable Path replay,
     Path directory,
-    boolean failsTests) {
+    boolean failsTests,
+    long totalMillis,
+    List<String> notExplored,
+    boolean showsProgress,
+    @Nullable Path cacheDirectory) {
 
   static ExploreOptions of(Map<Option, String> texts) throws OptionException {
     boolean all = Options.flag(Option.EXPLORE, texts);
@@ -48,6 +59,7 @@ public record ExploreOptions(
     if (!supported && (all || replay != null)) {
       throw new OptionException("exploration needs the default detector in precise mode");
     }
+    Path cache = Options.path(Option.CACHE_DIR, texts.get(Option.CACHE_DIR));
     boolean limited = isRequested(texts);
     return new ExploreOptions(
         all && replay == null,
@@ -63,9 +75,35 @@ public record ExploreOptions(
             : null,
         Math.max(1, count(Option.JOBS, texts.get(Option.JOBS))),
         Options.flag(Option.EARLY_TIMEOUTS, texts),
-        replay,
+        replay == null ? null : ScheduleCopies.locate(replay, cache),
         Path.of(texts.getOrDefault(Option.SCHEDULE_DIR, Option.SCHEDULE_DIR.byDefault())),
-        !texts.containsKey(Option.FAIL_TESTS) || Options.flag(Option.FAIL_TESTS, texts));
+        !texts.containsKey(Option.FAIL_TESTS) || Options.flag(Option.FAIL_TESTS, texts),
+        totalMillis(texts.get(Option.TOTAL)),
+        Quotes.split(texts.getOrDefault(Option.NOT_EXPLORED, ""), ":"),
+        !Options.flag(Option.QUIET, texts) || Options.flag(Option.PROGRESS, texts),
+        cache);
+  }
+
+  /** Parses the total time, and returns 0 if there is none. */
+  static long totalMillis(@Nullable String text) throws OptionException {
+    if (text == null) {
+      return 0;
+    } else if (!text.matches("[1-9][0-9]{0,8}[smh]?")) {
+      throw OptionException.invalid(Option.TOTAL.key(), text, "a time like 90s, 10m or 2h");
+    }
+    long seconds = text.endsWith("h") ? 3_600 : text.endsWith("m") ? 60 : 1;
+    return Long.parseLong(text.replaceFirst("[smh]", "")) * seconds * 1_000;
+  }
+
+  /** Returns true if a pattern leaves this class or test out of exploration. */
+  public boolean excludes(String name) {
+    return notExplored.stream()
+        .anyMatch(pattern -> Glob.matches(pattern, name) || Glob.matches("*." + pattern, name));
+  }
+
+  /** Returns the time for the search of a program, or 0 for no limit. */
+  public long programMillis() {
+    return (millis == 0 || totalMillis == 0) ? millis + totalMillis : Math.min(millis, totalMillis);
   }
 
   /** Returns true if an option is given with which a seed and a time limit apply to exploration. */

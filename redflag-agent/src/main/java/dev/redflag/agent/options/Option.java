@@ -56,6 +56,18 @@ public enum Option {
       Place.BOTH,
       "off",
       "For exploration: let sleeps and timeouts end although other threads could still run."),
+  TOTAL(
+      "total",
+      Type.DURATION,
+      Place.BOTH,
+      "no limit",
+      "For exploration: the time for a whole run or build, over all its JVMs and modules."),
+  NOT_EXPLORED(
+      "not-explored",
+      Type.PATTERNS,
+      Place.BOTH,
+      "none",
+      "Run these tests, but do not explore them: a class or Class#method, with or without the package, with * and ?."),
   REPLAY(
       "replay",
       Type.FILE,
@@ -315,6 +327,12 @@ public enum Option {
   EXPLORE_MAIN(
       "explore-main", Type.FLAG, Place.INTERNAL, "off", "Explore the main class, and not tests."),
   WORKER("worker", Type.FLAG, Place.INTERNAL, "off", "This JVM runs schedules for another one."),
+  PROGRESS(
+      "progress",
+      Type.FLAG,
+      Place.INTERNAL,
+      "off",
+      "Print the progress of exploration, although the JVM is quiet."),
   JOBS("jobs", Type.NUMBER, Place.INTERNAL, "1", "The number of JVMs that explore a program."),
   LAUNCH(
       "launch",

@@ -164,6 +164,7 @@ public record Options(
       case RATE -> CollideOptions.rate(text);
       case SITES -> CollideOptions.sites(text);
       case FOR -> CollideOptions.millis(text);
+      case TOTAL -> ExploreOptions.totalMillis(text);
       default -> {
         if (option.type() == Option.Type.FLAG) {
           flag(option, Map.of(option, text));

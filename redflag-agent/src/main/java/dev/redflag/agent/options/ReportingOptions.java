@@ -92,6 +92,6 @@ public record ReportingOptions(
       }
     }
     outputs.addAll(ofBuild.outputs());
-    return new BuildLayout(outputs, ofBuild.shared());
+    return new BuildLayout(outputs, ofBuild.shared(), ofBuild.build());
   }
 }

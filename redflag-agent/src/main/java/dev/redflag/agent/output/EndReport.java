@@ -65,7 +65,7 @@ public final class EndReport implements Runnable {
     this.journal = journal;
     this.findings =
         new JvmFindings(new FindingContexts(instrumentation, options.reporting()), suppressions);
-    this.explorations = new ExplorationLog(findings, this::present);
+    this.explorations = new ExplorationLog(findings, this::present, this::saveSession);
   }
 
   /** Returns the results of exploration that this report includes. */
@@ -86,6 +86,19 @@ public final class EndReport implements Runnable {
       }
     } catch (IOException e) {
       StandardError.say("cannot write the findings for redflag run (" + e + ").");
+    }
+  }
+
+  /** Writes the whole report so far, and asks the launcher or the plugin to write its own. */
+  private synchronized void saveSession() {
+    if (made) {
+      return;
+    } else if (session != null && writeSession(run(false))) {
+      session.requestInterimReport();
+    } else if (options.json() != null) {
+      write(
+          run(false),
+          Path.of(options.json().replace("%p", Long.toString(ProcessHandle.current().pid()))));
     }
   }
 

@@ -25,10 +25,12 @@ public final class ExplorationLog {
   private final Map<String, String> harms = new HashMap<>();
 
   private final Supplier<Run> present;
+  private final Runnable save;
   private final List<Exploration> finished = new ArrayList<>();
   private @Nullable Exploration current;
 
-  ExplorationLog(JvmFindings findings, Supplier<Run> present) {
+  ExplorationLog(JvmFindings findings, Supplier<Run> present, Runnable save) {
+    this.save = save;
     this.findings = findings;
     this.present = present;
   }
@@ -41,6 +43,11 @@ public final class ExplorationLog {
   /** Returns the report of this JVM so far. */
   public Run report() {
     return present.get();
+  }
+
+  /** Stores the results so far, so that they survive a build that is killed. */
+  public void save() {
+    save.run();
   }
 
   /** Sets the state of the running exploration, which is reported if the JVM ends meanwhile. */

@@ -58,9 +58,9 @@ final class FrameworkObjects {
     return c.getName() + "#" + call(method, TESTNG_METHOD, "getMethodName");
   }
 
-  static boolean isSuccessful(Object platformResult) throws ReflectiveOperationException {
+  static TestExtension.Result resultOf(Object platformResult) throws ReflectiveOperationException {
     Object status = platformResult.getClass().getMethod("getStatus").invoke(platformResult);
-    return status.toString().equals("SUCCESSFUL");
+    return TestExtension.Result.valueOf(status.toString());
   }
 
   static boolean testNgPassed(Object result) throws ReflectiveOperationException {

@@ -44,7 +44,7 @@ final class TestControls implements TestControl {
   }
 
   @Override
-  public Object platformSkip(Object node, Object result) {
+  public Object platformSkip(Object node, Object context, Object result) {
     Object skipped =
         unobserved(
             t -> {
@@ -54,7 +54,7 @@ final class TestControls implements TestControl {
               }
               boolean selected = !extension.skipsNode(node) && !anyOf(node, extension::skipsMethod);
               if (selected && !isDisabledNode(node)) {
-                return extension.replaces(node) ? new TestExtension.NotRun() : null;
+                return extension.replaces(node, context) ? new TestExtension.NotRun() : null;
               } else if (selected) {
                 noteSkippedNodes(node);
               }
@@ -128,6 +128,11 @@ final class TestControls implements TestControl {
 
   @Override
   public Object junit4Children(Object children, Object runner, Object notifier) {
+    unobserved(
+        t -> {
+          extension.onJunit4Runner(runner);
+          return null;
+        });
     return new Junit4Skips(this).enabledChildren(children, runner, notifier);
   }
 

@@ -25,6 +25,17 @@ public interface TestExtension {
     public static final Addition NONE = new Addition(null, List.of());
   }
 
+  /** How a test has ended by itself. The names are those of the JUnit Platform. */
+  enum Result {
+    SUCCESSFUL,
+    ABORTED,
+    FAILED;
+
+    static Result of(boolean passed) {
+      return passed ? SUCCESSFUL : FAILED;
+    }
+  }
+
   /** Thrown in place of a test of the JUnit Platform whose result an extension has decided. */
   final class NotRun extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -47,15 +58,21 @@ public interface TestExtension {
   /**
    * Returns true if a node of the JUnit Platform passes without running, unless an error is added.
    */
-  default boolean replaces(Object descriptor) {
+  default boolean replaces(Object descriptor, Object context) {
     return false;
   }
+
+  /** Reports an invocation or a dynamic test of the JUnit Platform, in the order of creation. */
+  default void onRegister(Object descriptor) {}
+
+  /** Reports that a runner of JUnit 4 is about to run its children. */
+  default void onJunit4Runner(Object runner) {}
 
   /** Reports that a test, or a container of tests, starts in the current thread. */
   default void onStart(Object test, TestCase execution) {}
 
   /** Reports the end of what {@link #onStart} has reported. */
-  default Addition onFinish(Object test, TestCase execution, boolean passed) {
+  default Addition onFinish(Object test, TestCase execution, Result result) {
     return Addition.NONE;
   }
 }

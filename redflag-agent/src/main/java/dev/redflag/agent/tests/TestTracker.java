@@ -46,6 +46,15 @@ final class TestTracker implements TestListener {
   }
 
   @Override
+  public void platformRegistered(Object descriptor) {
+    unobserved(
+        t -> {
+          failures.extension().onRegister(descriptor);
+          return null;
+        });
+  }
+
+  @Override
   public void platformStarted(Object descriptor) {
     onPlatform = true;
     unobserved(
@@ -64,7 +73,7 @@ final class TestTracker implements TestListener {
         unobserved(
             t -> {
               Object own = FrameworkObjects.withoutNotRun(result);
-              AssertionError error = finish(t, descriptor, FrameworkObjects.isSuccessful(own));
+              AssertionError error = finish(t, descriptor, FrameworkObjects.resultOf(own));
               return error == null ? own : FrameworkObjects.platformFailure(own, error);
             });
     return failed == null ? result : failed;
@@ -80,7 +89,8 @@ final class TestTracker implements TestListener {
   @Override
   public void junit4Finished(Object notifier, Object description) {
     boolean passed = !controls.takeJunit4Failure();
-    AssertionError error = onPlatform ? null : unobserved(t -> finish(t, t, passed));
+    AssertionError error =
+        onPlatform ? null : unobserved(t -> finish(t, t, TestExtension.Result.of(passed)));
     if (error != null) {
       try { // the framework's listeners run with their synchronization tracked
         FrameworkObjects.reportJunit4Failure(notifier, description, error);
@@ -113,7 +123,9 @@ final class TestTracker implements TestListener {
               return finish(
                   t,
                   t,
-                  (test != null && isTest) ? FrameworkObjects.testNgPassed(test.source()) : null);
+                  (test != null && isTest)
+                      ? TestExtension.Result.of(FrameworkObjects.testNgPassed(test.source()))
+                      : null);
             });
   }
 
@@ -136,9 +148,10 @@ final class TestTracker implements TestListener {
   /**
    * Finishes a test, and returns the error that it must fail with, if any.
    *
-   * @param passed whether it has passed by itself; null if it is not a test with a result
+   * @param result how it has ended by itself; null if it is not a test with a result
    */
-  private @Nullable AssertionError finish(ThreadState t, Object key, @Nullable Boolean passed) {
+  private @Nullable AssertionError finish(
+      ThreadState t, Object key, TestExtension.@Nullable Result result) {
     Running finished = running.remove(key);
     if (finished == null) {
       return null;
@@ -146,9 +159,9 @@ final class TestTracker implements TestListener {
     RunningTests.finish(t, finished.test(), finished.before());
     Races.drain();
     TestExtension.Addition added =
-        passed == null
+        result == null
             ? TestExtension.Addition.NONE
-            : failures.extension().onFinish(finished.source(), finished.test(), passed);
+            : failures.extension().onFinish(finished.source(), finished.test(), result);
     AssertionError ofRaces = failures.finish(finished.test(), added.findings());
     return added.error() == null ? ofRaces : added.error();
   }

@@ -1,8 +1,8 @@
 package dev.redflag.agent.transform;
 
+import dev.redflag.agent.options.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class CacheDirectory {
    * @throws IOException if the directory cannot be created, or other users have access to it
    */
   static Path open(@Nullable Path chosen) throws IOException {
-    Path directory = (chosen != null ? chosen : conventional()).toAbsolutePath().resolve("classes");
+    Path directory = UserCache.resolve(chosen, "classes");
     boolean unix = directory.getFileSystem().supportedFileAttributeViews().contains("unix");
     if (!unix) {
       return Files.createDirectories(directory);
@@ -44,22 +44,5 @@ final class CacheDirectory {
       throw new IOException(directory + " must belong to this user and have the mode 700");
     }
     return directory;
-  }
-
-  private static Path conventional() throws IOException {
-    String system = System.getProperty("os.name", "");
-    String base = System.getenv(system.startsWith("Windows") ? "LOCALAPPDATA" : "XDG_CACHE_HOME");
-    try {
-      if (base != null && Path.of(base).isAbsolute()) {
-        return Path.of(base, "redflag");
-      }
-      Path home = Path.of(System.getProperty("user.home", ""));
-      if (home.isAbsolute() && Files.isDirectory(home)) {
-        return home.resolve(system.startsWith("Mac") ? "Library/Caches/redflag" : ".cache/redflag");
-      }
-    } catch (InvalidPathException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-    throw new IOException("this user has no home directory");
   }
 }

@@ -57,6 +57,13 @@ public record Exploration(
     return new Exploration(schedules, distinct, uncontrolled, seed, changed, raceSchedules, tests);
   }
 
+  /** Returns the exploration of one test with the name that its framework shows. */
+  public Exploration withDisplayName(@Nullable String name) {
+    List<ExploredTest> named = tests.stream().map(test -> test.withDisplayName(name)).toList();
+    return new Exploration(schedules, distinct, uncontrolled, seed, failures, raceSchedules, named)
+        .mapFailures(failure -> failure.withDisplayName(name));
+  }
+
   /** Adds up two explorations. */
   public static @Nullable Exploration merge(
       @Nullable Exploration one, @Nullable Exploration other) {

@@ -35,6 +35,9 @@ public record ExploredTest(
     this(test, schedules, distinct, uncontrolled, millis, stopped, reason, outside, null);
   }
 
+  /** The reason for a test for which the option {@code total} has left no time. */
+  public static final String OUT_OF_TIME = "the total time was used up";
+
   /** Why a search stopped. If several searches are added up, the first kind counts. */
   public enum Stopped {
     FAILURE,

@@ -31,7 +31,8 @@ import java.util.TreeSet;
  * which that step lies, and an "enters" line does so for the first step of the call. A "turn" line
  * lists the consecutive steps of one thread, where {@code 2*3} repeats step 2 three times. The
  * "end" line holds the total number of steps. The lines "points", "must-end" and "tolerates" hold
- * the {@link Rules}. Version 1 has neither rules nor calls.
+ * the {@link Rules}. The lines "runs", "project-code" and "test-code" hold the {@link
+ * ReplayContext}. Version 1 has neither rules nor calls.
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points
@@ -43,7 +44,19 @@ public record ScheduleFile(
     long startMillis,
     Rules rules,
     List<String> racy,
-    List<Entry> steps) {
+    List<Entry> steps,
+    ReplayContext context) {
+  /** Creates a file without a context. */
+  public ScheduleFile(
+      String subject,
+      long seed,
+      long startNanos,
+      long startMillis,
+      Rules rules,
+      List<String> racy,
+      List<Entry> steps) {
+    this(subject, seed, startNanos, startMillis, rules, racy, steps, ReplayContext.NONE);
+  }
 
   /** The rules of every file of version 1. */
   public static final Rules VERSION_1 =
@@ -89,6 +102,7 @@ public record ScheduleFile(
       new TreeSet<>(rules.mustEnd()).forEach(key -> out.append("must-end " + key + "\n"));
       new TreeSet<>(rules.tolerated()).forEach(type -> out.append("tolerates " + type + "\n"));
     }
+    out.append(context.text());
     racy.forEach(name -> out.append("racy " + name + "\n"));
     Map<Entry, Integer> numbers = new LinkedHashMap<>();
     steps.forEach(step -> numbers.putIfAbsent(step.by(""), numbers.size() + 1));

@@ -31,6 +31,9 @@ final class ScheduleParser {
   private final List<Entry> steps = new ArrayList<>();
   private final Set<String> mustEnd = new HashSet<>();
   private final Set<String> tolerated = new HashSet<>();
+  private final List<TestPath> tests = new ArrayList<>();
+  private final Set<String> projectCode = new HashSet<>();
+  private final Set<String> testCode = new HashSet<>();
   private Rules.Granularity granularity = Rules.Granularity.VERSION_1;
   private long endlessAfter = Long.MAX_VALUE;
   private int version;
@@ -65,7 +68,15 @@ final class ScheduleParser {
       }
     }
     Rules rules = new Rules(granularity, endlessAfter, Set.copyOf(mustEnd), Set.copyOf(tolerated));
-    return new ScheduleFile(subject, seed, nanos, millis, rules, racy, steps);
+    return new ScheduleFile(
+        subject,
+        seed,
+        nanos,
+        millis,
+        rules,
+        racy,
+        steps,
+        new ReplayContext(tests, projectCode, testCode));
   }
 
   private void parseLine(Line line, String text) throws IOException {
@@ -105,6 +116,12 @@ final class ScheduleParser {
       case "must-end" -> mustEnd.add(value);
       case "tolerates" -> tolerated.add(value);
       case "in", "enters" -> addCall(fields(value, 2), keyword.equals("enters"));
+      case "runs" -> {
+        String[] words = fields(value, 2);
+        tests.add(new TestPath(ReplayContext.decode(words[0]), ReplayContext.decode(words[1])));
+      }
+      case "project-code" -> projectCode.add(value);
+      case "test-code" -> testCode.add(value);
       case "subject" -> subject = value;
       case "seed" -> seed = Long.parseLong(value);
       case "clock" -> {

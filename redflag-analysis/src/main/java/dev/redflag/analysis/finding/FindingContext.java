@@ -3,6 +3,7 @@ package dev.redflag.analysis.finding;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,20 @@ public record FindingContext(
     all.addAll(more);
     return new FindingContext(
         origin, jar, module, List.copyOf(all), object, doubt, evidence, inTestCode, fix);
+  }
+
+  /** Returns this context with other names for its tests. */
+  public FindingContext withTestNames(UnaryOperator<String> names) {
+    return new FindingContext(
+        origin,
+        jar,
+        module,
+        tests.stream().map(names).toList(),
+        object,
+        doubt,
+        evidence,
+        inTestCode,
+        fix);
   }
 
   /** Returns this context with another doubt. */

@@ -50,6 +50,8 @@ final class ExploreCommand implements Callable<Integer> {
       List.of(
           Option.SCHEDULES,
           Option.FOR,
+          Option.TOTAL,
+          Option.NOT_EXPLORED,
           Option.SEED,
           Option.JOBS,
           Option.EARLY_TIMEOUTS,

@@ -1,6 +1,8 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
@@ -11,16 +13,21 @@ import dev.redflag.analysis.run.Verdict;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.Version;
+import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.session.SessionFolder.Outcome;
 import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** One run of a command under Redflag, from its options to its exit status. */
 public final class Launch {
@@ -67,10 +74,48 @@ public final class Launch {
     Path agent = AgentJar.find();
     LaunchOptions options = LaunchOptions.of(given);
     try (SessionFolder session = session(options.texts())) {
-      Process process = ended(agent, session);
+      Process process;
+      try (InterimReports interim = new InterimReports(() -> writeInterim(options, session))) {
+        prepareExploration(options, session);
+        interim.watch(session.path());
+        process = ended(agent, session);
+      }
       Trial trial = trial(process, session);
       observer.ended(trial);
       return finish(options, trial, process.pid(), mustCheck);
+    }
+  }
+
+  /** Lets the JVMs share a total time, and replaces the reports of an earlier exploration. */
+  private void prepareExploration(LaunchOptions launch, SessionFolder session) throws IOException {
+    ExploreOptions explore = launch.options().explore();
+    if (explore.totalMillis() > 0) {
+      byte[] name = (Path.of("").toAbsolutePath() + " " + command).getBytes(StandardCharsets.UTF_8);
+      BuildLayout.Build build =
+          new BuildLayout.Build(session.path(), UUID.nameUUIDFromBytes(name).toString());
+      new BuildLayout(List.of(), null, build).writeTo(session.path());
+    }
+    if (explore.all()) {
+      writeInterim(launch, session);
+    }
+  }
+
+  private static void writeInterim(LaunchOptions launch, SessionFolder session) {
+    Options options = launch.options();
+    String json = options.json();
+    if (json != null
+        && (json.contains("%p")
+            || (Files.exists(Path.of(json))
+                && !Files.isRegularFile(Path.of(json), LinkOption.NOFOLLOW_LINKS)))) {
+      return; // Its name is not known yet, or it is a stream that must get one report.
+    }
+    try {
+      Tool tool =
+          new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version"));
+      Run run = session.outcome().suppressing(launch.suppressions()).merged(tool);
+      ReportFiles.write(InterimReports.unfinished(run), options, 0);
+    } catch (IOException e) {
+      // A JVM is replacing its files. The final report reads them again.
     }
   }
 
@@ -236,7 +281,9 @@ public final class Launch {
     LaunchResult result =
         new LaunchResult(options, run, verdict, outcome.attached(), trial.status());
     System.err.print(
-        result.text(UseReport.text(launch.suppressions().uses(run.findings()), options.verbose())));
+        result.text(
+            UseReport.text(launch.suppressions().uses(run.findings()), options.verbose()),
+            new ReplayCommand(given, command)));
     return trial.status() == 0 && !written ? ExitStatus.WRONG_USE : result.status();
   }
 

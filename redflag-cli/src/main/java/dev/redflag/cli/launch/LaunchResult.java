@@ -5,6 +5,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.text.Colors;
+import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;
@@ -34,8 +35,9 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
    * Returns the closing text. Its last line is the summary, with the reason for the exit status.
    *
    * @param suppressionUses lines about suppressions
+   * @param replay the command that replays a failed schedule
    */
-  String text(String suppressionUses) {
+  String text(String suppressionUses, ReplayCommand replay) {
     RunText text = new RunText(run, options.reporting().policy());
     String findings = options.reporting().quiet() ? Colors.forStandardError(text.blocks()) : "";
     String reason =
@@ -48,7 +50,8 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
     return findings
         + (needsSummary(text) ? summary(text) : "")
         + suppressionUses
-        + text.remarks()
+        + FailureText.ofRun(run, replay::of)
+        + text.otherRemarks()
         + text.summary(Plural.of(jvms, "JVM"))
         + reason
         + "\n";

@@ -64,6 +64,8 @@ public final class TestFrameworkWeaver {
 
   private static MethodVisitor withHook(String method, MethodVisitor out) {
     return switch (method) {
+      case "dynamicTestRegistered(" + DESCRIPTOR + ")V" ->
+          atStart(out, code -> call(code, "platformRegistered", "V", 1));
       case "executionStarted(" + DESCRIPTOR + ")V" ->
           atStart(out, code -> call(code, "platformStarted", "V", 1));
       case "executionFinished(" + DESCRIPTOR + "L" + RESULT + ";)V" ->

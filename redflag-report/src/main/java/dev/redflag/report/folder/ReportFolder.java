@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Writes a run into a folder, as pages, as SARIF, as JSON and as JUnit XML. What else is there
@@ -40,5 +41,12 @@ public final class ReportFolder {
       JunitReport.write(run, policy, out);
     }
     HtmlReport.write(run, sources, folder);
+  }
+
+  /** Deletes the files that state a run's result, so that they cannot pass for a later run's. */
+  public static void delete(Path folder) throws IOException {
+    for (String name : List.of(JSON, SARIF, JUNIT, "index.html")) {
+      Files.deleteIfExists(folder.resolve(name));
+    }
   }
 }

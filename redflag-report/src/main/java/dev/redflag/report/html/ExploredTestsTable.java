@@ -53,7 +53,7 @@ final class ExploredTestsTable {
           case NOT_EXPLORED -> "not explored";
         };
     return List.of(
-        test.test(),
+        FailureText.withDisplayName(test.test(), test.displayName()),
         Long.toString(test.schedules()),
         Long.toString(test.distinct()),
         String.format(Locale.ROOT, "%.1f", test.millis() / 1000.0),

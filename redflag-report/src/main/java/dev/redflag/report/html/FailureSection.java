@@ -37,7 +37,7 @@ final class FailureSection {
         "h2",
         (failure.suppressed() ? "Suppressed failure " : title)
             + failure.id()
-            + (failure.test() == null ? "" : " in " + failure.test()));
+            + (failure.test() == null ? "" : " in " + FailureText.testOf(failure)));
     writeLanes(failure.steps(), sources, html);
     html.markup("<p class=\"outcome\">").text("Then " + failure.message()).markup("</p>\n");
     for (String note : failure.notes()) {

@@ -34,7 +34,7 @@ final class SarifFailure {
     result.addProperty("ruleId", RULE);
     result.addProperty("ruleIndex", RaceClass.values().length);
     result.addProperty("level", "error");
-    String test = failure.test() == null ? "" : " of " + failure.test();
+    String test = failure.test() == null ? "" : " of " + FailureText.testOf(failure);
     String text = "Under one schedule" + test + ", " + failure.message() + ". ";
     result.add("message", SarifResult.message(text + FailureText.replay(failure)));
     JsonObject fingerprints = new JsonObject();

@@ -124,6 +124,19 @@ public final class SessionFile {
     markWriting();
   }
 
+  /** Asks the owner of the session to write its reports now; see {@link InterimReports}. */
+  public void requestInterimReport() {
+    try {
+      Files.write(
+          folder.resolve(InterimReports.REQUESTS),
+          new byte[1],
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      // The session is over.
+    }
+  }
+
   /** Records that the JVM is halted with an error, as Surefire halts one that has timed out. */
   public void markAborted() {
     aborted = true;

@@ -10,7 +10,9 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The text of failed schedules, and the summary of exploration. */
 @NullMarked
@@ -25,17 +27,26 @@ public final class FailureText {
    * framework has already shown it.
    */
   public static String ofRun(Run run) {
+    return ofRun(run, FailureText::replayCommand);
+  }
+
+  /**
+   * Returns the lines about a run's exploration.
+   *
+   * @param commands returns the command that replays a failure, which has a schedule file
+   */
+  public static String ofRun(Run run, Function<Failure, String> commands) {
     Exploration exploration = run.exploration();
     if (exploration == null) {
       return "";
     }
     StringBuilder out = new StringBuilder();
     for (Failure failure : exploration.failures()) {
-      String brief = "Redflag: failure " + failure.id() + " in " + failure.test();
+      String brief = "Redflag: failure " + failure.id() + " in " + testOf(failure);
       if (failure.fails() && failure.test() != null) {
-        out.append(join(List.of(brief, replay(failure))));
+        out.append(join(List.of(brief, replay(failure, commands))));
       } else if (!failure.suppressed()) {
-        out.append(of(failure)).append('\n');
+        out.append(of(failure, commands)).append('\n');
       }
     }
     String tests = ofTests(exploration.tests());
@@ -53,11 +64,16 @@ public final class FailureText {
     if (tests.stream().allMatch(ExploredTest::isProgram)) {
       return exhausted == 0 ? "" : "the search stopped early, because it found no new schedules.";
     }
+    long waiting =
+        tests.stream()
+            .filter(test -> !test.isExplored() && ExploredTest.OUT_OF_TIME.equals(test.reason()))
+            .count();
     return "explored "
         + tests.stream().filter(ExploredTest::isExplored).count()
         + " of "
         + tests.size()
         + " tests"
+        + (waiting == 0 ? "" : "; the total time left out " + waiting)
         + (exhausted == 0 ? "." : "; " + exhausted + " stopped early, with no new schedules.");
   }
 
@@ -89,10 +105,33 @@ public final class FailureText {
 
   /** Returns the steps, the failure and the way to replay it. */
   public static String of(Failure failure) {
+    return of(failure, FailureText::replayCommand);
+  }
+
+  /** Returns the lines that a build prints as soon as a test's failure is confirmed. */
+  public static String announcement(Failure failure) {
+    return join(
+        List.of(
+            "Redflag: under one schedule of " + testOf(failure) + ",",
+            "  " + failure.message(),
+            "  " + replay(failure)));
+  }
+
+  /** Returns the test of a failure, with the name that its framework shows. */
+  public static String testOf(Failure failure) {
+    return withDisplayName(String.valueOf(failure.test()), failure.names().displayName());
+  }
+
+  /** Returns the name of a test, followed by the one that its framework shows. */
+  public static String withDisplayName(String test, @Nullable String displayName) {
+    return displayName == null ? test : test + " (" + displayName + ")";
+  }
+
+  private static String of(Failure failure, Function<Failure, String> commands) {
     List<String> lines = new ArrayList<>();
     lines.add(failure.suspected() ? "NOTE: SUSPECTED FAILURE" : "WARNING: FAILED SCHEDULE");
     if (failure.test() != null) {
-      lines.add("Test: " + failure.test());
+      lines.add("Test: " + testOf(failure));
     }
     lines.add("");
     addSteps(failure.steps(), lines);
@@ -109,7 +148,11 @@ public final class FailureText {
       failure.output().forEach(line -> lines.add("    " + line.replace("\t", "  ")));
     }
     lines.addAll(List.of("", "Failure " + failure.id() + ", " + failure.kind().key() + "."));
-    lines.add(replay(failure));
+    if (failure.names().sharedId() != null) {
+      lines.add(
+          "To accept it in all variants of the test, suppress: Finding " + failure.baselineId());
+    }
+    lines.add(replay(failure, commands));
     return join(lines);
   }
 
@@ -150,16 +193,24 @@ public final class FailureText {
 
   /** Returns the sentence that says how to replay a failure. */
   public static String replay(Failure failure) {
-    String file = failure.schedule();
-    if (file == null) {
+    return replay(failure, FailureText::replayCommand);
+  }
+
+  private static String replay(Failure failure, Function<Failure, String> commands) {
+    if (failure.schedule() == null) {
       return "No schedule file was written.";
     }
+    return (failure.replayable() ? "Replay: " : "Replay (it may not reproduce): ")
+        + commands.apply(failure);
+  }
+
+  /** Returns the way to replay a failure if the command that found it is not known. */
+  private static String replayCommand(Failure failure) {
+    String file = String.valueOf(failure.schedule());
     String path = file.contains(" ") ? '"' + file + '"' : file;
-    String command =
-        failure.test() == null
-            ? "redflag explore --replay " + path + " -- COMMAND"
-            : "-Dredflag.replay=" + path + " (in Gradle: -Predflag.replay)";
-    return (failure.replayable() ? "Replay: " : "Replay (it may not reproduce): ") + command;
+    return failure.test() == null
+        ? "redflag explore --replay " + path + " -- COMMAND"
+        : "-Dredflag.replay=" + path;
   }
 
   private static String join(List<String> lines) {

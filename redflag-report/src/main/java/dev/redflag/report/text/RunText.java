@@ -215,7 +215,12 @@ public record RunText(Run run, FailurePolicy policy) {
 
   /** Returns everything that precedes the summary line at the end of a run. */
   public String remarks() {
-    return FailureText.ofRun(run) + clusters() + dependencies() + unmodelledCalls() + notices();
+    return FailureText.ofRun(run) + otherRemarks();
+  }
+
+  /** Returns the remarks without those about exploration. */
+  public String otherRemarks() {
+    return clusters() + dependencies() + unmodelledCalls() + notices();
   }
 
   /** Returns the remarks and the summary line. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface TestControl {
   /** Returns the {@code SkipResult} of a node of the JUnit Platform, given the engine's own. */
-  Object platformSkip(Object node, Object result);
+  Object platformSkip(Object node, Object context, Object result);
 
   /** The JUnit Platform reports a result that no finding has changed. */
   void platformResult(Object descriptor, Object result);

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
  * of the framework, which the boot loader cannot name. No method may throw.
  */
 public interface TestListener {
+  /** An engine of the JUnit Platform has created a {@code TestDescriptor} while it runs. */
+  void platformRegistered(Object descriptor);
+
   /** The JUnit Platform starts to execute a {@code TestDescriptor}. */
   void platformStarted(Object descriptor);
 

@@ -20,6 +20,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.schedule.Steering;
+import dev.redflag.analysis.explore.ReplayContext;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.instrument.config.Optimization;
@@ -75,7 +76,9 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
       RunContext context,
       Instrumentation instrumentation)
       throws IOException, OptionException {
-    ProjectCode project = new ProjectCode(options.reporting().layout());
+    ProjectCode project =
+        new ProjectCode(
+            options.reporting().layout(), replay == null ? ReplayContext.NONE : replay.context());
     Runners runners = Runners.of(controlledJvm(full, replay, context, project), options.launch());
     context.tests().extend(runners.tests());
     ExploreRunHook.install(runners);

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore;
 
+import dev.redflag.agent.mode.explore.frameworks.Launchers;
 import dev.redflag.agent.mode.explore.program.ProgramExplorer;
 import dev.redflag.agent.mode.explore.tests.ControlledTests;
 import dev.redflag.agent.mode.explore.tests.ReplayedTests;
@@ -36,6 +37,31 @@ record Runners(ProgramExplorer program, ControlledTests tests) implements Takeov
   @Override
   public void onTestsBegin() {
     tests.onTestsBegin();
+  }
+
+  @Override
+  public void onClassEnd(@Nullable Object context) {
+    tests.repeaters().onClassEnd(context);
+  }
+
+  @Override
+  public boolean skipsTearDown() {
+    return tests.isWorker();
+  }
+
+  @Override
+  public Object listenerFor(Object listener, Class<?> type) {
+    return tests.isWorker() ? Launchers.muted(listener, type) : listener;
+  }
+
+  @Override
+  public Object guardJunit4(Object statement) {
+    return tests.isWorker() ? Launchers.guarded(statement) : statement;
+  }
+
+  @Override
+  public void runJunit4BeforeTearDown(Object statement) throws Throwable {
+    tests.repeaters().runJunit4BeforeTearDown(statement);
   }
 
   @Override

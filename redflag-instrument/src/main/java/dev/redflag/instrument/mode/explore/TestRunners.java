@@ -58,6 +58,7 @@ final class TestRunners {
     } else if (TESTNG_INVOKERS.contains(method)) {
       weaveTestNg(code);
     }
+    TestSurroundings.weave(code);
     for (AbstractInsnNode insn : code.original) {
       if (insn instanceof MethodInsnNode call) {
         weaveCall(code, method, call);
@@ -118,7 +119,7 @@ final class TestRunners {
   }
 
   /** Returns the frame at the start of a method whose parameters are objects and integers. */
-  private static FrameNode entryFrame(MethodCode code, Object... stack) {
+  static FrameNode entryFrame(MethodCode code, Object... stack) {
     List<Object> locals = new ArrayList<>(List.of(code.owner.name));
     for (Type parameter : Type.getArgumentTypes(code.method.desc)) {
       locals.add(parameter.getSort() == Type.INT ? Opcodes.INTEGER : parameter.getInternalName());
@@ -135,11 +136,11 @@ final class TestRunners {
     }
   }
 
-  private static AbstractInsnNode load(int local) {
+  static AbstractInsnNode load(int local) {
     return new VarInsnNode(Opcodes.ALOAD, local);
   }
 
-  private static AbstractInsnNode hook(String name, int objects, String result) {
+  static AbstractInsnNode hook(String name, int objects, String result) {
     String descriptor = "(" + OBJECT.repeat(objects) + ")" + result;
     return new MethodInsnNode(Opcodes.INVOKESTATIC, RUN_OWNER, name, descriptor, false);
   }

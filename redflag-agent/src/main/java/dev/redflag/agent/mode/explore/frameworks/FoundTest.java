@@ -1,23 +1,27 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A test that a framework runs in the test JVM.
  *
- * @param unsupported why the test cannot be repeated, or null if it can
- * @param markedSchedules the number of schedules in its {@code @Explore}, or 0 without one
- * @param configuration the settings of its framework that a worker JVM needs as system properties
+ * @param source the framework's object for the test
+ * @param type its class; null if its engine is not supported
+ * @param displayName the name that its framework shows, if that says more than its id
+ * @param mark what its annotations say about exploration
  */
 public record FoundTest(
-    TestId id,
-    @Nullable Class<?> type,
-    @Nullable String unsupported,
-    int markedSchedules,
-    Map<String, String> configuration) {
+    TestId id, Object source, @Nullable Class<?> type, @Nullable String displayName, Mark mark) {
+  /**
+   * The nearest {@code @Explore} or {@code @NotExplored}.
+   *
+   * @param schedules the number of schedules in {@code @Explore}, or 0 without it
+   */
+  public record Mark(int schedules, boolean excluded) {
+    static final Mark NONE = new Mark(0, false);
+  }
 
   public boolean isMarked() {
-    return markedSchedules > 0;
+    return mark.schedules() > 0;
   }
 }

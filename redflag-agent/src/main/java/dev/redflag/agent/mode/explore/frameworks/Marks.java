@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.mode.explore.frameworks.FoundTest.Mark;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -8,41 +9,59 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds {@code @Explore}, also inside other annotations, on supertypes and on enclosing classes.
+ * Finds the annotations of a test, also inside other annotations, on supertypes and on enclosing
+ * classes.
  */
 final class Marks {
-  private static final String ANNOTATION = "dev.redflag.junit.Explore";
+  private static final String EXPLORE = "dev.redflag.junit.Explore";
+  private static final Set<String> MARKS = Set.of(EXPLORE, "dev.redflag.junit.NotExplored");
 
-  private Marks() {}
+  private final Set<String> wanted;
+  private final Set<Class<?>> visited = new HashSet<>();
 
-  /** Returns the number of schedules that a test is marked with, or 0 if it is not marked. */
-  static int schedulesOf(Class<?> type, @Nullable Method method) {
-    Set<Class<?>> visited = new HashSet<>();
-    Annotation mark = method == null ? null : on(method, visited);
-    for (Class<?> outer = type; mark == null && outer != null; outer = outer.getEnclosingClass()) {
-      mark = onType(outer, visited);
-    }
-    return mark == null ? 0 : Math.max(1, (Integer) Reflective.get(mark, "schedules"));
+  private Marks(Set<String> wanted) {
+    this.wanted = wanted;
   }
 
-  private static @Nullable Annotation onType(@Nullable Class<?> type, Set<Class<?>> visited) {
+  /** Returns what the annotations of a test say about its exploration. */
+  static Mark of(Class<?> type, @Nullable Method method) {
+    Annotation mark = nearest(MARKS, type, method);
+    if (mark == null) {
+      return Mark.NONE;
+    }
+    return mark.annotationType().getName().equals(EXPLORE)
+        ? new Mark(Math.max(1, (Integer) Reflective.get(mark, "schedules")), false)
+        : new Mark(0, true);
+  }
+
+  /** Returns the nearest annotation that has one of these names, if there is one. */
+  static @Nullable Annotation nearest(Set<String> names, Class<?> type, @Nullable Method method) {
+    Marks search = new Marks(names);
+    Annotation mark = method == null ? null : search.on(method);
+    for (Class<?> outer = type; mark == null && outer != null; outer = outer.getEnclosingClass()) {
+      mark = search.onType(outer);
+    }
+    return mark;
+  }
+
+  private @Nullable Annotation onType(@Nullable Class<?> type) {
     if (type == null || type.getClassLoader() == null || !visited.add(type)) {
       return null;
     }
-    Annotation mark = on(type, visited);
+    Annotation mark = on(type);
     for (Class<?> implemented : type.getInterfaces()) {
-      mark = mark == null ? onType(implemented, visited) : mark;
+      mark = mark == null ? onType(implemented) : mark;
     }
-    return mark == null ? onType(type.getSuperclass(), visited) : mark;
+    return mark == null ? onType(type.getSuperclass()) : mark;
   }
 
-  private static @Nullable Annotation on(AnnotatedElement element, Set<Class<?>> visited) {
+  private @Nullable Annotation on(AnnotatedElement element) {
     Annotation composed = null;
     for (Annotation annotation : element.getDeclaredAnnotations()) {
-      if (annotation.annotationType().getName().equals(ANNOTATION)) {
+      if (wanted.contains(annotation.annotationType().getName())) {
         return annotation;
       }
-      composed = composed == null ? onType(annotation.annotationType(), visited) : composed;
+      composed = composed == null ? onType(annotation.annotationType()) : composed;
     }
     return composed;
   }

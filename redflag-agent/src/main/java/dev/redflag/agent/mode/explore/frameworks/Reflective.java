@@ -20,7 +20,7 @@ final class Reflective {
   }
 
   /** Calls a public method by its name and arguments. Its exceptions pass unchanged. */
-  static @Nullable Object call(Object receiver, String name, Object... arguments) {
+  static @Nullable Object call(Object receiver, String name, @Nullable Object... arguments) {
     Class<?> type = receiver instanceof Annotation a ? a.annotationType() : receiver.getClass();
     for (Method method : type.getMethods()) {
       if (method.getName().equals(name) && accepts(method, arguments)) {
@@ -30,11 +30,11 @@ final class Reflective {
     throw new NoSuchMethodError(type.getName() + "." + name);
   }
 
-  private static boolean accepts(Method method, Object[] arguments) {
+  private static boolean accepts(Method method, @Nullable Object[] arguments) {
     Class<?>[] types = method.getParameterTypes();
     boolean fits = types.length == arguments.length;
     for (int i = 0; fits && i < types.length; i++) {
-      fits = types[i].isPrimitive() || types[i].isInstance(arguments[i]);
+      fits = types[i].isPrimitive() || arguments[i] == null || types[i].isInstance(arguments[i]);
     }
     return fits;
   }

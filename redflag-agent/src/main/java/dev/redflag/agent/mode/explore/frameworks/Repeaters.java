@@ -1,13 +1,14 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.mode.explore.frameworks.TestHandler.Admission;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Knows how each test framework runs one test again. The scheduler controls the calling thread. */
@@ -21,17 +22,43 @@ public final class Repeaters {
   private final Map<Object, Object> parentContexts =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  private final Map<String, Integer> testNgInvocations =
-      Collections.synchronizedMap(new HashMap<>());
+  private final TestIds ids = new TestIds();
   private volatile boolean skipsTestNgMethod;
+
+  /** Whether JUnit 4 runs a test that is not taken. Its tear-down is not that of a class. */
+  private volatile boolean inOtherTest;
 
   public Repeaters(TestHandler handler) {
     this.handler = handler;
   }
 
-  /** Reports that a framework starts to run classes, and so to count invocations anew. */
-  public void restart() {
-    testNgInvocations.clear();
+  public TestIds ids() {
+    return ids;
+  }
+
+  /** Reports that a framework is about to tear down a class; Jupiter passes the class's context. */
+  public void onClassEnd(@Nullable Object context) {
+    if (Schedules.isInSetUp() && !inOtherTest) {
+      Object collector = context == null ? null : Reflective.call(context, "getThrowableCollector");
+      handler.onClassEnd(
+          collector == null ? null : (Throwable) Reflective.call(collector, "getThrowable"));
+    }
+  }
+
+  /** Runs a JUnit 4 statement that the tear-down of a test or of a class follows. */
+  public void runJunit4BeforeTearDown(Object statement) {
+    boolean ofClass = Schedules.isInSetUp() && !inOtherTest;
+    try {
+      Reflective.call(statement, "evaluate");
+    } catch (Throwable failure) {
+      if (ofClass) {
+        handler.onClassEnd(failure);
+      }
+      throw failure;
+    }
+    if (ofClass) {
+      handler.onClassEnd(null);
+    }
   }
 
   /** Returns true if TestNG is about to invoke a test that must not run. */
@@ -52,9 +79,9 @@ public final class Repeaters {
     if (!Schedules.isInSetUp() || !TestFinder.isTest(descriptor)) {
       return false;
     }
-    TestId id = TestId.ofJupiter(descriptor);
+    TestId id = ids.ofJupiter(descriptor);
     Object parentContext = parentContexts.remove(descriptor);
-    if (!handler.takes(id)) {
+    if (handler.admit(id) != Admission.TAKE) {
       return false;
     } else if (parentContext == null) { // A dynamic test has no set-up of its own.
       handler.run(id, () -> Reflective.call(descriptor, "execute", context, executor));
@@ -73,8 +100,13 @@ public final class Repeaters {
     return true;
   }
 
+  /** Runs a Jupiter test in the context that its engine has prepared, and throws its failure. */
+  public static void runPrepared(Object descriptor, Object context) {
+    execute(descriptor, context, null);
+  }
+
   /** Jupiter collects a test's failure, and depending on its version throws it only later. */
-  private static void execute(Object descriptor, Object context, Object executor) {
+  private static void execute(Object descriptor, Object context, @Nullable Object executor) {
     Object collector = Reflective.get(context, "getThrowableCollector");
     if (Reflective.call(collector, "getThrowable") == null) {
       Reflective.call(descriptor, "execute", context, executor);
@@ -85,30 +117,34 @@ public final class Repeaters {
   /** Runs the statement of a JUnit 4 test. */
   public void runJunit4(Object statement, Object runner, Object description, Object notifier)
       throws Throwable {
-    TestId id = TestId.ofJunit4(description);
-    boolean taken = Schedules.isInSetUp() && handler.takes(id);
     run(
-        id,
-        taken
-            ? new Junit4Test(statement, runner, description, notifier)
-            : () -> Reflective.call(statement, "evaluate"));
+        ids.ofJunit4(description),
+        () -> Reflective.call(statement, "evaluate"),
+        () -> new Junit4Test(statement, runner, description, notifier));
   }
 
   /** Runs a JUnit 3 test. */
   public void runJunit3(Object testCase) throws Throwable {
     String name = String.valueOf(Reflective.call(testCase, "getName"));
-    run(
-        TestId.ofJunit4(testCase.getClass().getName(), name),
-        () -> Reflective.call(testCase, "runBare"));
+    Test body = () -> Reflective.call(testCase, "runBare");
+    run(ids.ofJunit4(testCase.getClass().getName(), name), body, () -> body);
   }
 
-  private void run(TestId id, Test body) throws Throwable {
-    if (!Schedules.isInSetUp()) {
-      body.run();
-    } else if (handler.takes(id)) {
-      handler.run(id, body);
-    } else if (!handler.skipsOthers()) {
-      body.run();
+  private void run(TestId id, Test once, Supplier<Test> repeatable) throws Throwable {
+    if (!Schedules.isInSetUp() || inOtherTest) {
+      once.run();
+      return;
+    }
+    Admission admission = handler.admit(id);
+    if (admission == Admission.TAKE) {
+      handler.run(id, repeatable.get());
+    } else if (admission == Admission.RUN) {
+      inOtherTest = true;
+      try {
+        once.run();
+      } finally {
+        inOtherTest = false;
+      }
     }
   }
 
@@ -129,11 +165,11 @@ public final class Repeaters {
         bundled ? Reflective.get(first, "getTestMethod") : Objects.requireNonNull(arguments[1]);
     Class<?> type =
         (Class<?>) Reflective.get(Reflective.get(method, "getTestClass"), "getRealClass");
-    TestId id =
-        TestId.ofTestNg(type, (String) Reflective.get(method, "getMethodName"), testNgInvocations);
-    boolean taken = handler.takes(id);
-    skipsTestNgMethod = !taken && handler.skipsOthers();
-    if (!taken) {
+    Object values = bundled ? Reflective.call(first, "getParameterValues") : arguments[2];
+    TestId id = ids.ofTestNg(type, (String) Reflective.get(method, "getMethodName"), values);
+    Admission admission = handler.admit(id);
+    skipsTestNgMethod = admission == Admission.SKIP;
+    if (admission != Admission.TAKE) {
       return null;
     }
     @Nullable Object[] last = {null};

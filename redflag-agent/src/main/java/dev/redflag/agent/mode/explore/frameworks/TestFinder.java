@@ -1,42 +1,16 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.mode.explore.frameworks.FoundTest.Mark;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the objects with which the frameworks report their tests in the test JVM. */
-public final class TestFinder {
-  /**
-   * The settings of Jupiter that change how a class runs. A build tool may pass them to it alone.
-   */
-  private static final List<String> JUPITER_SETTINGS =
-      List.of(
-          "junit.jupiter.testinstance.lifecycle.default",
-          "junit.jupiter.extensions.autodetection.enabled",
-          "junit.jupiter.conditions.deactivate",
-          "junit.jupiter.testmethod.order.default",
-          "junit.jupiter.tempdir.scope");
-
-  private final Map<String, Integer> testNgInvocations =
-      Collections.synchronizedMap(new HashMap<>());
-
-  /**
-   * Returns true if a descriptor of the JUnit Platform is a test of Jupiter that has
-   * {@code @Explore}.
-   */
-  public static boolean isMarkedJupiterTest(Object descriptor) {
-    return isJupiterTest(descriptor) && marksOfJupiter(descriptor) > 0;
-  }
-
+public record TestFinder(TestIds ids) {
   /** Returns true if an object is the descriptor of a test class that no other class encloses. */
   public static boolean isOutermostClass(Object source) {
-    Object parent =
-        isDescriptor(source) ? Reflective.orNull(Reflective.call(source, "getParent")) : null;
+    Object parent = isDescriptor(source) ? TestIds.parentOf(source) : null;
     return parent != null
         && Reflective.get(parent, "getUniqueId").toString().matches(".*\\[engine:[^]]*]");
   }
@@ -46,26 +20,9 @@ public final class TestFinder {
     return !isDescriptor(source) || Boolean.TRUE.equals(Reflective.call(source, "isTest"));
   }
 
-  /**
-   * Describes a test. Call this once for each execution, in the framework's own call.
-   *
-   * @param name the test's name if its framework is unknown
-   */
-  public FoundTest find(Object source, String name) {
-    if (isJupiterTest(source)) {
-      Object method = TestId.methodDescriptor(source);
-      Class<?> type = (Class<?>) Reflective.get(method, "getTestClass");
-      return new FoundTest(
-          TestId.ofJupiter(source), type, null, marksOfJupiter(source), settingsOf(method));
-    } else if (isDescriptor(source)) {
-      return ofOtherEngine(source, name);
-    } else if (source.getClass().getName().startsWith("org.junit.")) {
-      return ofJunit4(source);
-    }
-    Class<?> type =
-        (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass");
-    return ofTestNg(
-        type, (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName"));
+  /** Returns true if the object that a framework has reported is a test of Jupiter. */
+  public static boolean isJupiterTest(Object source) {
+    return source.getClass().getName().startsWith("org.junit.jupiter.") && isTest(source);
   }
 
   private static boolean isDescriptor(Object source) {
@@ -73,63 +30,88 @@ public final class TestFinder {
         .anyMatch(m -> m.getName().equals("getUniqueId"));
   }
 
-  /** Returns true if the object that a framework has reported is a test of Jupiter. */
-  public static boolean isJupiterTest(Object source) {
-    return source.getClass().getName().startsWith("org.junit.jupiter.") && isTest(source);
-  }
-
-  private static int marksOfJupiter(Object descriptor) {
-    Object method = TestId.methodDescriptor(descriptor);
-    return Marks.schedulesOf(
-        (Class<?>) Reflective.get(method, "getTestClass"),
-        (Method) Reflective.get(method, "getTestMethod"));
-  }
-
-  private static Map<String, String> settingsOf(Object descriptor) {
-    Map<String, String> settings = new HashMap<>();
-    Object configuration = Reflective.field(descriptor, "configuration");
-    for (String key : configuration == null ? List.<String>of() : JUPITER_SETTINGS) {
-      Object value =
-          configuration == null
-              ? null
-              : Reflective.call(configuration, "getRawConfigurationParameter", key);
-      if (Reflective.orNull(value) instanceof String text) {
-        settings.put(key, text);
-      }
+  /**
+   * Describes a test. Call this once for each execution.
+   *
+   * @param name the test's name if its framework is unknown
+   */
+  public FoundTest find(Object source, String name) {
+    if (isJupiterTest(source)) {
+      Object method = TestIds.methodDescriptor(source);
+      Class<?> type = (Class<?>) Reflective.get(method, "getTestClass");
+      Mark mark = Marks.of(type, (Method) Reflective.get(method, "getTestMethod"));
+      return new FoundTest(
+          ids.ofJupiter(source), source, type, TestIds.displayNameOf(source), mark);
+    } else if (isDescriptor(source)) {
+      return ofOtherEngine(source, name);
+    } else if (source.getClass().getName().startsWith("org.junit.")) {
+      return ofJunit4(source);
     }
-    return settings;
+    Class<?> type =
+        (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass");
+    String method = (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName");
+    Object arguments = Reflective.call(source, "getParameters");
+    String shown = Labels.ofArguments(arguments);
+    return new FoundTest(
+        ids.ofTestNg(type, method, arguments),
+        source,
+        type,
+        shown.isEmpty() ? null : shown,
+        markOf(type, method));
   }
 
   private FoundTest ofOtherEngine(Object descriptor, String name) {
-    String engine =
-        Reflective.get(descriptor, "getUniqueId")
-            .toString()
-            .replaceFirst(".*\\[engine:([^]]*)].*", "$1");
+    String engine = engineOf(descriptor);
     Object source = Reflective.orNull(Reflective.call(descriptor, "getSource"));
     if (engine.equals("junit-vintage")) {
       return ofJunit4(Reflective.get(descriptor, "getDescription"));
     } else if (engine.equals("testng") && source != null) {
-      return ofTestNg(
-          (Class<?>) Reflective.get(source, "getJavaClass"),
-          (String) Reflective.get(source, "getMethodName"));
+      Class<?> type = (Class<?>) Reflective.get(source, "getJavaClass");
+      String method = (String) Reflective.get(source, "getMethodName");
+      String shown = (String) Reflective.get(descriptor, "getDisplayName");
+      return new FoundTest(
+          ids.ofTestNg(type, method, null),
+          descriptor,
+          type,
+          shown.equals(method) ? null : shown,
+          markOf(type, method));
     }
-    TestId id = TestId.ofJunit4(TestId.classOf(name), name.replaceFirst("^[^#]*#", ""));
-    return new FoundTest(id, null, "the test engine " + engine + " is not supported", 0, Map.of());
+    TestId id = ids.ofJunit4(TestId.classOf(name), name.replaceFirst("^[^#]*#", ""));
+    return new FoundTest(id, descriptor, null, null, Mark.NONE);
   }
 
-  private static FoundTest ofJunit4(Object description) {
-    TestId id = TestId.ofJunit4(description);
+  private static String engineOf(Object descriptor) {
+    return Reflective.get(descriptor, "getUniqueId")
+        .toString()
+        .replaceFirst(".*\\[engine:([^]]*)].*", "$1");
+  }
+
+  private FoundTest ofJunit4(Object description) {
+    TestId id = ids.ofJunit4(description);
     Class<?> type = (Class<?>) Reflective.call(description, "getTestClass");
+    String method = id.method().substring(id.method().indexOf('#') + 1);
+    return new FoundTest(id, description, type, null, markOf(type, method));
+  }
+
+  /**
+   * Returns why a test cannot be repeated, or null if it can. Call this in the framework's own
+   * call.
+   */
+  public static @Nullable String whyUnsupported(FoundTest test) {
+    if (test.id().framework() != TestId.Framework.JUNIT4) {
+      return null;
+    } else if (isDescriptor(test.source())) {
+      return "the test engine " + engineOf(test.source()) + " is not supported";
+    }
     boolean repeatable =
         Stream.of(new Throwable().getStackTrace())
             .anyMatch(
                 frame ->
                     frame.getMethodName().equals("runLeaf")
                         || frame.getClassName().equals("junit.framework.TestResult"));
-    String unsupported =
-        (repeatable && type != null) ? null : "the runner " + runnerOf(type) + " is not supported";
-    return new FoundTest(
-        id, type, unsupported, marksOf(type, id.key().replaceFirst("[\\[(].*", "")), Map.of());
+    return (repeatable && test.type() != null)
+        ? null
+        : "the runner " + runnerOf(test.type()) + " is not supported";
   }
 
   private static String runnerOf(@Nullable Class<?> type) {
@@ -141,24 +123,15 @@ public final class TestFinder {
     return "of its class";
   }
 
-  private FoundTest ofTestNg(Class<?> type, String method) {
-    return new FoundTest(
-        TestId.ofTestNg(type, method, testNgInvocations),
-        type,
-        null,
-        marksOf(type, method),
-        Map.of());
-  }
-
-  private static int marksOf(@Nullable Class<?> type, String methodName) {
+  private static Mark markOf(@Nullable Class<?> type, String methodName) {
     if (type == null) {
-      return 0;
+      return Mark.NONE;
     }
     Method method =
         Stream.of(type.getMethods())
             .filter(m -> m.getName().equals(methodName))
             .findFirst()
             .orElse(null);
-    return Marks.schedulesOf(type, method);
+    return Marks.of(type, method);
   }
 }

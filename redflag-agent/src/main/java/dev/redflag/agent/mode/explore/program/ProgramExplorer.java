@@ -112,9 +112,15 @@ public final class ProgramExplorer implements SearchListener {
     long seed = job == 0 ? results.seed() : Dice.mix(Dice.mix(results.seed()) + job);
     results.investigate(
         program.name(),
-        null,
         new Limits(
-            share, options.schedules() > 0, 0, options.millis(), seed, false, Set.of(), Set.of()),
+            share,
+            options.schedules() > 0,
+            0,
+            options.programMillis(),
+            seed,
+            false,
+            Set.of(),
+            Set.of()),
         limits -> jvm.explorer().search(program, limits, this),
         () ->
             Worker.start(

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.agent.mode.explore.story.ProjectCode;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Point;
@@ -102,7 +103,15 @@ record Plan(
   ScheduleFile fileOf(Trace trace) {
     List<ScheduleFile.Entry> entries = trace.steps().stream().map(Plan::entryOf).toList();
     List<String> sorted = racy.stream().sorted().toList();
-    return new ScheduleFile(subject.name(), seed, startNanos, startMillis, rules, sorted, entries);
+    return new ScheduleFile(
+        subject.name(),
+        seed,
+        startNanos,
+        startMillis,
+        rules,
+        sorted,
+        entries,
+        ProjectCode.contextOf(subject.tests()));
   }
 
   private static ScheduleFile.Entry entryOf(Step step) {

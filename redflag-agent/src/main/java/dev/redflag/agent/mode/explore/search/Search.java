@@ -200,7 +200,7 @@ final class Search {
       suspect = verifier.firstEvidence(plan, outcome, failure, experience.passes(), contaminated);
       listener.onProgress(resultOf(entry(Stopped.FAILURE, null), true));
       Verifier.Analysis analysis =
-          verifier.analyze(plan, outcome, diagnosis, suspect, limits.inSuite());
+          verifier.analyze(plan, outcome, diagnosis, suspect, !subject.isProgram());
       saveNewRaces(analysis.shown().plan(), analysis.shown().outcome());
       suspect = analysis.suspect();
       if (!limits.inSuite()

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
@@ -18,6 +19,11 @@ public interface Subject {
 
   /** Returns the last lines that the latest schedule printed, if they were captured. */
   List<String> output();
+
+  /** Returns the tests that a replay must run, of which the subject is the last. */
+  default List<TestPath> tests() {
+    return List.of();
+  }
 
   /** Returns true if the subject has skipped itself, for example by a failed assumption. */
   default boolean isSkipped() {

@@ -2,6 +2,8 @@ package dev.redflag.agent.mode.explore.story;
 
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.analysis.explore.ReplayContext;
+import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import java.security.CodeSource;
@@ -11,20 +13,58 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which classes are the project's, whose code the search and the story concentrate on. */
 public final class ProjectCode {
   private static final Set<String> CLASSES = Collections.synchronizedSet(new HashSet<>());
 
+  /** By the file name of a jar or a directory, the roles that locations of that name have. */
+  private static final Map<String, Set<Role>> ROLES = new HashMap<>();
+
   private final List<BuildLayout.Output> outputs;
+  private final ReplayContext recorded;
   private final Map<String, Role> byLocation = Collections.synchronizedMap(new HashMap<>());
   private volatile String subjectClass = "";
   private volatile Role subjectRole = Role.PROJECT;
 
-  public ProjectCode(BuildLayout layout) {
+  /**
+   * Creates the classification of a JVM.
+   *
+   * @param recorded the project's code in the run that is replayed
+   */
+  public ProjectCode(BuildLayout layout, ReplayContext recorded) {
     this.outputs = layout.outputs();
+    this.recorded = recorded;
+  }
+
+  /** Returns what a replay of these tests, or of the program, must know. */
+  public static ReplayContext contextOf(List<TestPath> tests) {
+    return new ReplayContext(tests, namesOf(Role.PROJECT), namesOf(Role.TEST));
+  }
+
+  private static Set<String> namesOf(Role role) {
+    synchronized (ROLES) {
+      return ROLES.entrySet().stream()
+          .filter(entry -> entry.getValue().equals(Set.of(role)))
+          .map(Map.Entry::getKey)
+          .collect(Collectors.toSet());
+    }
+  }
+
+  private static void note(String location, Role role) {
+    synchronized (ROLES) {
+      ROLES.putIfAbsent(nameOf(location), new HashSet<>());
+      Objects.requireNonNull(ROLES.get(nameOf(location))).add(role);
+    }
+  }
+
+  private static String nameOf(String location) {
+    int end = location.length() - (location.endsWith("/") ? 1 : 0);
+    return location.substring(location.lastIndexOf('/', end - 1) + 1);
   }
 
   /** Returns true if a stack frame lies in a project class that has been loaded. */
@@ -51,6 +91,9 @@ public final class ProjectCode {
       role = classify(domain, location);
       role = (role == Role.LIBRARY && ofSubject) ? subjectRole : role;
       byLocation.put(location, role);
+      if (role != Role.LIBRARY) {
+        note(location, role);
+      }
     }
     if (role == Role.LIBRARY) {
       return role;
@@ -60,6 +103,11 @@ public final class ProjectCode {
   }
 
   private Role classify(ProtectionDomain domain, String location) {
+    if (recorded.testCode().contains(nameOf(location))) {
+      return Role.TEST;
+    } else if (recorded.projectCode().contains(nameOf(location))) {
+      return Role.PROJECT;
+    }
     CodeLocation code = CodeLocation.among(domain, outputs);
     if (!code.isProject()) {
       return Role.LIBRARY;

@@ -2,11 +2,16 @@ package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.mode.explore.frameworks.TestSettings;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
+import dev.redflag.agent.mode.explore.worker.Investigation;
+import dev.redflag.agent.mode.explore.worker.Reply;
 import dev.redflag.agent.mode.explore.worker.Results;
+import dev.redflag.agent.mode.explore.worker.Supervisor;
+import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
-import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Finding;
 import java.io.File;
 import java.io.IOException;
@@ -17,17 +22,18 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one worker JVM for the class whose tests are being explored. Callers synchronize. */
 final class ClassWorkers {
   private final Results results;
+  private final Supervisor supervisor;
   private final String classPath = System.getProperty("java.class.path", "");
-  private final Map<String, String> properties = new HashMap<>();
 
   /** The findings of the workers that no test has taken yet. */
   private final List<Finding> findings = new ArrayList<>();
@@ -35,23 +41,65 @@ final class ClassWorkers {
   /** By class, why a worker cannot set it up. */
   private final Map<String, String> refusals = new HashMap<>();
 
+  /** The methods whose invocations have other arguments in each JVM. */
+  private final Set<String> byPosition = new HashSet<>();
+
   private volatile @Nullable Worker worker;
   private String className = "";
 
-  ClassWorkers(Results results) {
+  ClassWorkers(Results results, Supervisor supervisor) {
     this.results = results;
+    this.supervisor = supervisor;
   }
 
-  /** Notes the system properties that a build tool has set, before a test changes them. */
-  void noteProperties() {
-    Properties now = System.getProperties();
-    now.stringPropertyNames().forEach(name -> properties.put(name, now.getProperty(name, "")));
+  /** A test with its context, as an investigation sees it. */
+  private final class Job implements Investigation.Test {
+    private final FoundTest test;
+    private final ClassContext context;
+    private final boolean hasPassed;
+
+    Job(FoundTest test, ClassContext context, boolean hasPassed) {
+      this.test = test;
+      this.context = context;
+      this.hasPassed = hasPassed;
+    }
+
+    @Override
+    public Target target() {
+      return new Target(
+          known(test.id()),
+          context.earlier().stream().map(id -> known(id).path()).toList(),
+          TestSettings.parametersOf(test));
+    }
+
+    @Override
+    public boolean hasPassed() {
+      return hasPassed;
+    }
+
+    @Override
+    public Supervisor supervisor() {
+      return supervisor;
+    }
   }
 
-  /** Explores a test in the worker of its class. */
-  Exploration explore(FoundTest test, Limits limits) {
-    return results.investigate(
-        test.id().name(), test.id(), limits, next -> search(test, next), () -> start(test));
+  private TestId known(TestId id) {
+    return byPosition.contains(id.method()) ? id.byPosition() : id;
+  }
+
+  /**
+   * Returns the investigation of a test in the worker of its class.
+   *
+   * @param hasPassed whether the test's ordinary run has passed; otherwise it is yet to come
+   */
+  Investigation investigation(FoundTest test, ClassContext context, boolean hasPassed) {
+    Job job = new Job(test, context, hasPassed);
+    return results.investigation(job, limits -> search(job, limits), () -> start(job));
+  }
+
+  /** Returns true if a running worker serves the class of a test. */
+  boolean serves(FoundTest test) {
+    return worker != null && className.equals(test.id().className());
   }
 
   /** Returns the findings since the last call. */
@@ -61,36 +109,49 @@ final class ClassWorkers {
     return taken;
   }
 
-  private SearchResult search(FoundTest test, Limits limits) throws IOException {
-    String refusal = refusals.get(test.id().className());
+  private SearchResult search(Job job, Limits limits) throws IOException {
+    TestId id = job.test.id();
+    String refusal = refusals.get(TestId.classOf(id.name()));
     if (refusal != null) {
-      return SearchResult.notExplored(test.id().name(), refusal);
+      return SearchResult.notExplored(id.name(), refusal);
     }
-    if (!className.equals(test.id().className())) {
-      close();
+    boolean wasRunning = serves(job.test);
+    Reply reply = ask(job, limits);
+    if (reply.state() == Reply.State.NOT_REACHED && wasRunning) {
+      reply = ask(job, limits); // A worker cannot go back in its class, so a new one starts.
     }
-    Worker current = worker == null ? start(test) : worker;
-    worker = current;
-    className = test.id().className();
-    SearchResult result = current.search(test.id(), limits);
-    String reason = String.valueOf(result.test().reason());
-    if (reason.startsWith(WorkerTests.SET_UP_FAILED) || reason.startsWith(Worker.SET_UP_TOO_LONG)) {
-      refusals.put(className, reason);
+    if (reply.state() == Reply.State.NOT_REACHED && !known(id).equals(id.byPosition())) {
+      byPosition.add(id.method());
+      reply = ask(job, limits);
     }
-    if (result.damaged()) {
-      close();
+    if (reply.state() == Reply.State.SET_UP_FAILED) {
+      refusals.put(TestId.classOf(id.name()), String.valueOf(reply.search().test().reason()));
     }
-    return result;
+    return reply.search();
   }
 
-  private Worker start(FoundTest test) throws IOException {
-    Class<?> type = Objects.requireNonNull(test.type());
+  private Reply ask(Job job, Limits limits) throws IOException {
+    if (!serves(job.test)) {
+      close();
+    }
+    Worker current = worker == null ? start(job) : worker;
+    worker = current;
+    className = job.test.id().className();
+    Reply reply = current.search(job.target(), limits);
+    if (reply.search().damaged()) {
+      close();
+    }
+    return reply;
+  }
+
+  private Worker start(Job job) throws IOException {
+    Class<?> type = Objects.requireNonNull(job.test.type());
     List<String> main = new ArrayList<>(type.desiredAssertionStatus() ? List.of("-ea") : List.of());
     main.addAll(List.of("-cp", classPathOf(type), ExploreMain.class.getName()));
-    Map<String, String> all = new HashMap<>(properties);
-    all.putAll(test.configuration());
     return Worker.start(
-        results.command(main, all, new byte[0]), run -> findings.addAll(results.takeNew(run)));
+        results.command(main, job.context.properties(), new byte[0]),
+        run -> findings.addAll(results.takeNew(run)),
+        supervisor);
   }
 
   /**

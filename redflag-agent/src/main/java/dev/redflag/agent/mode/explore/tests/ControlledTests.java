@@ -8,6 +8,16 @@ import dev.redflag.agent.tests.TestExtension;
 public interface ControlledTests extends TestHandler, TestExtension {
   Repeaters repeaters();
 
+  @Override
+  default void onRegister(Object descriptor) {
+    repeaters().ids().onRegister(descriptor);
+  }
+
+  @Override
+  default void onJunit4Runner(Object runner) {
+    repeaters().ids().onJunit4Runner(runner);
+  }
+
   /** Reports that a framework is about to run classes, with their set-up. */
   void onTestsBegin();
 }

@@ -1,17 +1,21 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.agent.mode.explore.frameworks.TestFinder;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Forcing;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,11 +30,17 @@ public final class ReplayedTests implements ControlledTests {
   private final @Nullable String replayed;
   private final Repeaters repeaters = new Repeaters(this);
 
+  /**
+   * The earlier tests, followed by the replayed one. Older files name the test only as the subject.
+   */
+  private final List<TestPath> paths;
+
   private boolean failed;
 
   public ReplayedTests(ControlledJvm jvm) {
     this.jvm = jvm;
     this.replayed = jvm.replay() == null ? null : jvm.replay().subject();
+    this.paths = jvm.replay() == null ? List.of() : jvm.replay().context().tests();
     if (replayed != null) {
       jvm.project().setSubject(replayed);
     }
@@ -52,14 +62,26 @@ public final class ReplayedTests implements ControlledTests {
   public boolean skipsMethod(Class<?> type, @Nullable Method method) {
     if (replayed == null || !replayed.contains("#")) {
       return false;
-    } else if (method == null) {
-      // A suite, an enclosing class or a superclass may contain the test.
-      return !isSuite(type) && !(TestId.classOf(replayed) + '$').startsWith(type.getName() + '$');
+    } else if (repeaters.skipsTestNgMethod()) {
+      return true;
     }
-    String name = replayed.substring(replayed.indexOf('#') + 1);
-    return !name.equals(method.getName())
-        && !name.startsWith(method.getName() + '[')
-        && !name.startsWith(method.getName() + '(');
+    Stream<String> methods =
+        Stream.concat(
+            paths.stream().map(TestPath::method), Stream.of(ExploredTest.methodOf(replayed)));
+    if (method == null) {
+      // A suite, an enclosing class or a superclass may contain the test.
+      return !isSuite(type)
+          && methods.noneMatch(
+              name -> (TestId.classOf(name) + '$').startsWith(type.getName() + '$'));
+    }
+    return methods.noneMatch(name -> name.endsWith('#' + method.getName()));
+  }
+
+  @Override
+  public boolean skipsNode(Object descriptor) {
+    return Schedules.isInSetUp()
+        && TestFinder.isJupiterTest(descriptor)
+        && admit(repeaters.ids().ofJupiter(descriptor)) == Admission.SKIP;
   }
 
   private static boolean isSuite(Class<?> type) {
@@ -67,14 +89,25 @@ public final class ReplayedTests implements ControlledTests {
   }
 
   @Override
-  public boolean takes(TestId test) {
-    return replayed == null || (replayed.equals(test.name()) && !failed);
+  public Admission admit(TestId test) {
+    if (replayed == null) {
+      return Admission.TAKE;
+    }
+    boolean wanted =
+        paths.isEmpty() ? replayed.equals(test.name()) : test.isAt(paths.get(paths.size() - 1));
+    if (wanted && !failed) {
+      return Admission.TAKE;
+    }
+    return (!failed && paths.stream().anyMatch(test::isAt)) ? Admission.RUN : Admission.SKIP;
   }
 
   @Override
-  public boolean skipsOthers() {
+  public boolean isWorker() {
     return false;
   }
+
+  @Override
+  public void onClassEnd(@Nullable Throwable failure) {}
 
   @Override
   public void run(TestId test, Schedules.Test body) {
@@ -83,7 +116,13 @@ public final class ReplayedTests implements ControlledTests {
     try {
       error =
           ControlledJvm.unobserved(
-                  () -> run(new TestSubject(test.name(), body, new CapturedOutput())))
+                  () ->
+                      run(
+                          new TestSubject(
+                              replayed == null ? test.name() : replayed,
+                              paths,
+                              body,
+                              new CapturedOutput())))
               .orElse(null);
     } finally {
       Schedules.beginSetUp(0);

@@ -1,28 +1,22 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
 import dev.redflag.agent.mode.explore.frameworks.TestFinder;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.mode.explore.frameworks.TestIds;
 import dev.redflag.agent.mode.explore.search.Explorer;
-import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.TestExtension;
-import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.thread.TestCase;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,38 +25,27 @@ import org.jspecify.annotations.Nullable;
  * other test is explored after its ordinary run has passed.
  */
 public final class TestExplorer implements TestExtension {
-  private static final int SCHEDULES_OF_MARKED_TEST = 1_000;
-  private static final int SCHEDULES_IN_SUITE = 100;
-  private static final long MILLIS_IN_SUITE = 10_000;
-
-  /** How many of the schedules that other tests have saved one test may use. */
-  private static final int MAX_EXTRA_SCHEDULES = 400;
-
   private final Results results;
   private final ExploreOptions options;
   private final MarkWatcher marks;
-  private final TestFinder finder = new TestFinder();
-  private final ClassWorkers workers;
-
-  /** Guards the workers and the saved schedules. Tests that only run need not wait for it. */
-  private final ReentrantLock exploring = new ReentrantLock();
-
+  private final TestFinder finder = new TestFinder(new TestIds());
   private final Map<Object, ThreadUse> running =
       Collections.synchronizedMap(new IdentityHashMap<>());
   private final Map<Object, Explored> exploredEarly =
       Collections.synchronizedMap(new IdentityHashMap<>());
-  private volatile @Nullable ThreadUse ofRunner;
-  private long savedSchedules;
 
-  private record Explored(List<Failure> failures, List<Finding> findings) {
-    static final Explored NOTHING = new Explored(List.of(), List.of());
-  }
+  /** By outermost class. */
+  private final Map<String, ClassContext> contexts = Collections.synchronizedMap(new HashMap<>());
+
+  /** Exists from the first test that may need exploration. */
+  private volatile @Nullable Explorations explorations;
+
+  private volatile @Nullable ThreadUse ofRunner;
 
   public TestExplorer(Results results, MarkWatcher marks) {
-    this.marks = marks;
     this.results = results;
     this.options = results.options();
-    this.workers = new ClassWorkers(results);
+    this.marks = marks;
   }
 
   /** Returns true while no test can need exploration. */
@@ -70,18 +53,58 @@ public final class TestExplorer implements TestExtension {
     return !options.all() && !marks.hasSeenMark();
   }
 
+  private synchronized Explorations explorations() {
+    Explorations known = explorations;
+    if (known == null) {
+      ofRunner = new ThreadUse();
+      known = new Explorations(results);
+      explorations = known;
+    }
+    return known;
+  }
+
+  private ClassContext contextOf(String test) {
+    return contexts.computeIfAbsent(outermostClassOf(test), name -> new ClassContext());
+  }
+
+  private static String outermostClassOf(String test) {
+    String type = TestId.classOf(test);
+    return type.indexOf('$') < 0 ? type : type.substring(0, type.indexOf('$'));
+  }
+
   @Override
-  public boolean replaces(Object descriptor) {
-    if (isIdle()) {
+  public void onRegister(Object descriptor) {
+    if (!isIdle()) {
+      finder.ids().onRegister(descriptor);
+    }
+  }
+
+  @Override
+  public void onJunit4Runner(Object runner) {
+    if (!isIdle()) {
+      finder.ids().onJunit4Runner(runner);
+    }
+  }
+
+  @Override
+  public boolean replaces(Object descriptor, Object context) {
+    if (isIdle() || !TestFinder.isJupiterTest(descriptor)) {
       return false;
     }
-    noteRunner();
-    if (!TestFinder.isMarkedJupiterTest(descriptor)) {
+    FoundTest test = finder.find(descriptor, "");
+    if (!test.isMarked() || isExcluded(test)) {
       return false;
     }
-    Explored explored = explore(finder.find(descriptor, ""), Set.of());
+    Explored explored = explorations().explore(test, contextOf(test.id().name()), false, Set.of());
+    boolean watched = explored.expectsHang();
+    if (watched) {
+      explored =
+          explorations()
+              .decide(explored, WatchedRun.of(descriptor, context, explorations().supervisor()));
+    }
     exploredEarly.put(descriptor, explored);
-    return explored.failures().stream().anyMatch(failure -> !failure.suspected());
+    return watched
+        || explored.exploration().failures().stream().anyMatch(failure -> !failure.suspected());
   }
 
   @Override
@@ -89,112 +112,65 @@ public final class TestExplorer implements TestExtension {
     if (isIdle()) {
       return;
     }
-    noteRunner();
+    explorations().onTestOf(TestId.classOf(execution.name()));
+    contextOf(execution.name());
     if (options.all()) {
       running.put(test, new ThreadUse());
-    }
-    if (exploring.tryLock()) {
-      try {
-        workers.closeUnlessOf(TestId.classOf(execution.name()));
-      } finally {
-        exploring.unlock();
-      }
-    }
-  }
-
-  private synchronized void noteRunner() {
-    if (ofRunner == null) {
-      ofRunner = new ThreadUse();
-      workers.noteProperties();
-      JvmEnd.beforeReport(workers::close);
     }
   }
 
   @Override
-  public Addition onFinish(Object test, TestCase execution, boolean passed) {
+  public Addition onFinish(Object source, TestCase execution, Result result) {
     if (isIdle()) {
       return Addition.NONE;
     }
-    ThreadUse use = running.remove(test);
-    Explored explored = exploredEarly.remove(test);
-    if (explored == null) {
-      explored =
-          TestFinder.isTest(test) ? exploreLate(test, execution, passed, use) : Explored.NOTHING;
-    }
-    if (TestFinder.isOutermostClass(test) && exploring.tryLock()) {
-      try {
-        workers.close();
-      } finally {
-        exploring.unlock();
+    ThreadUse use = running.remove(source);
+    if (!TestFinder.isTest(source)) {
+      if (TestFinder.isOutermostClass(source)) {
+        contexts.remove(outermostClassOf(execution.name()));
+        explorations().onClassEnd();
       }
+      return Addition.NONE;
     }
-    Failure failure = explored.failures().stream().filter(Failure::fails).findFirst().orElse(null);
-    return new Addition(
-        (failure != null && options.failsTests()) ? TestSubject.errorOf(failure) : null,
-        results.report(explored.findings()));
+    Explored early = exploredEarly.remove(source);
+    FoundTest test = early == null ? finder.find(source, execution.name()) : early.test();
+    Explored explored =
+        early == null
+            ? exploreLate(test, execution, result, use)
+            : explorations().decide(early, result);
+    if (result == Result.SUCCESSFUL && (explored == null || explored.canRunInWorker())) {
+      contextOf(test.id().name()).onPassed(test);
+    }
+    return explored == null ? Addition.NONE : explorations().report(explored, execution.name());
   }
 
-  private Explored exploreLate(
-      Object source, TestCase execution, boolean passed, @Nullable ThreadUse use) {
-    if (use == null && TestFinder.isJupiterTest(source)) {
-      return Explored.NOTHING; // Its mark has been looked for.
-    }
-    FoundTest test = finder.find(source, execution.name());
-    String name = test.id().name();
+  private @Nullable Explored exploreLate(
+      FoundTest test, TestCase execution, Result result, @Nullable ThreadUse use) {
+    String reason;
     if (use == null && !test.isMarked()) {
-      return Explored.NOTHING;
-    } else if (!passed) {
-      results.addQuietly(ExploredTest.notExplored(name, "its ordinary run did not pass"));
-      return Explored.NOTHING;
+      return null;
+    } else if (isExcluded(test)) {
+      reason = "it is excluded from exploration";
+    } else if (result != Result.SUCCESSFUL) {
+      reason = "its ordinary run did not pass";
     } else if (use != null
         && !test.isMarked()
         && !use.isConcurrent(execution, Objects.requireNonNull(ofRunner))) {
-      results.addQuietly(ExploredTest.notExplored(name, Explorer.NO_SECOND_THREAD));
-      return Explored.NOTHING;
+      reason = Explorer.NO_SECOND_THREAD;
+    } else {
+      return explorations()
+          .explore(
+              test, contextOf(test.id().name()), true, use == null ? Set.of() : use.stillAlive());
     }
-    return explore(test, use == null ? Set.of() : use.stillAlive());
+    results.addQuietly(
+        ExploredTest.notExplored(test.id().name(), reason).withDisplayName(test.displayName()));
+    return null;
   }
 
-  private Explored explore(FoundTest test, Set<String> stillAlive) {
-    if (!options.supported() || test.unsupported() != null) {
-      String reason =
-          options.supported()
-              ? String.valueOf(test.unsupported())
-              : "exploration needs the default detector in precise mode";
-      String who =
-          options.supported() ? "the tests of " + test.id().className() : "tests with @Explore";
-      RunNotices.add(Notice.Kind.WARNING, who + " run only once, because " + reason + ".");
-      results.addQuietly(ExploredTest.notExplored(test.id().name(), reason));
-      return Explored.NOTHING;
-    }
-    exploring.lock();
-    try {
-      Limits limits = limitsOf(test, stillAlive);
-      Exploration exploration = workers.explore(test, limits);
-      if (limits.inSuite()) {
-        boolean exhausted =
-            exploration.tests().get(0).stopped() == ExploredTest.Stopped.NOTHING_NEW;
-        long saved = limits.schedules() - exploration.schedules();
-        savedSchedules += (exhausted || saved < 0) ? saved : 0;
-      }
-      return new Explored(exploration.failures(), workers.takeFindings());
-    } finally {
-      exploring.unlock();
-    }
-  }
-
-  private Limits limitsOf(FoundTest test, Set<String> stillAlive) {
-    boolean inSuite = !test.isMarked();
-    int schedules = inSuite ? SCHEDULES_IN_SUITE : test.markedSchedules();
-    boolean exact = options.schedules() > 0 || (!inSuite && schedules != SCHEDULES_OF_MARKED_TEST);
-    return new Limits(
-        options.schedules() > 0 ? options.schedules() : schedules,
-        exact,
-        (inSuite && !exact) ? (int) Math.max(0, Math.min(savedSchedules, MAX_EXTRA_SCHEDULES)) : 0,
-        (inSuite && options.millis() == 0) ? MILLIS_IN_SUITE : options.millis(),
-        results.seed(),
-        inSuite,
-        Set.of(),
-        stillAlive);
+  private boolean isExcluded(FoundTest test) {
+    TestId id = test.id();
+    return test.mark().excluded()
+        || Stream.of(id.className(), TestId.classOf(id.name()), id.method(), id.name())
+            .anyMatch(options::excludes);
   }
 }

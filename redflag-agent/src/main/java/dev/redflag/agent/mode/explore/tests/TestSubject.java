@@ -5,6 +5,7 @@ import dev.redflag.agent.mode.explore.search.Subject;
 import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
@@ -21,12 +22,14 @@ final class TestSubject implements Subject {
       List.of("TestAbortedException", "AssumptionViolatedException", "SkipException");
 
   private final String name;
+  private final List<TestPath> tests;
   private final Schedules.Test body;
   private final CapturedOutput output;
   private @Nullable RuntimeException skip;
 
-  TestSubject(String name, Schedules.Test body, CapturedOutput output) {
+  TestSubject(String name, List<TestPath> tests, Schedules.Test body, CapturedOutput output) {
     this.name = name;
+    this.tests = tests;
     this.body = body;
     this.output = output;
     FailureHooks.noteDefaultHandler();
@@ -35,6 +38,11 @@ final class TestSubject implements Subject {
   @Override
   public String name() {
     return name;
+  }
+
+  @Override
+  public List<TestPath> tests() {
+    return tests;
   }
 
   @Override
@@ -52,11 +60,15 @@ final class TestSubject implements Subject {
     try {
       body.run();
     } catch (RuntimeException e) {
-      if (!SKIPS.contains(e.getClass().getSimpleName())) {
+      if (!isSkip(e)) {
         throw e;
       }
       skip = e;
     }
+  }
+
+  static boolean isSkip(Throwable thrown) {
+    return SKIPS.contains(thrown.getClass().getSimpleName());
   }
 
   @Override

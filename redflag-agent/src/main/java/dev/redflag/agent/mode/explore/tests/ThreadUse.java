@@ -47,7 +47,8 @@ final class ThreadUse {
         .collect(Collectors.toSet());
   }
 
-  private List<Thread> started() {
+  /** Returns the living threads that have started since. */
+  List<Thread> started() {
     return Threads.all().stream()
         .filter(state -> !before.contains(state) && state.thread.isAlive())
         .map(state -> state.thread)

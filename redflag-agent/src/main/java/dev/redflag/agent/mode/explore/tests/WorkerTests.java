@@ -5,11 +5,14 @@ import dev.redflag.agent.mode.explore.frameworks.Repeaters;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.Reply;
 import dev.redflag.agent.mode.explore.worker.Request;
+import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import dev.redflag.runtime.race.Races;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -19,20 +22,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The main loop of a worker JVM. It runs a test class, skips its tests until it reaches the
- * requested one, and waits there for the next request. The class's set-up thus runs only once.
+ * requested one, and waits there for the next request. The class's set-up thus runs only once, and
+ * its tear-down never.
  */
 public final class WorkerTests implements ControlledTests {
-  /** The start of the reason for a test whose class cannot be set up a second time. */
-  static final String SET_UP_FAILED = "its class failed in a worker JVM";
-
   private final ControlledJvm jvm;
   private final WorkerChannel channel;
   private final Repeaters repeaters = new Repeaters(this);
   private final CapturedOutput output = new CapturedOutput();
   private @Nullable Request request;
+  private boolean hasSeenTest;
 
-  /** Whether the framework has begun to run the class since the request arrived. */
-  private boolean seesWholeClass;
+  private final Launchers launchers = new Launchers();
 
   public WorkerTests(ControlledJvm jvm, WorkerChannel channel) {
     this.jvm = jvm;
@@ -49,33 +50,18 @@ public final class WorkerTests implements ControlledTests {
 
   /** Serves requests until the JVM is killed. */
   public void run() {
-    request =
-        ControlledJvm.unobserved(
-            () -> {
-              channel.restoreProperties();
-              return channel.next();
-            });
+    request = ControlledJvm.unobserved(channel::next);
     System.setIn(InputStream.nullInputStream());
     output.install();
     jvm.project().setSubject(wanted().name());
     Schedules.beginSetUp(wanted().className().hashCode());
-    while (true) {
-      seesWholeClass = true;
-      repeaters.restart();
-      Throwable failure = runClass();
-      if (seesWholeClass) {
-        String reason =
-            failure == null
-                ? "a worker JVM did not reach it"
-                : SET_UP_FAILED + " (" + failure.toString().lines().findFirst().orElse("") + ")";
-        answer(done -> channel.refuse(done, wanted().name(), reason));
-      }
-    }
+    onClassEnd(runClass());
   }
 
   private @Nullable Throwable runClass() {
     try {
-      return Launchers.runClassOf(wanted());
+      launchers.runClassOf(wanted(), target().parameters());
+      return null;
     } catch (InvocationTargetException e) {
       return e.getCause();
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
@@ -83,36 +69,69 @@ public final class WorkerTests implements ControlledTests {
     }
   }
 
+  /** Refuses all requests until the JVM is killed, so that the framework tears nothing down. */
+  @Override
+  public void onClassEnd(@Nullable Throwable ofSetUp) {
+    Throwable failure = ofSetUp == null ? launchers.firstFailure() : ofSetUp;
+    // A later failure may be that of another test, or of one method's arguments.
+    Reply.State state =
+        (failure != null && !hasSeenTest) ? Reply.State.SET_UP_FAILED : Reply.State.NOT_REACHED;
+    String reason =
+        failure == null
+            ? "a worker JVM did not reach it"
+            : "its class failed in a worker JVM ("
+                + failure.toString().lines().findFirst().orElse("")
+                + ")";
+    while (true) {
+      answer(current -> channel.refuse(current, state, wanted().name(), reason));
+    }
+  }
+
+  private Target target() {
+    return Objects.requireNonNull(Objects.requireNonNull(request).target());
+  }
+
   private TestId wanted() {
-    return Objects.requireNonNull(Objects.requireNonNull(request).test());
+    return target().test();
   }
 
   @Override
-  public boolean skipsNode(Object descriptor) {
-    return Schedules.isInSetUp() && !wanted().isWithin(descriptor);
-  }
-
-  @Override
-  public boolean skipsMethod(Class<?> type, @Nullable Method method) {
-    return repeaters.skipsTestNgMethod();
-  }
-
-  @Override
-  public boolean takes(TestId test) {
-    return test.key().equals(wanted().key()) && test.name().equals(wanted().name());
-  }
-
-  @Override
-  public boolean skipsOthers() {
+  public boolean isWorker() {
     return true;
   }
 
   @Override
-  public void run(TestId test, Schedules.Test body) {
-    while (takes(test)) {
-      answer(current -> channel.serve(current, new TestSubject(test.name(), body, output)));
+  public boolean skipsNode(Object descriptor) {
+    return Schedules.isInSetUp() && !repeaters.ids().leadsTo(descriptor, target().paths());
+  }
+
+  @Override
+  public boolean skipsMethod(Class<?> type, @Nullable Method method) {
+    hasSeenTest |= method != null && wanted().framework() == TestId.Framework.JUPITER;
+    return repeaters.skipsTestNgMethod();
+  }
+
+  @Override
+  public Admission admit(TestId test) {
+    if (test.isAt(wanted().path())) {
+      return Admission.TAKE;
+    } else if (target().earlier().stream().noneMatch(test::isAt)) {
+      return Admission.SKIP;
     }
-    seesWholeClass = false;
+    Races.pause(true); // The races of an earlier test must not fail the requested one.
+    return Admission.RUN;
+  }
+
+  @Override
+  public void run(TestId test, Schedules.Test body) {
+    hasSeenTest = true;
+    Races.pause(false);
+    while (test.isAt(wanted().path())) {
+      answer(
+          current ->
+              channel.serve(
+                  current, new TestSubject(wanted().name(), target().paths(), body, output)));
+    }
   }
 
   private interface Answer {

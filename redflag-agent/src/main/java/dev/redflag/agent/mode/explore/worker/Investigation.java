@@ -1,11 +1,11 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.ScheduleStore;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.search.Suspect;
 import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
+import dev.redflag.agent.mode.explore.worker.Judgement.Fact;
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
@@ -15,17 +15,19 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.run.Notice;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explores one subject to its verdict. A failure counts if a new JVM reproduces it, or if it came
- * and went with its schedule in the JVM that found it. Callers have the detector's hooks off.
+ * Explores one subject to its verdict. It collects the facts about each failure, and acts on their
+ * {@link Judgement}. Callers have the detector's hooks off.
  */
 public final class Investigation {
   /** How many JVMs may search the schedules of one test. */
@@ -41,7 +43,18 @@ public final class Investigation {
     Worker start() throws IOException;
   }
 
-  private final @Nullable TestId test;
+  /** A test that workers explore. */
+  public interface Test {
+    /** Returns what a worker needs to reach the test. It may change during the first search. */
+    Target target();
+
+    /** Returns true if its ordinary run has passed, and false if that run is yet to come. */
+    boolean hasPassed();
+
+    Supervisor supervisor();
+  }
+
+  private final @Nullable Test test;
   private final Searcher searcher;
   private final Workers workers;
   private final ScheduleStore store;
@@ -49,13 +62,16 @@ public final class Investigation {
   private final List<Failure> failures = new ArrayList<>();
   private final Map<String, String> raceSchedules = new HashMap<>();
 
+  /** The failure that counts only if the test's ordinary run fails too. */
+  private @Nullable Suspect undecided;
+
   /**
    * Creates an investigation.
    *
    * @param test the test, or null for the program, which only this JVM searches
    */
   public Investigation(
-      @Nullable TestId test,
+      @Nullable Test test,
       Searcher searcher,
       Workers workers,
       ScheduleStore store,
@@ -79,7 +95,9 @@ public final class Investigation {
       SearchResult result = searcher.search(limits);
       boolean explored = total != null && total.isExplored();
       total = total == null ? result.test() : total.followedBy(result.test());
-      if (explored && !total.isExplored()) {
+      if (explored && !total.isExplored() && isOverdue()) {
+        total = total.stoppedBy(Stopped.TIME, total.reason());
+      } else if (explored && !total.isExplored()) {
         total = total.stoppedBy(Stopped.TIME, total.reason());
         RunNotices.add(
             Notice.Kind.WARNING,
@@ -88,54 +106,132 @@ public final class Investigation {
       failures.addAll(result.settled());
       raceSchedules.putAll(result.raceSchedules());
       boolean mayRestart =
-          test != null && searches < MAX_SEARCHES && limits.after(result.test(), Set.of()) != null;
+          test != null
+              && !isOverdue()
+              && searches < MAX_SEARCHES
+              && limits.after(result.test(), Set.of()) != null;
       Suspect suspect = result.suspect();
       boolean goesOn = result.unfinished();
       if (suspect != null) {
-        total = judge(suspect, total, limits.inSuite(), mayRestart);
+        total = judge(suspect, factsOf(suspect, result.test(), mayRestart), total, limits);
         goesOn = total.stopped() == Stopped.TIME;
       }
       Limits next =
           limits.after(
               result.test(), failures.stream().map(Failure::id).collect(Collectors.toSet()));
-      if (!goesOn || !mayRestart || next == null) {
+      if (!goesOn || !mayRestart || isOverdue() || next == null) {
         return Exploration.of(total, seed, failures, raceSchedules);
       }
       limits = next;
     }
   }
 
+  private boolean isOverdue() {
+    return test != null && test.supervisor().isOverdue();
+  }
+
+  /** Returns the kind of the failure that awaits the test's ordinary run, if there is one. */
+  public Failure.@Nullable Kind undecidedKind() {
+    return undecided == null ? null : undecided.schedules().get(0).failure().kind();
+  }
+
+  /** Returns the result of {@link #run} for a test whose ordinary run has then failed. */
+  Exploration afterOrdinaryFailure(Exploration before) throws IOException {
+    Suspect suspect = Objects.requireNonNull(undecided);
+    ExploredTest entry = fail(suspect, confirm(suspect), before.tests().get(0));
+    return Exploration.of(entry, before.seed(), failures, raceSchedules);
+  }
+
+  private Set<Fact> factsOf(Suspect suspect, ExploredTest search, boolean mayRestart) {
+    // A first run that fails may itself create what the later runs need.
+    boolean onlyFirstRunFails = search.schedules() == 1 && !failsAgain(suspect);
+    Map<Fact, Boolean> facts =
+        Map.of(
+            Fact.NEVER_PASSED, test != null && (suspect.passes() == 0 || onlyFirstRunFails),
+            Fact.PASSED_ORDINARILY, test != null && test.hasPassed(),
+            Fact.CONTAMINATED, suspect.contaminated(),
+            Fact.MAY_RESTART, mayRestart,
+            // A program that fails in its first schedule has no earlier run to blame.
+            Fact.FOLLOWS_SCHEDULE, suspect.repeats() && (suspect.intact() || suspect.passes() == 0),
+            Fact.PASSED_ONLY_ONCE, suspect.passes() == 1 && !suspect.intact());
+    return facts.entrySet().stream()
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(() -> EnumSet.noneOf(Fact.class)));
+  }
+
+  /** A second schedule is the shrunk one, which has failed again. */
+  private static boolean failsAgain(Suspect suspect) {
+    return suspect.repeats() || suspect.schedules().size() > 1;
+  }
+
   /** Records a failure as what it turns out to be, and returns the subject's entry after it. */
-  private ExploredTest judge(
-      Suspect suspect, ExploredTest entry, boolean inSuite, boolean mayRestart) throws IOException {
+  private ExploredTest judge(Suspect suspect, Set<Fact> facts, ExploredTest entry, Limits limits)
+      throws IOException {
+    FailedSchedule confirmed = null;
+    if (Judgement.of(facts) == Judgement.CONFIRM) {
+      confirmed = confirm(suspect);
+      facts.add(Fact.REPLAYED);
+      if (confirmed != null && passesInNewJvm(suspect, limits)) {
+        facts.add(Fact.CONFIRMED);
+      }
+      if (isOverdue()) {
+        facts.removeAll(Set.of(Fact.MAY_RESTART, Fact.PASSED_ONLY_ONCE));
+      }
+    }
     FailedSchedule simplest = suspect.schedules().get(0);
     String message = " (" + simplest.failure().message() + ")";
-    boolean mustRestart = suspect.contaminated() && mayRestart;
-    if (inSuite && suspect.passes() == 0) {
-      return mustRestart
-          ? entry.stoppedBy(Stopped.TIME, null)
-          : entry.stoppedBy(Stopped.NOT_EXPLORED, "it passes only without the scheduler" + message);
+    Judgement judgement = Judgement.of(facts);
+    return switch (judgement) {
+      case RESTART -> entry.stoppedBy(Stopped.TIME, null);
+      case NEEDS_TEST_JVM, ASK_TEST_JVM -> {
+        undecided = judgement == Judgement.ASK_TEST_JVM ? suspect : null;
+        yield entry.stoppedBy(
+            Stopped.NOT_EXPLORED,
+            "it passes only in the test JVM, so it may need an earlier test, or real time"
+                + message);
+      }
+      case FAILS -> fail(suspect, confirmed, entry);
+      case NOT_REPEATABLE ->
+          entry.stoppedBy(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM" + message);
+      case SUSPECTED -> {
+        String why =
+            isOverdue() ? "No time was left to confirm it" : "A new JVM did not fail in this way";
+        failures.add(
+            store
+                .save(entry.test(), simplest, false)
+                .asSuspected(why + ", so this does not fail the run."));
+        yield entry.stoppedBy(
+            facts.contains(Fact.MAY_RESTART) ? Stopped.TIME : Stopped.FAILURE,
+            "a suspected failure");
+      }
+      case CONFIRM -> throw new IllegalStateException("the schedule has been replayed");
+    };
+  }
+
+  private ExploredTest fail(
+      Suspect suspect, @Nullable FailedSchedule confirmed, ExploredTest entry) {
+    FailedSchedule shown = confirmed == null ? suspect.schedules().get(0) : confirmed;
+    Failure failure = store.save(entry.test(), shown, confirmed != null);
+    suspect.harmfulRaces().forEach(trigger -> log.addHarm(trigger, failure.message()));
+    failures.add(failure);
+    return entry.stoppedBy(Stopped.FAILURE, null);
+  }
+
+  /**
+   * Returns false if a test has passed only thanks to other tests in its worker. A new JVM then
+   * fails under every schedule, and its replay proves nothing.
+   */
+  private boolean passesInNewJvm(Suspect suspect, Limits limits) throws IOException {
+    if (test == null || !suspect.contaminated() || (suspect.intact() && failsAgain(suspect))) {
+      return true;
     }
-    FailedSchedule confirmed = confirm(suspect);
-    // A program that fails in its first schedule has no earlier run to blame.
-    boolean ownEvidence =
-        suspect.repeats() && (suspect.intact() || (test == null && suspect.passes() == 0));
-    if (confirmed != null || (ownEvidence && !suspect.contaminated())) {
-      Failure failure =
-          store.save(entry.test(), confirmed == null ? simplest : confirmed, confirmed != null);
-      suspect.harmfulRaces().forEach(trigger -> log.addHarm(trigger, failure.message()));
-      failures.add(failure);
-      return entry.stoppedBy(Stopped.FAILURE, null);
-    } else if (mustRestart) {
-      return entry.stoppedBy(Stopped.TIME, null);
-    } else if (suspect.passes() == 1 && !suspect.intact()) {
-      return entry.stoppedBy(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM" + message);
+    try (Worker worker = workers.start()) {
+      Limits once =
+          new Limits(1, true, 0, 0, limits.seed(), limits.inSuite(), Set.of(), limits.stillAlive());
+      SearchResult result = worker.search(test.target(), once).search();
+      return result.suspect() == null && result.test().isExplored();
     }
-    failures.add(
-        store
-            .save(entry.test(), simplest, false)
-            .asSuspected("A new JVM did not fail in this way, so this does not fail the run."));
-    return entry.stoppedBy(mayRestart ? Stopped.TIME : Stopped.FAILURE, "a suspected failure");
   }
 
   /** Returns the simplest schedule under which a new JVM fails in the same way, if there is one. */
@@ -145,9 +241,10 @@ public final class Investigation {
     Set<String> tried = new HashSet<>();
     for (FailedSchedule schedule : suspect.schedules()) {
       String file = schedule.file();
-      if (file != null && tried.add(file)) {
+      if (file != null && !isOverdue() && tried.add(file)) {
         try (Worker worker = workers.start()) {
-          Failure again = worker.replay(test, file, test != null && mayRunTwice);
+          Failure again =
+              worker.replay(test == null ? null : test.target(), file, test != null && mayRunTwice);
           Failure first = schedule.failure();
           if (again != null
               && again.id().equals(first.id())

@@ -12,4 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param findings the number of findings in the worker's report file
  */
 public record Reply(
-    int request, boolean done, SearchResult search, @Nullable Failure replayed, int findings) {}
+    int request, State state, SearchResult search, @Nullable Failure replayed, int findings) {
+  /** How far a request has got. */
+  public enum State {
+    RUNNING,
+    DONE,
+    /** The class has ended without the test, which may have come before the previous request. */
+    NOT_REACHED,
+    /** The set-up of the test's class has failed, or did not end. */
+    SET_UP_FAILED
+  }
+}

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import org.jspecify.annotations.Nullable;
 
@@ -8,14 +7,14 @@ import org.jspecify.annotations.Nullable;
  * What a worker JVM is to do: search a test's schedules, or replay one.
  *
  * @param number counts the requests to one worker
- * @param test the test, or null for the program that the worker runs
+ * @param target the test, or null for the program that the worker runs
  * @param limits the limits of a search
  * @param schedule the path of the schedule file to replay
  * @param mayRunTwice whether a replay that passes is tried once more
  */
 public record Request(
     int number,
-    @Nullable TestId test,
+    @Nullable Target target,
     @Nullable Limits limits,
     @Nullable String schedule,
     boolean mayRunTwice) {}

@@ -1,12 +1,12 @@
 package dev.redflag.agent.mode.explore.worker;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.ScheduleStore;
 import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,10 @@ public final class Results {
     return options.explore();
   }
 
+  public BuildLayout layout() {
+    return options.reporting().layout();
+  }
+
   public ExplorationLog log() {
     return log;
   }
@@ -80,23 +85,43 @@ public final class Results {
     return new WorkerCommand(texts, options.reporting().layout(), main, properties, input);
   }
 
-  /**
-   * Explores a subject to its verdict, and records the result. An internal error makes the run
-   * incomplete.
-   */
+  /** Explores the program to its verdict, and records the result. */
   public Exploration investigate(
-      String name,
-      @Nullable TestId test,
-      Limits limits,
+      String name, Limits limits, Investigation.Searcher searcher, Investigation.Workers workers) {
+    return add(run(name, investigation(null, searcher, workers), limits));
+  }
+
+  /** Returns an investigation whose schedule files and harmful races belong to this JVM. */
+  public Investigation investigation(
+      Investigation.@Nullable Test test,
       Investigation.Searcher searcher,
       Investigation.Workers workers) {
-    ScheduleStore store = new ScheduleStore(options().directory());
+    return new Investigation(
+        test, searcher, workers, new ScheduleStore(options().directory()), log());
+  }
+
+  /** Runs an investigation, and does not record its result. */
+  public Exploration run(String name, Investigation investigation, Limits limits) {
+    return guarded(name, () -> investigation.run(limits, seed));
+  }
+
+  /** Decides an investigation that awaited the test's ordinary run, which has failed. */
+  public Exploration afterOrdinaryFailure(Investigation investigation, Exploration before) {
+    return guarded(before.tests().get(0).test(), () -> investigation.afterOrdinaryFailure(before));
+  }
+
+  /** An internal error makes the run incomplete. */
+  private Exploration guarded(String name, ControlledJvm.Task<Exploration> task) {
     boolean interrupted = Thread.interrupted(); // It would close the files that are being read.
     try {
-      return add(new Investigation(test, searcher, workers, store, log()).run(limits, seed));
+      return task.run();
     } catch (IOException | RuntimeException | LinkageError e) {
       RunNotices.add(Notice.Kind.INCOMPLETE, "the exploration of " + name + " failed: " + e + ".");
-      return addQuietly(ExploredTest.notExplored(name, "its exploration failed: " + e));
+      return Exploration.of(
+          ExploredTest.notExplored(name, "its exploration failed: " + e),
+          seed,
+          List.of(),
+          Map.of());
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -107,7 +132,9 @@ public final class Results {
   /** Records the exploration of one subject, with a warning if it could not be explored. */
   public Exploration add(Exploration exploration) {
     ExploredTest test = exploration.tests().get(0);
-    if (!test.isExplored() && !Explorer.NO_SECOND_THREAD.equals(test.reason())) {
+    if (!test.isExplored()
+        && !Explorer.NO_SECOND_THREAD.equals(test.reason())
+        && !ExploredTest.OUT_OF_TIME.equals(test.reason())) {
       RunNotices.add(
           Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");
     }
@@ -155,8 +182,14 @@ public final class Results {
     return fresh;
   }
 
-  /** Reports the findings of workers, and returns those that fail the run. */
-  public List<Finding> report(List<Finding> findings) {
+  /**
+   * Reports the findings of workers, and returns those that fail the run.
+   *
+   * @param names maps a worker's name for a test to this JVM's, whose launcher may differ
+   */
+  public List<Finding> report(List<Finding> ofWorkers, UnaryOperator<String> names) {
+    List<Finding> findings =
+        ofWorkers.stream().map(f -> f.withContext(f.context().withTestNames(names))).toList();
     findings.forEach(printer::imported);
     return findings.stream()
         .filter(f -> !f.suppressed() && options.reporting().policy().fails(f))

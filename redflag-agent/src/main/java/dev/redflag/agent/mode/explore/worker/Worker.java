@@ -1,12 +1,12 @@
 package dev.redflag.agent.mode.explore.worker;
 
 import com.google.gson.Gson;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonInput;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Worker implements AutoCloseable {
   /** The reason for a test that a worker has not reached in time. */
-  public static final String SET_UP_TOO_LONG =
+  private static final String SET_UP_TOO_LONG =
       "its set-up took more than two minutes in a worker JVM";
 
   /** The exit status of a worker in which Redflag has failed. */
@@ -51,12 +51,15 @@ public final class Worker implements AutoCloseable {
   private final WorkerDirectory directory;
   private final Process process;
   private final Consumer<Run> reports;
+  private final Supervisor supervisor;
   private final Gson gson = new Gson();
   private int requests;
 
   private int lastFindings;
 
-  private Worker(WorkerDirectory directory, Process process, Consumer<Run> reports) {
+  private Worker(
+      WorkerDirectory directory, Process process, Consumer<Run> reports, Supervisor supervisor) {
+    this.supervisor = supervisor;
     this.directory = directory;
     this.process = process;
     this.reports = reports;
@@ -68,9 +71,18 @@ public final class Worker implements AutoCloseable {
    * @param reports receives the worker's findings and notices so far
    */
   public static Worker start(WorkerCommand command, Consumer<Run> reports) throws IOException {
+    return start(command, reports, Supervisor.NONE);
+  }
+
+  /** Starts a worker whose requests end when the supervisor is overdue. */
+  public static Worker start(WorkerCommand command, Consumer<Run> reports, Supervisor supervisor)
+      throws IOException {
     WorkerDirectory directory = new WorkerDirectory(Files.createTempDirectory("redflag-worker-"));
     try {
-      return new Worker(directory, command.prepare(directory).start(), reports);
+      Worker worker =
+          new Worker(directory, command.prepare(directory).start(), reports, supervisor);
+      worker.send(command.allProperties());
+      return worker;
     } catch (IOException e) {
       directory.delete();
       throw e;
@@ -78,39 +90,52 @@ public final class Worker implements AutoCloseable {
   }
 
   /** Searches the schedules of a test. If the worker fails to finish, its last result counts. */
-  public SearchResult search(TestId test, Limits limits) throws IOException {
-    return ask(new Request(++requests, test, limits, null, false), test.name()).search();
+  public Reply search(Target target, Limits limits) throws IOException {
+    return ask(new Request(++requests, target, limits, null, false), target.test().name());
   }
 
   /** Replays a schedule of a test, or of the program, and returns its failure if it has one. */
-  @Nullable Failure replay(@Nullable TestId test, String schedule, boolean mayRunTwice)
+  @Nullable Failure replay(@Nullable Target target, String schedule, boolean mayRunTwice)
       throws IOException {
     Files.writeString(directory.schedule(), schedule);
     return ask(
-            new Request(++requests, test, null, directory.schedule().toString(), mayRunTwice), "")
+            new Request(++requests, target, null, directory.schedule().toString(), mayRunTwice), "")
         .replayed();
   }
 
-  private Reply ask(Request request, String name) throws IOException {
+  private void send(Object message) {
     try {
       process
           .getOutputStream()
-          .write((gson.toJson(request) + "\n").getBytes(StandardCharsets.UTF_8));
+          .write(
+              (Printable.wellFormed(gson.toJson(message)) + "\n").getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
     } catch (IOException ended) {
-      // The loop below reports how the worker has ended.
+      // The wait for a reply reports how the worker has ended.
     }
+  }
+
+  private Reply ask(Request request, String name) throws IOException {
+    send(request);
     Reply last = null;
     long deadline = after(START_MILLIS);
     boolean alive = true;
-    while (alive && System.nanoTime() - deadline < 0) {
+    while (alive && System.nanoTime() - deadline < 0 && !supervisor.isOverdue()) {
+      supervisor.onWait();
       alive = pause();
       Reply reply = readReply(request.number());
-      if (reply != null && reply.done()) {
+      if (reply != null && reply.state() != Reply.State.RUNNING) {
         return reply;
       }
       deadline = reply == null ? deadline : after(allowance(request, reply));
       last = reply == null ? last : reply;
+    }
+    if (alive && supervisor.isOverdue()) {
+      SearchResult result =
+          last == null ? SearchResult.notExplored(name, ExploredTest.OUT_OF_TIME) : last.search();
+      ExploredTest test =
+          result.test().stoppedBy(result.test().stopped(), ExploredTest.OUT_OF_TIME);
+      return new Reply(request.number(), Reply.State.DONE, result.endedWith(test, false), null, 0);
     }
     String why = alive ? null : "its JVM ended with status " + process.exitValue() + endOfLog();
     SearchResult result = unfinished(name, last, request, why);
@@ -119,7 +144,8 @@ public final class Worker implements AutoCloseable {
     } else if (!alive && result.test().isExplored()) {
       RunNotices.add(Notice.Kind.WARNING, "a search of " + name + " was cut off: " + why + ".");
     }
-    return new Reply(request.number(), true, result, null, 0);
+    Reply.State state = (alive && last == null) ? Reply.State.SET_UP_FAILED : Reply.State.DONE;
+    return new Reply(request.number(), state, result, null, 0);
   }
 
   private static SearchResult unfinished(
@@ -181,7 +207,7 @@ public final class Worker implements AutoCloseable {
         new InputStreamReader(new FileInputStream(taken.toFile()), StandardCharsets.UTF_8)) {
       reply = gson.fromJson(in, Reply.class);
     }
-    if (reply.done() || reply.findings() != lastFindings) {
+    if (reply.state() != Reply.State.RUNNING || reply.findings() != lastFindings) {
       lastFindings = reply.findings();
       reports.accept(JsonInput.read(directory.report()));
     }

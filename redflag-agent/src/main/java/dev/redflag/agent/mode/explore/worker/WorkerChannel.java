@@ -8,6 +8,7 @@ import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.search.Subject;
+import dev.redflag.agent.mode.explore.worker.Reply.State;
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
@@ -20,14 +21,12 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Properties;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +42,7 @@ public final class WorkerChannel {
   /** Guarded by itself. */
   private final Deque<String> lines = new ArrayDeque<>();
 
+  private boolean hasProperties;
   private long lastProgress;
   private boolean wasAnalyzing;
   private int races;
@@ -79,18 +79,18 @@ public final class WorkerChannel {
     }
   }
 
-  /** Sets the system properties that the test JVM had when its first test began. */
-  public void restoreProperties() throws IOException {
-    Properties properties = new Properties();
-    try (Reader in = Files.newBufferedReader(directory.properties())) {
-      properties.load(in);
+  /** Waits for the next request. The system properties of the other JVM precede the first one. */
+  public Request next() {
+    if (!hasProperties) {
+      hasProperties = true;
+      directory.arguments().toFile().delete();
+      Map<?, ?> properties = gson.fromJson(nextLine(), Map.class);
+      System.getProperties().putAll(properties);
     }
-    properties.remove("java.io.tmpdir");
-    System.getProperties().putAll(properties);
+    return gson.fromJson(nextLine(), Request.class);
   }
 
-  /** Waits for the next request. */
-  public Request next() {
+  private String nextLine() {
     synchronized (lines) {
       while (lines.isEmpty()) {
         try {
@@ -99,7 +99,7 @@ public final class WorkerChannel {
           // A test has interrupted its own thread.
         }
       }
-      return gson.fromJson(lines.remove(), Request.class);
+      return lines.remove();
     }
   }
 
@@ -107,19 +107,19 @@ public final class WorkerChannel {
   public void serve(Request request, Subject subject) throws IOException {
     SearchResult start =
         SearchResult.notExplored(subject.name(), "no schedule ended within its limits");
-    reply(request, false, start, null);
+    reply(request, State.RUNNING, start, null);
     Limits limits = request.limits();
     if (limits != null) {
       reply(
           request,
-          true,
+          State.DONE,
           explorer.search(subject, limits, result -> progress(request, result)),
           null);
     } else {
       ScheduleFile file = ScheduleFile.read(Path.of(String.valueOf(request.schedule())));
       reply(
           request,
-          true,
+          State.DONE,
           start,
           new FileReplay(subject, file)
               .run(request.mayRunTwice(), Limits.ANALYSIS_MILLIS / 2)
@@ -128,28 +128,28 @@ public final class WorkerChannel {
   }
 
   /** Answers a request whose test cannot be reached. */
-  public void refuse(Request request, String test, String reason) {
-    reply(request, true, SearchResult.notExplored(test, reason), null);
+  public void refuse(Request request, State why, String test, String reason) {
+    reply(request, why, SearchResult.notExplored(test, reason), null);
   }
 
   private void progress(Request request, SearchResult result) {
     boolean due =
         System.nanoTime() - lastProgress > PROGRESS_NANOS || result.test().schedules() == 1;
     if (due || result.analyzing() || wasAnalyzing) {
-      reply(request, false, result, null);
+      reply(request, State.RUNNING, result, null);
     }
     wasAnalyzing = result.analyzing();
   }
 
   private void reply(
-      Request request, boolean done, SearchResult result, @Nullable Failure replayed) {
+      Request request, State state, SearchResult result, @Nullable Failure replayed) {
     try {
       int now = Races.tallies().size();
-      if (done || now != races) {
+      if (state != State.RUNNING || now != races) {
         races = now;
         JsonReport.write(log.report(), directory.report());
       }
-      Reply reply = new Reply(request.number(), done, result, replayed, races);
+      Reply reply = new Reply(request.number(), state, result, replayed, races);
       WholeFile.write(
           directory.reply(), out -> out.write(Printable.wellFormed(gson.toJson(reply))));
       lastProgress = System.nanoTime();

@@ -7,16 +7,15 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,6 +44,14 @@ public record WorkerCommand(
               + "|-D(redflag\\.|com\\.sun\\.management\\.|jdk\\.module\\.main|java\\.io\\.tmpdir=|java\\.class\\.path=).*"
               + "|-XX:(StartFlightRecording|ArchiveClassesAtExit|\\+HeapDumpOn).*|-Xlog.*|exit|abort|vfprintf");
 
+  private static final Pattern PATH_ARGUMENT =
+      Pattern.compile("(?s)--(module-path|patch-module)=.*");
+
+  /** The system properties that the JDK may read before a worker gets its first request. */
+  private static final Pattern EARLY_PROPERTY =
+      Pattern.compile(
+          "(?s)-D(java|jdk|sun|com\\.sun|file|user|os|native|line|std(in|out|err))\\..*");
+
   private static final Set<Option> OWN_OPTIONS =
       Set.of(
           Option.JSON,
@@ -71,26 +78,51 @@ public record WorkerCommand(
     texts.putAll(Map.of(Option.WORKER, "true", Option.QUIET, "true", Option.FAIL_TESTS, "false"));
     OptionReader.writeSession(texts, directory.path());
     new BuildLayout(layout.outputs(), null).writeTo(directory.path());
-    Properties stored = new Properties();
-    stored.putAll(properties);
-    try (Writer out = Files.newBufferedWriter(directory.properties())) {
-      stored.store(out, null);
-    }
     Files.write(directory.input(), input);
     Files.createDirectory(directory.temporary());
-
-    // A file has room for a class path that is too long for a command line.
-    Path file = directory.path().resolve("arguments");
+    List<String> command =
+        new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    // A file has room for paths that are too long for a command line. No other argument is stored.
+    StringBuilder paths = new StringBuilder();
+    command.add("@" + directory.arguments());
+    List<String> arguments = arguments(directory);
+    int classPath =
+        main.indexOf("-cp") < 0 ? -1 : arguments.size() - main.size() + main.indexOf("-cp");
+    for (int i = 0; i < arguments.size(); i++) {
+      String argument = arguments.get(i);
+      boolean ofJvm = i < arguments.size() - main.size();
+      if ((classPath >= 0 && (i == classPath || i == classPath + 1))
+          || (ofJvm && PATH_ARGUMENT.matcher(argument).matches())) {
+        paths.append(quoted(argument)).append('\n');
+      } else {
+        command.add(argument);
+      }
+    }
     Charset charset = Charset.forName(System.getProperty("native.encoding"));
-    Files.write(file, arguments(directory).stream().map(WorkerCommand::quoted).toList(), charset);
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + file);
+    Files.write(directory.arguments(), paths.toString().getBytes(charset));
+    ProcessBuilder builder = new ProcessBuilder(command);
     builder
         .environment()
         .keySet()
         .removeIf(name -> ARGUMENT_VARIABLES.contains(name) || isOption(name));
     return builder.redirectErrorStream(true).redirectOutput(directory.log().toFile());
+  }
+
+  /** Returns the system properties that the worker gets through its standard input. */
+  Map<String, String> allProperties() {
+    Map<String, String> all = new HashMap<>();
+    for (String argument : VM.getRuntimeArguments()) {
+      if (argument.startsWith("-D")
+          && isShared(argument)
+          && !EARLY_PROPERTY.matcher(argument).matches()) {
+        String[] parts = argument.substring("-D".length()).split("=", 2);
+        all.put(parts[0], parts.length == 2 ? parts[1] : "");
+      }
+    }
+    all.putAll(properties);
+    all.remove("java.io.tmpdir");
+    return all;
   }
 
   private static boolean isOption(String variable) {
@@ -105,11 +137,22 @@ public record WorkerCommand(
     // A search is too short for C2 to pay off. This comes first, so that the user's flags win.
     List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
     String flag = AgentFlag.of(AgentFlag.usableJar(agent, directory.path()), directory.path());
+    // A command line is public, so it holds the project's properties only if an agent may read
+    // them.
+    boolean hasOtherAgent =
+        Stream.of(VM.getRuntimeArguments())
+            .filter(WorkerCommand::isShared)
+            .anyMatch(
+                argument -> argument.startsWith("-javaagent:") && !isRedflag(argument, agent));
     for (String argument : VM.getRuntimeArguments()) {
+      boolean canWait =
+          argument.startsWith("-D")
+              && !hasOtherAgent
+              && !EARLY_PROPERTY.matcher(argument).matches();
       boolean redflag = argument.startsWith("-javaagent:") && isRedflag(argument, agent);
       if (redflag && !arguments.contains(flag)) {
         arguments.add(flag); // The order of agents decides what each of them sees.
-      } else if (!redflag && isShared(argument)) {
+      } else if (!redflag && !canWait && isShared(argument)) {
         arguments.add(argument);
       }
     }
@@ -118,6 +161,8 @@ public record WorkerCommand(
     }
     arguments.add("-Djava.io.tmpdir=" + directory.temporary());
     arguments.add("-Djdk.attach.allowAttachSelf=true"); // Mockito then starts no child process.
+    arguments.add(
+        "-XX:+PerfDisableSharedMem"); // A killed JVM would leave its arguments in that file.
     arguments.addAll(main);
     return arguments;
   }

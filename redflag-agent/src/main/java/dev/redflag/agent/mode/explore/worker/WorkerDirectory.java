@@ -18,9 +18,9 @@ public record WorkerDirectory(Path path) {
     return path.resolve("worker.log");
   }
 
-  /** Returns the file with the system properties of the test JVM. */
-  Path properties() {
-    return path.resolve("system.properties");
+  /** Returns the file with the class path and the module path, which the worker deletes. */
+  Path arguments() {
+    return path.resolve("arguments");
   }
 
   /** Returns the file with what a program has read from its standard input. */

@@ -13,6 +13,25 @@ public interface Takeover {
   /** Reports that a test framework is about to run classes, with their set-up. */
   void onTestsBegin();
 
+  /**
+   * Reports that a framework is about to tear down a class. In a worker JVM it does not return.
+   *
+   * @param context Jupiter's context of the class; null in another framework
+   */
+  void onClassEnd(@Nullable Object context);
+
+  /** Returns true if TestNG must leave out the tear-down of a class or a group. */
+  boolean skipsTearDown();
+
+  /** Returns the listener that a framework must call in place of the project's. */
+  Object listenerFor(Object listener, Class<?> type);
+
+  /** Returns a JUnit 4 statement that passes another one to {@link #runJunit4BeforeTearDown}. */
+  Object guardJunit4(Object statement);
+
+  /** Runs a JUnit 4 statement that the tear-down of a test or of a class follows. */
+  void runJunit4BeforeTearDown(Object statement) throws Throwable;
+
   /** Reports that JUnit Jupiter prepares a test within a context. */
   void onJupiterPrepare(Object descriptor, Object parentContext);
 

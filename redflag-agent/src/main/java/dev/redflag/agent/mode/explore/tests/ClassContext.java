@@ -1,0 +1,44 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.mode.explore.frameworks.TestSettings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** What the test JVM has done before the present test of a class. Safe for several threads. */
+final class ClassContext {
+  private final Map<String, String> properties = new HashMap<>();
+  private final List<TestId> earlier = new ArrayList<>();
+  private @Nullable Boolean ordered;
+
+  /** Notes the system properties, before the tests of the class change them. */
+  ClassContext() {
+    Properties now = System.getProperties();
+    now.stringPropertyNames().forEach(name -> properties.put(name, now.getProperty(name, "")));
+  }
+
+  Map<String, String> properties() {
+    return Collections.unmodifiableMap(properties);
+  }
+
+  /** Notes a test that has passed. If its class declares an order, later tests may need it. */
+  synchronized void onPassed(FoundTest test) {
+    if (ordered == null || (!ordered && test.id().name().contains("$"))) {
+      ordered = TestSettings.isOrdered(test); // Each nested class may declare its own.
+    }
+    if (ordered) {
+      earlier.add(test.id());
+    }
+  }
+
+  /** Returns the tests that a worker must run before the present one. */
+  synchronized List<TestId> earlier() {
+    return List.copyOf(earlier);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.agent.mode.explore.search.Explorer;
+import dev.redflag.agent.mode.explore.worker.Investigation;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Finding;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one test's exploration, before it is reported.
+ *
+ * @param undecided the investigation, if its failure counts only when the ordinary run fails too
+ */
+record Explored(
+    FoundTest test,
+    Exploration exploration,
+    List<Finding> findings,
+    @Nullable Investigation undecided) {
+  /** Returns true if the test's ordinary run is likely never to end. */
+  boolean expectsHang() {
+    return undecided != null && undecided.undecidedKind() == Failure.Kind.HANG;
+  }
+
+  /** Returns false if a worker that runs this test before another one may fail or hang. */
+  boolean canRunInWorker() {
+    ExploredTest entry = exploration.tests().get(0);
+    return entry.distinct() > 0
+        || ExploredTest.OUT_OF_TIME.equals(entry.reason())
+        || Explorer.NO_SECOND_THREAD.equals(entry.reason());
+  }
+}

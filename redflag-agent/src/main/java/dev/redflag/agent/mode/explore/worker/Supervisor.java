@@ -1,0 +1,15 @@
+package dev.redflag.agent.mode.explore.worker;
+
+/** Follows the time for which a JVM waits for its workers. */
+public interface Supervisor {
+  /** The supervisor that sets no limit and shows nothing. */
+  Supervisor NONE = new Supervisor() {};
+
+  /** Returns true if all exploration must end now. */
+  default boolean isOverdue() {
+    return false;
+  }
+
+  /** Reports, many times per second, that a worker is still busy. */
+  default void onWait() {}
+}

@@ -1,0 +1,56 @@
+package dev.redflag.cli.launch;
+
+import dev.redflag.agent.options.Option;
+import dev.redflag.analysis.explore.Failure;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The command that replays a failed schedule of a launch. It is only printed and never stored,
+ * because the program's arguments may be secret.
+ *
+ * @param given the options of the command line
+ */
+@NullMarked
+record ReplayCommand(Map<Option, String> given, List<String> command) {
+  /** The options that decide which scheduling points exist, or where a failure lies. */
+  private static final List<Option> KEPT =
+      List.of(
+          Option.CONFIG,
+          Option.PROJECT_CODE,
+          Option.TEST_CODE,
+          Option.INCLUDES,
+          Option.EXCLUDES,
+          Option.RULES);
+
+  String of(Failure failure) {
+    boolean explores = failure.test() == null || given.containsKey(Option.EXPLORE_MAIN);
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "redflag",
+                explores ? "explore" : "run",
+                "--replay",
+                String.valueOf(failure.schedule())));
+    for (Option option : KEPT) {
+      String value = given.get(option);
+      if (value != null) {
+        words.addAll(List.of("--" + option.key(), value));
+      }
+    }
+    words.add("--");
+    words.addAll(command);
+    return words.stream().map(ReplayCommand::quoted).collect(Collectors.joining(" "));
+  }
+
+  private static String quoted(String word) {
+    if (File.separatorChar == '\\') {
+      return word.matches("[\\w@+=:,./\\\\$-]+") ? word : '"' + word.replace("\"", "\\\"") + '"';
+    }
+    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}
