@@ -48,6 +48,7 @@ public final class BaselineRuns {
       runs++;
       log.accept(
           "Redflag: baseline run 2 explores schedules; skip it with -Dredflag.explore=false (Gradle: -P).");
+      run.renewTotalTime();
       boolean finished = new ExploredRun(run).execute(exploring, () -> tests.run(2));
       int added = addLines(known, run, options);
       log.accept(
@@ -58,6 +59,7 @@ public final class BaselineRuns {
     int stable = 0;
     while (stable < wanted && runs < wanted * MAX_RUNS_PER_STABLE_RUN) {
       runs++;
+      run.renewTotalTime();
       boolean passed = tests.run(runs);
       int added = addLines(known, run, options);
       stable = added == 0 ? stable + 1 : 0;

@@ -96,6 +96,7 @@ public final class BuildOptions {
       }
       texts.putIfAbsent(Option.FAIL_ON, "project");
       texts.putIfAbsent(Option.FAIL_TESTS, "true");
+      texts.put(Option.PROGRESS, Boolean.toString(!texts.containsKey(Option.QUIET)));
       texts.putIfAbsent(Option.QUIET, texts.containsKey(Option.VERBOSE) ? "false" : "true");
       if (writingBaseline) {
         texts.put(Option.FAIL_TESTS, "false");
@@ -172,6 +173,10 @@ public final class BuildOptions {
 
   boolean verbose() {
     return options.verbose();
+  }
+
+  @Nullable Path cacheDirectory() {
+    return options.explore().cacheDirectory();
   }
 
   String detector() {

@@ -1,5 +1,7 @@
 package dev.redflag.build;
 
+import dev.redflag.agent.options.ScheduleCopies;
+import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.StackClusters;
@@ -10,6 +12,7 @@ import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
 import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
+import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.FailureText;
@@ -26,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The merged findings of some test runs, and what a build does with them. */
 public final class BuildResult {
@@ -76,6 +80,20 @@ public final class BuildResult {
     String notice =
         "this report is partial: not all tests ran in " + FirstNames.of(unchecked) + ".";
     return new BuildResult(options, run.withNotice(Notice.Kind.PARTIAL, notice), jvms, false);
+  }
+
+  /** Returns this result for a build that is still running. */
+  public BuildResult unfinished() {
+    return new BuildResult(options, InterimReports.unfinished(run), jvms, empty);
+  }
+
+  /** Deletes the report of an earlier build, which would remain if this one were killed. */
+  public static void deleteReport(Path directory) throws BuildException {
+    try {
+      ReportFolder.delete(directory);
+    } catch (IOException e) {
+      throw new BuildException("Redflag cannot delete the report in '" + directory + "'", e);
+    }
   }
 
   /** Returns true if no test ran. */
@@ -178,6 +196,7 @@ public final class BuildResult {
           empty
               ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
               : run;
+      keepSchedules();
       ReportFolder.write(reported, options.policy(), SourceRoots.of(roots, project), directory);
       boolean partial =
           empty || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
@@ -188,6 +207,19 @@ public final class BuildResult {
       return directory.resolve("index.html");
     } catch (IOException e) {
       throw new BuildException("Redflag cannot write the report to '" + directory + "'", e);
+    }
+  }
+
+  private void keepSchedules() {
+    Exploration exploration = run.exploration();
+    if (exploration != null) {
+      Stream<String> ofFailures =
+          exploration.failures().stream().flatMap(f -> Stream.ofNullable(f.schedule()));
+      ScheduleCopies.keep(
+          Stream.concat(ofFailures, exploration.raceSchedules().values().stream())
+              .map(Path::of)
+              .toList(),
+          options.cacheDirectory());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.redflag.build;
 
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -39,6 +40,18 @@ public record TestRun(Path directory) {
       return AgentFlag.of(extractAgent(agentDirectory), directory.toAbsolutePath());
     } catch (IOException e) {
       throw new BuildException("Redflag cannot prepare '" + directory + "'", e);
+    }
+  }
+
+  /** Gives a repetition of the tests the whole total time of exploration. */
+  void renewTotalTime() throws BuildException {
+    try {
+      BuildLayout.Build build = BuildLayout.read(directory).build();
+      if (build != null) {
+        Files.deleteIfExists(build.ledger());
+      }
+    } catch (IOException | OptionException e) {
+      throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
     }
   }
 

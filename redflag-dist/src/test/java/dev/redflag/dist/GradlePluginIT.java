@@ -176,7 +176,10 @@ class GradlePluginIT {
             + "' }");
     String log =
         run(sample, "check", "--continue", "-Predflag.explore", "-Predflag.seed=1").failed();
+    assertThat(log).contains("Redflag: under one schedule of com.acme.CounterTest#sells");
     assertThat(run(sample, "check", "--continue", "-P" + ExploreTestsIT.replayIn(log)).failed())
+        .contains("Redflag: explored 1 schedule ", "; 1 failure.");
+    assertThat(run(sample, "clean", "check", "-D" + ExploreTestsIT.replayIn(log)).failed())
         .contains("Redflag: explored 1 schedule ", "; 1 failure.");
   }
 

@@ -41,13 +41,17 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
   /** The build directories and archives of the projects, with the projects' names. */
   private final Provider<Map<File, String>> outputs;
 
+  private final Provider<RunningBuild> running;
+
   /** Set by the task's first action. */
   private transient @Nullable String flag;
 
   AgentArguments(
       Provider<ProjectSettings> settings,
       Provider<Directory> results,
-      Provider<Map<File, String>> outputs) {
+      Provider<Map<File, String>> outputs,
+      Provider<RunningBuild> running) {
+    this.running = running;
     this.outputs = outputs;
     this.settings = settings;
     this.results = results;
@@ -80,7 +84,7 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
         all.add(new BuildLayout.Output(directory.toPath(), null, true));
       }
     }
-    return new BuildLayout(all, null);
+    return new BuildLayout(all, null, running.get().build());
   }
 
   @InputFiles
@@ -122,6 +126,7 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
         arguments.flag =
             run.prepare(
                 chosen.options(), arguments.layout((Test) task), task.getTemporaryDir().toPath());
+        arguments.running.get().onStart(run, chosen);
       } catch (BuildException e) {
         throw ProjectSettings.failure(e);
       } catch (IOException e) {

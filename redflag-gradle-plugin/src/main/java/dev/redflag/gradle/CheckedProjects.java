@@ -36,6 +36,7 @@ final class CheckedProjects {
 
   private final Project owner;
   private final Provider<ReachedTests> reached;
+  private final Provider<RunningBuild> running;
   private final MapProperty<File, String> outputs;
   private final TaskProvider<ReportTask> writeReport;
   private final TaskProvider<Task> report;
@@ -56,6 +57,32 @@ final class CheckedProjects {
         task ->
             task.getOutputDirectory()
                 .convention(owner.getLayout().getBuildDirectory().dir("reports/redflag")));
+    running =
+        owner
+            .getGradle()
+            .getSharedServices()
+            .registerIfAbsent(
+                "redflagRunning" + owner.getPath(),
+                RunningBuild.class,
+                spec -> {
+                  spec.getParameters()
+                      .getReport()
+                      .set(owner.provider(() -> writeReport.get().getOutputDirectory().get()));
+                  spec.getParameters()
+                      .getShared()
+                      .set(owner.getLayout().getBuildDirectory().dir("tmp/redflag"));
+                  spec.getParameters()
+                      .getName()
+                      .set(
+                          owner.getProjectDir()
+                              + " "
+                              + owner.getGradle().getStartParameter().getTaskNames());
+                });
+    writeReport.configure(
+        task -> {
+          task.usesService(running);
+          task.getRunning().set(running);
+        });
     report = owner.getTasks().register("redflagReport");
     describe(report, "Runs the tests and writes the report of their data races.");
     report.configure(task -> task.dependsOn(writeReport));
@@ -80,7 +107,8 @@ final class CheckedProjects {
     tests.configureEach(
         test -> {
           AgentArguments arguments =
-              new AgentArguments(settings, resultsOf(project, test), outputs);
+              new AgentArguments(settings, resultsOf(project, test), outputs, running);
+          test.usesService(running);
           test.getJvmArgumentProviders().add(arguments);
           test.doFirst("redflag", new AgentArguments.Prepare(arguments));
           test.doLast("redflag", new AgentArguments.Repeat(arguments));

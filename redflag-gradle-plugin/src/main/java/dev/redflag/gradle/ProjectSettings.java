@@ -45,6 +45,7 @@ public record ProjectSettings(
     put(given, "failTests", extension.getFailTests());
     put(given, "baseline", extension.getBaseline().getAsFile());
     putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");
+    putAll(given, "notExplored", extension.getNotExplored().get(), ":");
     putAll(given, "includes", extension.getIncludes().get(), ":");
     putAll(given, "excludes", extension.getExcludes().get(), ":");
     putAll(
@@ -53,6 +54,8 @@ public record ProjectSettings(
         List.copyOf(extension.getSuppressions().getFiles()),
         File.pathSeparator);
     putAll(given, "rules", List.copyOf(extension.getRules().getFiles()), File.pathSeparator);
+    // A failure prints one replay line for Maven, Gradle and IDEs.
+    put(given, "replay", project.getProviders().systemProperty(PREFIX + "replay"));
     new TreeMap<>(project.getProviders().gradlePropertiesPrefixedBy(PREFIX).get())
         .forEach((key, value) -> given.put(key.substring(PREFIX.length()), value));
     given.keySet().removeAll(NOT_OPTIONS);

@@ -50,6 +50,9 @@ public interface RedflagExtension {
   /** Returns the patterns of the tests that are skipped under Redflag. */
   ListProperty<String> getDisabledTests();
 
+  /** Returns the patterns of the tests that run, but are left out of exploration. */
+  public abstract ListProperty<String> getNotExplored();
+
   /** Returns the suppression files. */
   ConfigurableFileCollection getSuppressions();
 

@@ -45,6 +45,7 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getFailTests().convention(parent.getFailTests());
     child.getBaseline().convention(parent.getBaseline());
     child.getDisabledTests().addAll(parent.getDisabledTests());
+    child.getNotExplored().addAll(parent.getNotExplored());
     child.getIncludes().addAll(parent.getIncludes());
     child.getExcludes().addAll(parent.getExcludes());
     child.getOptions().putAll(parent.getOptions());

@@ -10,6 +10,7 @@ import java.util.List;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.provider.ListProperty;
 import org.gradle.api.provider.MapProperty;
+import org.gradle.api.provider.Property;
 import org.gradle.api.tasks.Internal;
 import org.gradle.api.tasks.UntrackedTask;
 
@@ -35,8 +36,12 @@ public abstract class ReportTask extends ResultsTask {
   @Internal
   abstract MapProperty<File, String> getScheduled();
 
+  @Internal
+  abstract Property<RunningBuild> getRunning();
+
   @Override
   void run(BuildResult found, ProjectSettings settings) throws BuildException {
+    getRunning().get().close();
     List<String> unchecked = new ArrayList<>(getUnchecked().get());
     getScheduled().get().entrySet().stream()
         .filter(task -> !getReached().get().contains(task.getKey()))

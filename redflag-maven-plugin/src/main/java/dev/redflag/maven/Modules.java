@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
@@ -52,7 +53,12 @@ final class Modules {
                 "tests".equals(artifact.getClassifier())));
       }
     }
-    return new BuildLayout(outputs, Reactor.sharedRun(session).directory());
+    Path shared = Reactor.sharedRun(session).directory();
+    Properties given = session.getUserProperties();
+    List<String> modules = session.getProjects().stream().map(MavenProject::getArtifactId).toList();
+    String name =
+        top.getBasedir() + " " + modules + given.getProperty("test") + given.getProperty("it.test");
+    return new BuildLayout(outputs, shared, new BuildLayout.Build(shared, name));
   }
 
   static boolean hasTests(MavenProject module) {

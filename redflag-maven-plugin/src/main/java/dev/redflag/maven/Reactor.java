@@ -4,6 +4,7 @@ import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.TestRun;
+import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.PrintedRaces;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ final class Reactor {
 
   private final MavenSession session;
   private final Log log;
+  private final InterimReports interim = new InterimReports(this::writeInterim);
   private final TestExecutions executions;
 
   /** The build directories whose results of earlier builds were removed. */
@@ -39,7 +41,7 @@ final class Reactor {
   private Reactor(MavenSession session, Log log) {
     this.session = session;
     this.log = log;
-    this.executions = new TestExecutions(log);
+    this.executions = new TestExecutions(log, interim);
   }
 
   /** Returns the state of a build, and starts to listen to the build on the first call. */
@@ -104,6 +106,7 @@ final class Reactor {
       List<TestRun> stale = new ArrayList<>(runsOf(module));
       if (prepared.size() == 1) {
         stale.add(sharedRun(session));
+        BuildResult.deleteReport(outputOf(Modules.top(session)));
       }
       for (TestRun run : stale) {
         try {
@@ -191,7 +194,22 @@ final class Reactor {
     return result.writeReport(outputOf(top), roots, enclosing.get(enclosing.size() - 1));
   }
 
-  private synchronized void finish() {
+  private synchronized void writeInterim() {
+    try {
+      if (options != null) {
+        writeReport(result(options).unfinished());
+      }
+    } catch (BuildException e) {
+      log.debug("Redflag cannot write an interim report: " + e.getMessage());
+    }
+  }
+
+  private void finish() {
+    interim.close();
+    report();
+  }
+
+  private synchronized void report() {
     if (options == null) {
       return;
     }

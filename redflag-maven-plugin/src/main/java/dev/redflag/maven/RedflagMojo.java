@@ -84,6 +84,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.disabledTests")
   @Nullable List<String> disabledTests;
 
+  /** Patterns of the tests that run, but are left out of exploration. */
+  @Parameter(property = "redflag.notExplored")
+  @Nullable List<String> notExplored;
+
   /** How many runs in a row must add nothing before the baseline is written. The default is 5. */
   @Parameter(property = "redflag.stableRuns")
   @Nullable String stableRuns;
@@ -154,6 +158,7 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "failTests", failTests);
     put(given, "baseline", baseline);
     put(given, "disabledTests", joined(disabledTests, ":"));
+    put(given, "notExplored", joined(notExplored, ":"));
     put(given, "stableRuns", stableRuns);
     put(given, "includes", joined(includes, ":"));
     put(given, "excludes", joined(excludes, ":"));

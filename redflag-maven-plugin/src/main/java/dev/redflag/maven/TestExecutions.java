@@ -6,6 +6,7 @@ import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.TestRun;
+import dev.redflag.report.session.InterimReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +57,7 @@ final class TestExecutions {
   private record Started(TestRun run, TestReports reports, Xpp3Dom configuration) {}
 
   private final Log log;
+  private final InterimReports interim;
   private volatile @Nullable BuildPluginManager plugins;
   private final Map<Key, BuildOptions> watched = new ConcurrentHashMap<>();
   private final Map<Key, Started> running = new ConcurrentHashMap<>();
@@ -64,7 +66,8 @@ final class TestExecutions {
   /** The build directories of the modules in which a runner was not skipped. */
   private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
-  TestExecutions(Log log) {
+  TestExecutions(Log log, InterimReports interim) {
+    this.interim = interim;
     this.log = log;
   }
 
@@ -82,6 +85,7 @@ final class TestExecutions {
         if (options != null) {
           Started started = addAgent(event, options);
           running.put(key, started);
+          interim.watch(started.run().directory());
           if (!isSkipped(event)) {
             tested.add(key.buildDirectory());
             ClassArchiveFlags.warnings(List.of(valueOf(event, "argLine")), System.getenv())

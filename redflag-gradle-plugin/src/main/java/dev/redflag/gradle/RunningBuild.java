@@ -1,0 +1,78 @@
+package dev.redflag.gradle;
+
+import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildResult;
+import dev.redflag.build.TestRun;
+import dev.redflag.report.session.InterimReports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.gradle.api.file.DirectoryProperty;
+import org.gradle.api.provider.Property;
+import org.gradle.api.services.BuildService;
+import org.gradle.api.services.BuildServiceParameters;
+import org.jspecify.annotations.Nullable;
+
+/** What the test tasks of one build share while they run: the total time, and an interim report. */
+public abstract class RunningBuild implements BuildService<RunningBuild.Parameters>, AutoCloseable {
+  /** The values that are known when the task graph is ready. */
+  public interface Parameters extends BuildServiceParameters {
+    /** Returns the directory of the report. */
+    DirectoryProperty getReport();
+
+    /** Returns a directory for the files that the test JVMs share. */
+    DirectoryProperty getShared();
+
+    /** Returns a name that successive builds of the same tests have in common. */
+    Property<String> getName();
+  }
+
+  private final InterimReports interim = new InterimReports(this::writeInterim);
+  private final List<TestRun> runs = new ArrayList<>();
+  private @Nullable ProjectSettings settings;
+
+  /** Creates the service. */
+  public RunningBuild() {}
+
+  BuildLayout.Build build() {
+    return new BuildLayout.Build(
+        getParameters().getShared().get().getAsFile().toPath(), getParameters().getName().get());
+  }
+
+  /** Reports that a test task starts. The first one removes what an earlier build has left. */
+  void onStart(TestRun run, ProjectSettings ofTask) throws BuildException, IOException {
+    synchronized (this) {
+      if (settings == null) {
+        settings = ofTask;
+        Files.deleteIfExists(build().ledger());
+        BuildResult.deleteReport(report());
+      }
+      runs.add(run);
+    }
+    interim.watch(run.directory());
+  }
+
+  private Path report() {
+    return getParameters().getReport().get().getAsFile().toPath();
+  }
+
+  private synchronized void writeInterim() {
+    ProjectSettings first = Objects.requireNonNull(settings);
+    Path root = first.directories().get(first.directories().size() - 1).toPath();
+    try {
+      BuildResult.of(runs, first.options()).unfinished().writeReport(report(), List.of(root), root);
+    } catch (BuildException e) {
+      // The final report meets the same problem, and fails the build.
+    }
+  }
+
+  /** Ends the interim reports. */
+  @Override
+  public void close() {
+    interim.close();
+  }
+}
