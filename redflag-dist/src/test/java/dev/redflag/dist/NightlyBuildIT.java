@@ -111,13 +111,17 @@ class NightlyBuildIT {
   }
 
   @Test
-  void aVintageTestCountsOnceAndAKilledBuildLeavesNoOlderReport() throws Exception {
+  void aModuleIsExploredEachTestCountsOnceAndNoOlderReportStays() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     sample.replace(
         "pom.xml",
         "<dependencies>",
         "<dependencies><dependency><groupId>org.junit.vintage</groupId><artifactId>junit-vintage-engine</artifactId><version>5.14.4</version><scope>test</scope></dependency>");
     sample.write(Maven.REPORT, "an older report");
+    sample.write("src/main/java/module-info.java", "module com.acme {}");
+    sample.write(
+        "src/test/java/com/acme/JupiterTest.java",
+        "package com.acme; class JupiterTest { @org.junit.jupiter.api.Test void starts() { new Thread(() -> {}).start(); } }");
     sample.write(
         TEST,
         """
@@ -135,7 +139,7 @@ class NightlyBuildIT {
         }
         """);
     assertThat(Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.schedules=3").failed())
-        .contains("explored 1 of 1 tests");
+        .contains("explored 2 of 2 tests");
     assertThat(sample.namedTests(Maven.REPORT)).containsExactly("com.acme.CounterTest#races");
   }
 }

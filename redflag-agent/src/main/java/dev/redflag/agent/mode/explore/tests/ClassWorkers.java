@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class ClassWorkers {
   private final Results results;
   private final Supervisor supervisor;
-  private final String classPath = System.getProperty("java.class.path", "");
+  private final String classPath;
 
   /** The findings of the workers that no test has taken yet. */
   private final List<Finding> findings = new ArrayList<>();
@@ -47,7 +47,8 @@ final class ClassWorkers {
   private volatile @Nullable Worker worker;
   private String className = "";
 
-  ClassWorkers(Results results, Supervisor supervisor) {
+  ClassWorkers(Results results, String classPath, Supervisor supervisor) {
+    this.classPath = classPath;
     this.results = results;
     this.supervisor = supervisor;
   }

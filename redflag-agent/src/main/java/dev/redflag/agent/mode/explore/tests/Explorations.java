@@ -49,13 +49,13 @@ final class Explorations {
 
   private long savedSchedules;
 
-  Explorations(Results results) {
+  Explorations(Results results, String classPath) {
     this.results = results;
     this.options = results.options();
     this.progress =
         new BuildProgress(
             options.showsProgress() ? StandardError::write : line -> {}, System::nanoTime);
-    this.workers = new ClassWorkers(results, progress);
+    this.workers = new ClassWorkers(results, classPath, progress);
     this.total =
         options.totalMillis() == 0
             ? null

@@ -28,6 +28,10 @@ public final class TestExplorer implements TestExtension {
   private final Results results;
   private final ExploreOptions options;
   private final MarkWatcher marks;
+
+  /** Read when the agent starts, because Surefire later replaces the property. */
+  private final String classPath = System.getProperty("java.class.path", "");
+
   private final TestFinder finder = new TestFinder(new TestIds());
   private final Map<Object, ThreadUse> running =
       Collections.synchronizedMap(new IdentityHashMap<>());
@@ -57,7 +61,7 @@ public final class TestExplorer implements TestExtension {
     Explorations known = explorations;
     if (known == null) {
       ofRunner = new ThreadUse();
-      known = new Explorations(results);
+      known = new Explorations(results, classPath);
       explorations = known;
     }
     return known;
