@@ -3,6 +3,7 @@ package dev.redflag.instrument.jdk;
 import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.instrument.config.StateMethods;
+import dev.redflag.instrument.flow.SpareLocals;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import java.util.List;
 import org.objectweb.asm.ClassVisitor;
@@ -92,7 +93,7 @@ final class RuleClassVisitor extends ClassVisitor {
 
     @Override
     public void visitEnd() {
-      accept(new PointWeaver(next, isStatic, maxLocals, rules, points));
+      accept(new PointWeaver(SpareLocals.clearing(this, next), isStatic, maxLocals, rules, points));
     }
   }
 
@@ -123,7 +124,8 @@ final class RuleClassVisitor extends ClassVisitor {
     public void visitEnd() {
       boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
       boolean locks = (access & Opcodes.ACC_SYNCHRONIZED) != 0;
-      MonitorPoints points = new MonitorPoints(next, isStatic, locks, maxLocals, className, states);
+      MethodVisitor out = SpareLocals.clearing(this, next);
+      MonitorPoints points = new MonitorPoints(out, isStatic, locks, maxLocals, className, states);
       points.given(name, desc);
       if (locked != null) {
         weaveLocked(this, locked, className);
@@ -160,6 +162,7 @@ final class RuleClassVisitor extends ClassVisitor {
     @Override
     public void visitEnd() {
       woven |= weaveLocked(this, effect, className);
+      SpareLocals.clear(this, maxLocals);
       accept(next);
     }
   }

@@ -3,6 +3,7 @@ package dev.redflag.instrument.library;
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Operands;
+import dev.redflag.instrument.flow.SpareLocals;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
@@ -78,6 +79,7 @@ public final class VectorCallWeaver {
         }
       }
     }
+    SpareLocals.clear(method, method.maxLocals);
     return method.instructions.size() != size;
   }
 

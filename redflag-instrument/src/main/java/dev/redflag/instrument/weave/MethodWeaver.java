@@ -2,6 +2,7 @@ package dev.redflag.instrument.weave;
 
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.SpareLocals;
 import dev.redflag.instrument.weave.calls.CallDispatcher;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
@@ -57,6 +58,7 @@ final class MethodWeaver {
     }
     MonitorWeaver.guardExits(body);
     stamps.guard();
+    SpareLocals.clear(body.method, Math.max(body.method.maxLocals, body.locals.thread() + 1));
     return body.code.size() != original.length;
   }
 

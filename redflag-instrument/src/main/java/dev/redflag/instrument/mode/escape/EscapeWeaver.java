@@ -3,6 +3,7 @@ package dev.redflag.instrument.mode.escape;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.SpareLocals;
 import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.runtime.site.SiteName;
 import java.util.Map;
@@ -134,7 +135,9 @@ public final class EscapeWeaver {
       return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
         @Override
         public void visitEnd() {
+          int firstSpare = maxLocals;
           Weaving.this.weave(this);
+          SpareLocals.clear(this, firstSpare);
           accept(to);
         }
       };

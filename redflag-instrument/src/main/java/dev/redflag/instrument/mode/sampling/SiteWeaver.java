@@ -5,6 +5,7 @@ import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.flow.AccessShapes;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.SpareLocals;
 import dev.redflag.instrument.flow.Uninitialized;
 import dev.redflag.instrument.optimize.LocalObjects;
 import java.util.ArrayList;
@@ -200,6 +201,7 @@ public final class SiteWeaver {
         @Override
         public void visitEnd() {
           insert(this, hooks);
+          SpareLocals.clear(this, maxLocals);
           accept(to);
         }
       };

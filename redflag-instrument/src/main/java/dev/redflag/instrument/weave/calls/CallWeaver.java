@@ -1,6 +1,5 @@
 package dev.redflag.instrument.weave.calls;
 
-import static org.objectweb.asm.Opcodes.ACONST_NULL;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
@@ -81,9 +80,7 @@ final class CallWeaver {
       //   invokespecial <init>                reference
       Emitter.after(body.code, insn)
           .local(ALOAD, referent) //           reference referent
-          .call(Hooks.REFERENCE_MADE)
-          .op(ACONST_NULL) // In the interpreter, the variable would keep the referent alive.
-          .local(ASTORE, referent);
+          .call(Hooks.REFERENCE_MADE);
     }
   }
 

@@ -20,7 +20,6 @@ import org.objectweb.asm.tree.FrameNode;
  *
  * <ol>
  *   <li>Long-lived locals, which are initialized at the method entry and added to every frame.
- *       Those of counted loops keep an array alive, but only until the method exits.
  *   <li>Temporaries, from {@link #firstFree()} on, which live only around one instruction.
  * </ol>
  */
@@ -116,7 +115,7 @@ public final class HookLocals {
   }
 
   /** Returns the local that holds the thread state, or -1 if there is none. */
-  int thread() {
+  public int thread() {
     return thread;
   }
 
