@@ -29,7 +29,8 @@ import java.util.Map;
  *   write-if-absent … [or-if FLAG]               where the result is null
  *   write-if-grown … [or-if FLAG]                where the object holds more or less than before
  *   write-if-stored …                            the same, and where the result is not null
- *   write-moved …                                the elements that are others afterwards
+ *   write-moved …                                the elements that are others afterwards, and the
+ *                                              structure if the modification count has changed
  *   read-value …, write-value …                  the value under the key that is the first argument;
  *                                              a write where the call does not throw, and of the
  *                                              structure where that changes

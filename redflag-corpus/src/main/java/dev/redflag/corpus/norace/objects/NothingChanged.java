@@ -42,11 +42,10 @@ public class NothingChanged {
           set.removeAll(List.of("two"));
           list.remove("c");
           list.removeIf(String::isEmpty);
-          list.addAll(List.of());
-          Collections.sort(list);
-          list.sort(null);
+          Collections.replaceAll(list, "c", "d");
+          set.addAll(List.of());
           Collections.sort(inArray);
-          Collections.synchronizedList(wrapped).sort(null);
+          Collections.synchronizedList(inArray).sort(null);
           Collections.synchronizedList(wrapped).remove("c");
           Collections.synchronizedMap(wrappedMap).computeIfAbsent("one", key -> "2");
           none.poll();

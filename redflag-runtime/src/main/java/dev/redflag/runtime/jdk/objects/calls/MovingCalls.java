@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks calls that move elements, such as {@code sort}. The elements are copied before the call,
- * and only those that differ afterward count as written.
+ * and only those that differ afterward count as written. The structure is written if the list has
+ * counted a modification, as {@code ArrayList.sort} does even if nothing moves.
  */
 @NullMarked
 public final class MovingCalls {
@@ -28,8 +29,8 @@ public final class MovingCalls {
   /**
    * Runs before the call.
    *
-   * @return a copy of the elements for {@link #after}; null if the elements are not separate
-   *     locations, or if there are fewer than two
+   * @return a copy of the elements, followed by the modification count, for {@link #after}; null if
+   *     the elements are not separate locations
    */
   @DontInline
   public static @Nullable Object before(@Nullable Object receiver, int number, int site) {
@@ -76,14 +77,19 @@ public final class MovingCalls {
         effect.kind() == StateKind.ARRAY
             ? elements.length
             : Memory.U.getInt(receiver, effect.second());
-    if (size < 2 || size > elements.length) {
+    if (size < 0 || size > elements.length) {
       Views.readStructure(t, receiver, effect, site);
       return null;
     }
     Views.readElements(t, receiver, effect, 0, OPEN, site);
-    Object[] copy = new Object[size];
+    Object[] copy = new Object[size + 1];
     System.arraycopy(elements, 0, copy, 0, size);
+    copy[size] = modifications(receiver, effect);
     return copy;
+  }
+
+  private static int modifications(Object list, StateEffect effect) {
+    return effect.count() < 0 ? 0 : Memory.U.getInt(list, effect.count());
   }
 
   /** Runs after the call, with the result of {@link #before}. */
@@ -103,8 +109,11 @@ public final class MovingCalls {
       return;
     }
     try {
-      if (Views.backingArray(receiver, effect) instanceof Object[] elements) {
-        int end = Math.min(previous.length, elements.length);
+      int size = previous.length - 1;
+      if ((int) previous[size] != modifications(receiver, effect)) {
+        Views.writeStructure(t, receiver, effect, site);
+      } else if (Views.backingArray(receiver, effect) instanceof Object[] elements) {
+        int end = Math.min(size, elements.length);
         for (int i = 0; i < end; i++) {
           if (previous[i] != elements[i]) {
             Views.accessElements(t, receiver, effect, true, i, i + 1, site);

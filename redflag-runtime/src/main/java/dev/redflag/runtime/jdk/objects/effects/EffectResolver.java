@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class EffectResolver {
   private static final StateTable.Method ADD = new StateTable.Method("add", "Ljava/lang/Object;");
 
-  private static final StateAccess REMOVED_AT_INDEX =
-      StateAccess.of(true, StatePart.STRUCTURE, Outcome.RETURNED);
-
   /** The methods through which the JDK may read an argument. */
   private static final Set<String> READERS =
       Set.of(
@@ -152,17 +149,10 @@ final class EffectResolver {
       if (access != null) {
         return access.part() == StatePart.NONE
             ? StateEffect.NONE
-            : create(from, row, nearest, refine(access, method), readsEntryValues(access, method));
+            : create(from, row, nearest, access, readsEntryValues(access, method));
       }
     }
     return StateEffect.NONE;
-  }
-
-  /** A removal by index does not depend on its result, which may be a removed null element. */
-  private static StateAccess refine(StateAccess access, StateTable.Method method) {
-    return access.outcome() == Outcome.REMOVED && method.parameters().equals("I")
-        ? REMOVED_AT_INDEX
-        : access;
   }
 
   /** Returns true if the method, when called on an entry set, reads the values of all entries. */
@@ -200,7 +190,8 @@ final class EffectResolver {
       first = offset(from, row, "mutex");
     }
     long second = elements == null ? -1 : offset(from, row, elements.second());
-    long count = access.outcome().isCounted() ? counterOffset(from, access.outcome()) : -1;
+    boolean counts = access.outcome().isCounted() || access.outcome() == Outcome.MOVED;
+    long count = counts ? counterOffset(from, access.outcome()) : -1;
     boolean entries = from.getName().contains("Entry");
     long entry = entries ? offset(from, row, row.entry()) : -1;
     if (entries && row.kind() == StateKind.VIEW) {
