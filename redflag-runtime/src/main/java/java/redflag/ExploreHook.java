@@ -9,6 +9,7 @@ import dev.redflag.runtime.mode.explore.hook.PointHooks;
 import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
 import dev.redflag.runtime.mode.explore.hook.WaitHooks;
 import dev.redflag.runtime.mode.explore.hook.WakeHooks;
+import dev.redflag.runtime.mode.explore.schedule.Changes;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.Hidden;
@@ -65,6 +66,43 @@ public final class ExploreHook {
   /** See {@link Progress#count}. */
   public static void counting() {
     Progress.count();
+  }
+
+  /** Runs before the program stores a value; see {@link Changes}. */
+  public static void storing(int value) {
+    Changes.onStore(value);
+  }
+
+  /** Runs before the program stores a value; see {@link Changes}. */
+  public static void storing(long value) {
+    Changes.onStore(value);
+  }
+
+  /** Runs before the program stores a value; see {@link Changes}. */
+  public static void storing(float value) {
+    Changes.onStore(Float.floatToRawIntBits(value));
+  }
+
+  /** Runs before the program stores a value; see {@link Changes}. */
+  public static void storing(double value) {
+    Changes.onStore(Double.doubleToRawLongBits(value));
+  }
+
+  /** Runs before the program stores a value; see {@link Changes}. */
+  public static void storing(@Nullable Object value) {
+    Changes.onStore(value);
+  }
+
+  /** Runs after an attempt to add an element to a queue. */
+  public static void tried(boolean added) {
+    if (added) {
+      Progress.count();
+    }
+  }
+
+  /** Runs after an attempt to take an element from a queue. */
+  public static void tried(@Nullable Object taken) {
+    tried(taken != null);
   }
 
   /** See {@link PointHooks#onBlockingCall}. */

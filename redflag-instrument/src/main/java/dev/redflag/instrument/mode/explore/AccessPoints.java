@@ -109,11 +109,13 @@ final class AccessPoints {
   private final MethodCode code;
   private final Sites sites;
   private final Declarations declarations;
+  private final ProgressMarks progress;
 
   AccessPoints(MethodCode code, Sites sites, Declarations declarations) {
     this.code = code;
     this.sites = sites;
     this.declarations = declarations;
+    this.progress = new ProgressMarks(code, sites);
   }
 
   void weave() {
@@ -121,9 +123,10 @@ final class AccessPoints {
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
-      if (countsAt(i)) {
-        code.before(code.original[i - pushesBefore(i, i)], ExploreHooks.call("counting", "()V"));
+      if (progress.counts(i)) {
+        count(i);
       }
+      progress.weaveStore(i);
       if (sites.isBackwardJump(i)) {
         insert(i, "loop", Operation.LOOP, "");
       } else if (insn instanceof FieldInsnNode field) {
@@ -136,21 +139,6 @@ final class AccessPoints {
         weaveElement(i, Operation.WRITE, ARRAYS.get(opcode - Opcodes.IASTORE));
       }
     }
-  }
-
-  /** Returns true at the end of a loop that computes, and where a computed value is stored. */
-  private boolean countsAt(int index) {
-    int opcode = code.original[index].getOpcode();
-    boolean stores =
-        opcode == Opcodes.PUTFIELD
-            || opcode == Opcodes.PUTSTATIC
-            || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE);
-    if (!stores || ExploreHooks.isComparison(code.method) || isInitializer()) {
-      return sites.counts(index);
-    }
-    AbstractInsnNode before = code.original[index - 1];
-    boolean duplicates = before.getOpcode() >= Opcodes.DUP && before.getOpcode() <= Opcodes.DUP2_X2;
-    return Sites.isArithmetic(duplicates ? code.original[index - 2] : before);
   }
 
   private boolean isInitializer() {
@@ -204,7 +192,11 @@ final class AccessPoints {
   private void weaveJdkCall(int index, MethodInsnNode call) {
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
     String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
-    if (UNSHARED.match(owner)) {
+    boolean unshared = UNSHARED.match(owner);
+    if ((unshared || !RECEIVERS.match(owner)) && ProgressMarks.consumes(owner, call)) {
+      count(index);
+    }
+    if (unshared) {
       return;
     }
     String subject = ExploreHooks.subjectOf(owner, call.name);
@@ -216,9 +208,11 @@ final class AccessPoints {
       }
     } else if (RECEIVERS.match(owner)) {
       passReceiver(index, arguments, sites.point(index, Operation.CALL, subject));
+      progress.weaveSharedCall(index, call);
     } else if (call.itf && mayBeShared(call.owner)) {
       subject = ExploreHooks.subjectOf(call.owner, call.name);
       passReceiver(index, arguments, sites.newPoint(index, Operation.CALL, subject));
+      progress.weaveSharedCall(index, call);
     }
   }
 
@@ -243,6 +237,11 @@ final class AccessPoints {
         new InsnNode(Opcodes.DUP),
         point,
         ExploreHooks.call("call", "(" + OBJECT + STRING + ")V"));
+  }
+
+  private void count(int index) {
+    code.before(
+        code.original[index - pushesBefore(index, index)], ExploreHooks.call("counting", "()V"));
   }
 
   private void insert(int index, String hook, Operation operation, String subject) {

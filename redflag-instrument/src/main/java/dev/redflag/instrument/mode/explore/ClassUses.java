@@ -4,6 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.schedule.Initializers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -111,7 +112,7 @@ final class ClassUses {
       String used = usedBy(insn, declarations);
       if (used != null
           && !used.startsWith(code.owner.name + '$')
-          && declarations.initializationChain(used).contains(';' + code.className() + ';')) {
+          && Initializers.hasSupertype(declarations.initializationChain(used), code.className())) {
         return true;
       }
     }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.mode.explore;
 
+import dev.redflag.runtime.mode.explore.schedule.Initializers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -28,8 +30,17 @@ public final class Declarations {
    *
    * @param supertypes the superclass, and then the interfaces
    * @param access the access flags, by name and descriptor
+   * @param hasInstanceCode whether it declares a method that is neither abstract nor static
    */
-  private record Outline(List<String> supertypes, Map<String, Integer> access) {}
+  private record Outline(
+      List<String> supertypes,
+      Map<String, Integer> access,
+      boolean isInterface,
+      boolean hasInstanceCode) {
+    boolean hasInitializer() {
+      return access.containsKey("<clinit>()V");
+    }
+  }
 
   private final WeakReference<ClassLoader> loader;
   private final Map<String, Optional<Outline>> outlines =
@@ -91,8 +102,8 @@ public final class Declarations {
   }
 
   /**
-   * Returns the names of a class and its superclasses outside the JDK, each followed by a
-   * semicolon. The result is empty if none of them has an initializer.
+   * Returns the {@linkplain Initializers chain} of a type, without the types of the JDK. The result
+   * is empty if none of them has an initializer.
    */
   String initializationChain(String type) {
     StringBuilder chain = new StringBuilder();
@@ -101,11 +112,29 @@ public final class Declarations {
     Outline outline = name.startsWith("java/") ? null : outline(name);
     while (outline != null && !outline.supertypes.isEmpty()) {
       chain.append(name.replace('/', '.')).append(';');
-      initializes |= outline.access.containsKey("<clinit>()V");
+      int length = chain.length();
+      if (!outline.isInterface) {
+        appendInterfaces(outline, chain);
+      }
+      initializes |= outline.hasInitializer() || chain.length() > length;
       name = outline.supertypes.get(0);
       outline = name.startsWith("java/") ? null : outline(name);
     }
     return initializes ? chain.toString() : "";
+  }
+
+  /** Appends the superinterfaces that are initialized with a class, the last one first. */
+  private void appendInterfaces(Outline type, StringBuilder chain) {
+    for (int i = type.supertypes.size() - 1; i > 0; i--) {
+      String name = type.supertypes.get(i);
+      Outline outline = name.startsWith("java/") ? null : outline(name);
+      if (outline != null) {
+        if (outline.hasInitializer() && outline.hasInstanceCode) {
+          chain.append(Initializers.INTERFACE).append(name.replace('/', '.')).append(';');
+        }
+        appendInterfaces(outline, chain);
+      }
+    }
   }
 
   private @Nullable Outline outline(String name) {
@@ -144,9 +173,12 @@ public final class Declarations {
     for (FieldNode field : type.fields) {
       access.put(field.name + field.desc, field.access);
     }
+    boolean hasInstanceCode = false;
     for (MethodNode method : type.methods) {
+      hasInstanceCode |= (method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_STATIC)) == 0;
       access.put(method.name + method.desc, method.access);
     }
-    return new Outline(supertypes, access);
+    return new Outline(
+        supertypes, access, (type.access & Opcodes.ACC_INTERFACE) != 0, hasInstanceCode);
   }
 }

@@ -2,12 +2,19 @@ package dev.redflag.instrument.mode.explore;
 
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
+import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.schedule.MethodCode;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -33,6 +40,10 @@ final class JdkIo {
           "SourceChannelImpl.beginRead",
           "SinkChannelImpl.beginWrite");
 
+  /** The methods that write through a channel. Their first parameters describe the bytes. */
+  private static final Set<String> WRITES =
+      Set.of("SocketChannelImpl.write", "SocketChannelImpl.implWrite", "SinkChannelImpl.write");
+
   private JdkIo() {}
 
   static void weave(MethodCode code) {
@@ -40,11 +51,46 @@ final class JdkIo {
       return;
     }
     String method = code.owner.name.substring(NIO.length()) + '.' + code.method.name;
+    if (WRITES.contains(method)) {
+      completeWrites(code);
+    }
     for (AbstractInsnNode insn : code.original) {
       if (ExploreHooks.returns(insn)) {
         weaveReturn(code, method, insn);
       } else if (insn instanceof MethodInsnNode call) {
         weaveCall(code, method, call);
+      }
+    }
+  }
+
+  /** Makes a channel in blocking mode write every byte, although its descriptor does not block. */
+  private static void completeWrites(MethodCode code) {
+    int total = code.method.maxLocals++;
+    ExploreHooks.atEntry(
+        code,
+        new InsnNode(Opcodes.ICONST_1),
+        new IntInsnNode(Opcodes.NEWARRAY, Opcodes.T_LONG),
+        new VarInsnNode(Opcodes.ASTORE, total));
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof FrameNode frame) {
+        frame.local = FrameLocals.with(frame.local, total, List.of("[J"));
+      } else if (insn instanceof MethodInsnNode call
+          && call.owner.equals(NIO + "IOUtil")
+          && call.name.equals("write")) {
+        InsnList filter =
+            MethodCode.list(
+                new VarInsnNode(Opcodes.ALOAD, total),
+                new VarInsnNode(Opcodes.ALOAD, 0),
+                new MethodInsnNode(Opcodes.INVOKEVIRTUAL, code.owner.name, "isBlocking", "()Z"),
+                new VarInsnNode(Opcodes.ALOAD, 1));
+        if (call.desc.endsWith("J")) {
+          filter.add(new VarInsnNode(Opcodes.ILOAD, 2));
+          filter.add(new VarInsnNode(Opcodes.ILOAD, 3));
+          filter.add(hook("written", "(J[JZ[Ljava/nio/ByteBuffer;II)J"));
+        } else {
+          filter.add(hook("written", "(I[JZLjava/nio/ByteBuffer;)I"));
+        }
+        code.method.instructions.insert(call, filter);
       }
     }
   }
@@ -72,13 +118,21 @@ final class JdkIo {
     int local = code.method.maxLocals;
     switch (call.owner + '.' + call.name + call.desc) {
       case NIO + "Net.listen(" + DESCRIPTOR + "I)V" -> {
-        code.before(
+        code.before(call, new InsnNode(Opcodes.DUP2));
+        code.after(call, hook("listening", "(" + DESCRIPTOR + "I)V"));
+      }
+      case NIO + "Net.accept(" + DESCRIPTOR + DESCRIPTOR + "[Ljava/net/InetSocketAddress;)I",
+          NIO + "UnixDomainSockets.accept(" + DESCRIPTOR + DESCRIPTOR + "[Ljava/lang/String;)I" -> {
+        code.below(
             call,
-            new InsnNode(Opcodes.DUP2),
-            new InsnNode(Opcodes.POP),
-            new VarInsnNode(Opcodes.ASTORE, local));
+            Arrays.copyOfRange(Type.getArgumentTypes(call.desc), 1, 3),
+            new InsnNode(Opcodes.DUP),
+            new VarInsnNode(Opcodes.ASTORE, local + 3));
         code.after(
-            call, new VarInsnNode(Opcodes.ALOAD, local), hook("listening", "(" + OBJECT + ")V"));
+            call,
+            new InsnNode(Opcodes.DUP),
+            new VarInsnNode(Opcodes.ALOAD, local + 3),
+            hook("accepted", "(I" + DESCRIPTOR + ")V"));
       }
       case NIO + "Net.poll(" + DESCRIPTOR + "IJ)I" -> {
         if (!method.startsWith("Net.")) {

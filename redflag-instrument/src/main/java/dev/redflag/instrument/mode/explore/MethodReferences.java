@@ -89,6 +89,9 @@ final class MethodReferences {
     Type[] captured = Type.getArgumentTypes(dynamic.desc);
     Type receiver = captured.length > 0 ? captured[0] : Type.getObjectType(target.getOwner());
     String descriptor = "(" + receiver.getDescriptor() + target.getDesc().substring(1);
+    if (Type.getReturnType(((Type) dynamic.bsmArgs[0]).getDescriptor()).getSize() == 0) {
+      descriptor = descriptor.substring(0, descriptor.indexOf(')')) + ")V";
+    }
     return new MethodNode(LAMBDA, name, descriptor, null, null);
   }
 
@@ -109,7 +112,12 @@ final class MethodReferences {
         target.getName(),
         target.getDesc(),
         target.isInterface());
-    lambda.visitInsn(Type.getReturnType(lambda.desc).getOpcode(Opcodes.IRETURN));
+    Type result = Type.getReturnType(lambda.desc);
+    int discarded = Type.getReturnType(target.getDesc()).getSize() - result.getSize();
+    if (discarded > 0) {
+      lambda.visitInsn(discarded == 2 ? Opcodes.POP2 : Opcodes.POP);
+    }
+    lambda.visitInsn(result.getOpcode(Opcodes.IRETURN));
     lambda.visitMaxs(Math.max(2, local), local);
   }
 }

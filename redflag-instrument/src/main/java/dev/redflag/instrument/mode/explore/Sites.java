@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -29,9 +30,13 @@ final class Sites {
 
   private final BitSet counting = new BitSet();
 
+  /** The instructions of statements that add to a variable and discard the result. */
+  private final BitSet increments;
+
   Sites(MethodCode code, Role role) {
     this.code = code;
     this.project = role.isProject();
+    this.increments = role.hasPoints() ? Increments.in(code.original) : new BitSet();
     boolean added = MethodReferences.isSinceVersion2(code.method);
     this.flags =
         (project ? String.valueOf(Point.PROJECT) : "")
@@ -76,21 +81,33 @@ final class Sites {
     }
   }
 
-  /** Returns true if a loop computes, or passes a local variable on to its next iteration. */
+  /**
+   * Returns true if a loop computes, or passes a local variable on to its next iteration. A counter
+   * that the loop only increments is not passed on.
+   */
   private boolean carriesState(int first, int last) {
     BitSet stored = new BitSet();
     BitSet inherited = new BitSet();
+    BitSet incremented = new BitSet();
+    BitSet read = new BitSet();
     for (int i = first; i < last; i++) {
-      if (isArithmetic(code.original[i])) {
+      AbstractInsnNode insn = code.original[i];
+      if (insn instanceof IincInsnNode increment) {
+        incremented.set(increment.var);
+      } else if (increments.get(i)) {
+        if (insn instanceof VarInsnNode local) {
+          incremented.set(local.var);
+        }
+      } else if (isArithmetic(insn)) {
         return true;
-      } else if (code.original[i] instanceof VarInsnNode local
-          && local.getOpcode() >= Opcodes.ISTORE) {
+      } else if (insn instanceof VarInsnNode local && local.getOpcode() >= Opcodes.ISTORE) {
         stored.set(local.var);
-      } else if (code.original[i] instanceof VarInsnNode local && !stored.get(local.var)) {
-        inherited.set(local.var);
+      } else if (insn instanceof VarInsnNode local) {
+        read.set(local.var);
+        inherited.set(local.var, inherited.get(local.var) || !stored.get(local.var));
       }
     }
-    return stored.intersects(inherited);
+    return stored.intersects(inherited) || incremented.intersects(read);
   }
 
   /** Returns true for an instruction with which code can count. */
@@ -112,6 +129,11 @@ final class Sites {
     return counting.get(index);
   }
 
+  /** Returns true if an instruction belongs to an increment whose result is discarded. */
+  boolean increments(int index) {
+    return increments.get(index);
+  }
+
   /** Returns the instruction that pushes the name of the point at an original instruction. */
   AbstractInsnNode point(int index, Operation operation, String subject) {
     return new LdcInsnNode(text(index, operation, subject, ""));
@@ -127,6 +149,7 @@ final class Sites {
     String line = code.line(index) < 0 ? "" : ":" + code.line(index);
     String location = code.className() + '.' + code.method.name + '(' + file + line + ')';
     String all = flags + more + ((project && polling.get(index)) ? Point.IN_LOOP : "");
+    all += increments.get(index) ? Point.INCREMENTS : "";
     return Point.text(operation, subject, location) + (all.isEmpty() ? "" : ";" + all);
   }
 }

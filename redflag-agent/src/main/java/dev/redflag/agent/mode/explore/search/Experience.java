@@ -1,10 +1,11 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.hook.Peers;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.explore.schedule.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,10 +18,11 @@ final class Experience {
   /** How much longer than any passing schedule one must repeat itself to count as endless. */
   private static final int ENDLESS_FACTOR = 20;
 
-  /** Where a schedule is cut off while none has passed. It grows if they all are. */
-  private static final long FIRST_CUT = 150_000;
+  /** Where a schedule is cut off while none has passed. */
+  private static final long FIRST_CUT = 500_000;
 
-  private static final int CUTS_PER_LENGTH = 3;
+  /** How long a schedule waits for a client after one has not come. */
+  private static final long BRIEF_CLIENT_MILLIS = 400;
 
   /** A pool that starts its threads on demand leaves at most about this many behind. */
   private static final int POOL_SIZE = 2 * Runtime.getRuntime().availableProcessors() + 4;
@@ -36,7 +38,8 @@ final class Experience {
   private Set<String> tolerated;
   private long endlessAfter = FIRST_CUT;
   private int passes;
-  private int cuts;
+  private long clientMillis = Settings.CLIENT_MILLIS;
+  private boolean hasOutsidePeers;
 
   Experience(Subject subject, Limits limits) {
     this.program = subject.isProgram();
@@ -49,7 +52,8 @@ final class Experience {
   }
 
   Rules rules(Rules.Granularity granularity) {
-    return new Rules(granularity, endlessAfter, Set.copyOf(mustEnd), tolerated);
+    return new Rules(
+        granularity, Progress.WORK_FACTOR * endlessAfter, Set.copyOf(mustEnd), tolerated);
   }
 
   /** Returns the number of repeated steps after which work is taken to be endless. */
@@ -62,20 +66,31 @@ final class Experience {
     return Set.copyOf(leaks);
   }
 
-  /** Returns true if a schedule was only cut off, because nothing shows that it is too long. */
-  boolean tryExcuse(Outcome outcome) {
-    boolean cutOff =
-        passes == 0
-            && outcome.ending() instanceof Ending.Hang hang
-            && hang.cause() == Ending.Cause.OVERRUN;
-    cuts += cutOff ? 1 : 0;
-    endlessAfter *= (cutOff && cuts % CUTS_PER_LENGTH == 0) ? 8 : 1;
-    return cutOff;
+  /** Returns the value for {@link Settings#clientMillis}. */
+  long clientMillis() {
+    return clientMillis;
+  }
+
+  /** Returns true if the schedules that pass do the same as one that was given up. */
+  boolean explains(Doubt doubt, Outcome outcome) {
+    return doubt == Doubt.LISTENS
+        ? hasOutsidePeers
+        : (passes > 0 && outcome.trace().longestRepetition() <= endlessAfter);
+  }
+
+  void onDoubt(Doubt doubt) {
+    if (doubt == Doubt.LISTENS) {
+      clientMillis = BRIEF_CLIENT_MILLIS;
+    } else if (doubt == Doubt.SLEEPS) {
+      endlessAfter *= 4;
+    }
   }
 
   void onPassed(Outcome outcome) {
     long bound = Math.max(Progress.MIN_STEPS, ENDLESS_FACTOR * outcome.trace().longestRepetition());
     endlessAfter = passes++ == 0 ? bound : Math.max(endlessAfter, bound);
+    hasOutsidePeers |= Peers.CAUSE.equals(outcome.outsideCause());
+    clientMillis = hasOutsidePeers ? Settings.CLIENT_MILLIS : 0;
     if (tolerated.contains(Rules.ANY)) {
       tolerated = Set.copyOf(outcome.uncaught()); // This test leaves them uncaught when it passes.
     }

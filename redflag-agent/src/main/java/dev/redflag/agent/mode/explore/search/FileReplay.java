@@ -62,8 +62,10 @@ public record FileReplay(Subject subject, ScheduleFile file) {
             outside);
     if (failed) {
       Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
+      Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+      Doubt doubt = Doubt.of(outcome.ending(), true);
       return new Result(
-          test, Failures.describe(subject.name(), outcome, subject.output()), error, null);
+          test, doubt == null ? failure : failure.asSuspected(doubt.note), error, null);
     }
     String text = difference == null ? null : describe(difference, steps.size(), outcome);
     if (outcome.ending() instanceof Ending.Abandoned given) {

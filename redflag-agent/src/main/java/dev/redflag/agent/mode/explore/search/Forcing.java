@@ -76,7 +76,9 @@ public record Forcing(Steering steering, Subject subject) {
   }
 
   private static boolean isControlled(Outcome outcome) {
-    return outcome.outsideCause() == null && !(outcome.ending() instanceof Ending.Abandoned);
+    return outcome.outsideCause() == null
+        && !(outcome.ending() instanceof Ending.Abandoned)
+        && Doubt.of(outcome.ending(), false) == null;
   }
 
   /** Returns true if one of the threads is part of a cycle of threads that wait for locks. */

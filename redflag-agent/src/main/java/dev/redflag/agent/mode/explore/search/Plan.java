@@ -24,6 +24,7 @@ import java.util.Set;
  * @param racy the triggers of the plain accesses that are scheduling points
  * @param patience see {@link Settings#patience}
  * @param leaks the ids of the threads that a test leaves behind in every schedule
+ * @param clientMillis see {@link Settings#clientMillis}
  */
 record Plan(
     Subject subject,
@@ -33,14 +34,16 @@ record Plan(
     Rules rules,
     Set<String> racy,
     long patience,
-    Set<String> leaks) {
+    Set<String> leaks,
+    long clientMillis) {
 
   private static final long NANOS_ORIGIN = 1_000_000_000_000L;
 
   static Plan of(
       Subject subject, long seed, Rules rules, Set<String> racy, long patience, Set<String> leaks) {
     long nanos = NANOS_ORIGIN + (Dice.mix(seed) >>> 34);
-    return new Plan(subject, seed, nanos, System.currentTimeMillis(), rules, racy, patience, leaks);
+    return new Plan(
+        subject, seed, nanos, System.currentTimeMillis(), rules, racy, patience, leaks, 0);
   }
 
   static Plan of(Subject subject, ScheduleFile file) {
@@ -53,22 +56,30 @@ record Plan(
         file.rules(),
         racy,
         0,
-        Set.of());
+        Set.of(),
+        Settings.CLIENT_MILLIS);
   }
 
   Plan withPatience(long steps) {
-    return new Plan(subject, seed, startNanos, startMillis, rules, racy, steps, leaks);
+    return new Plan(
+        subject, seed, startNanos, startMillis, rules, racy, steps, leaks, clientMillis);
+  }
+
+  Plan awaitingClients(long millis) {
+    return new Plan(subject, seed, startNanos, startMillis, rules, racy, patience, leaks, millis);
   }
 
   Plan coarse() {
     Rules other =
         new Rules(
             Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
-    return new Plan(subject, seed, startNanos, startMillis, other, racy, patience, leaks);
+    return new Plan(
+        subject, seed, startNanos, startMillis, other, racy, patience, leaks, clientMillis);
   }
 
   Plan withSeed(long other) {
-    return new Plan(subject, other, startNanos, startMillis, rules, racy, patience, leaks);
+    return new Plan(
+        subject, other, startNanos, startMillis, rules, racy, patience, leaks, clientMillis);
   }
 
   /**
@@ -89,7 +100,8 @@ record Plan(
             rules,
             patience,
             limitMillis,
-            leaks);
+            leaks,
+            clientMillis);
     ThreadState state = Threads.current();
     state.inRuntime = false;
     try {

@@ -18,9 +18,11 @@ import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs schedules of one subject until one fails or a limit is reached. */
@@ -47,12 +49,17 @@ final class Search {
   private final Verifier verifier;
   private final long start = System.nanoTime();
   private final List<Failure> settled = new ArrayList<>();
+
+  /** By id, the suspected failures that a later schedule may prove or refute. */
+  private final Map<String, Failure> doubtful = new LinkedHashMap<>();
+
   private final Map<String, String> raceSchedules = new HashMap<>();
 
   private int schedules;
   private int completed;
   private int uncontrolled;
   private int abandoned;
+  private int doubts;
   private @Nullable String outside;
   private @Nullable Suspect suspect;
   private boolean patient;
@@ -108,12 +115,13 @@ final class Search {
     Rules rules = experience.rules(granularity);
     Plan plan =
         Plan.of(
-            subject,
-            seed,
-            rules,
-            explorer.racy.triggers(),
-            patient ? experience.patience() : 0,
-            experience.leaks());
+                subject,
+                seed,
+                rules,
+                explorer.racy.triggers(),
+                patient ? experience.patience() : 0,
+                experience.leaks())
+            .awaitingClients(experience.clientMillis());
     long limit =
         limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
     Outcome outcome = plan.run(strategy, limit);
@@ -123,11 +131,11 @@ final class Search {
     } else if (outcome.ending() instanceof Ending.Abandoned given) {
       return onAbandoned(given.reason(), outcome);
     }
-    count(outcome.outsideCause());
-    if (experience.tryExcuse(outcome)) {
-      damaged = true;
-      return null;
+    Doubt doubt = Doubt.of(outcome.ending(), experience.passes() > 0);
+    if (doubt != null) {
+      return onDoubtful(doubt, plan, outcome);
     }
+    count(outcome.outsideCause());
     completed++;
     novelty.add(outcome);
     rotation.learn(granularity, outcome.trace());
@@ -167,7 +175,37 @@ final class Search {
     return ++abandoned < MAX_ABANDONED ? null : entry(Stopped.TIME, "it has " + reason);
   }
 
+  /** Records a hang as suspected, unless passing schedules do the same. */
+  private @Nullable ExploredTest onDoubtful(Doubt doubt, Plan plan, Outcome outcome) {
+    damaged = true;
+    if (experience.explains(doubt, outcome)) {
+      return doubt == Doubt.LISTENS
+          ? entry(Stopped.TIME, doubt.reason)
+          : onAbandoned(Ending.Abandoned.TIME_LIMIT, outcome);
+    }
+    count(outcome.outsideCause());
+    experience.onDoubt(doubt);
+    Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+    if (!limits.known().contains(failure.id()) && !doubtful.containsKey(failure.id())) {
+      doubtful.put(
+          failure.id(), suspected(Verifier.scheduleOf(plan, outcome, failure), doubt.note));
+    }
+    boolean hopeless = doubt == Doubt.WORKS && experience.passes() == 0;
+    return (hopeless || ++doubts >= doubt.limit) ? entry(Stopped.TIME, doubt.reason) : null;
+  }
+
+  private Failure suspected(Suspect.FailedSchedule schedule, String why) {
+    return explorer
+        .store
+        .save(subject.name(), schedule, false)
+        .asSuspected(why)
+        .withSuppression(explorer.suppressions.coveringId(schedule.failure(), subject.name()));
+  }
+
   private @Nullable ExploredTest onPassed(Plan plan, Outcome outcome) {
+    if (experience.passes() == 0) {
+      doubtful.values().removeIf(failure -> failure.notes().contains(Doubt.SLEEPS.note));
+    }
     experience.onPassed(outcome);
     verifier.onPassed(plan, outcome);
     damaged |= outcome.leftBusyThreads(); // They would slow down the class's other tests.
@@ -185,6 +223,7 @@ final class Search {
   private @Nullable ExploredTest onFailed(Plan plan, Outcome outcome) {
     Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
     Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+    doubtful.remove(failure.id());
     boolean contaminated = !subject.isProgram() && (damaged || explorer.hasRunOthers(subject));
     damaged = true;
     boolean known =
@@ -208,10 +247,9 @@ final class Search {
         return entry(Stopped.FAILURE, null);
       }
       settled.add(
-          explorer
-              .store
-              .save(subject.name(), suspect.schedules().get(0), false)
-              .asSuspected("The wait is in test code, so this does not fail the run."));
+          suspected(
+              suspect.schedules().get(0),
+              "The wait is in test code, so this does not fail the run."));
       suspect = null;
       spurious = false;
     }
@@ -254,7 +292,7 @@ final class Search {
   private SearchResult resultOf(ExploredTest test, boolean analyzing) {
     return new SearchResult(
         test,
-        List.copyOf(settled),
+        Stream.concat(settled.stream(), doubtful.values().stream()).toList(),
         suspect,
         Map.copyOf(raceSchedules),
         unfinished,

@@ -149,7 +149,7 @@ final class Verifier {
     return fine;
   }
 
-  private static FailedSchedule scheduleOf(Plan plan, Outcome outcome, Failure failure) {
+  static FailedSchedule scheduleOf(Plan plan, Outcome outcome, Failure failure) {
     return new FailedSchedule(
         failure, outcome.trace().isTruncated() ? null : plan.fileOf(outcome.trace()).text());
   }

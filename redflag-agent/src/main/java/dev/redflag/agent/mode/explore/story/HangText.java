@@ -69,7 +69,9 @@ final class HangText {
               ? loopOf(thread.step())
               : type + '.' + NormalizedNames.method(method) + ' ' + typeOf(thread.awaited()));
     }
-    return (isEndless(hang) ? "endless" : hang.cause().name()) + places;
+    Ending.Cause cause =
+        hang.cause() == Ending.Cause.UNSERVED ? Ending.Cause.BLOCKED : hang.cause();
+    return (isEndless(hang) ? "endless" : cause.name()) + places;
   }
 
   private static String loopOf(Step step) {
@@ -78,7 +80,10 @@ final class HangText {
   }
 
   private static boolean isEndless(Ending.Hang hang) {
-    return hang.cause() == Ending.Cause.SPIN || hang.cause() == Ending.Cause.OVERRUN;
+    return switch (hang.cause()) {
+      case SPIN, OVERDUE, OVERRUN -> true;
+      case CYCLE, BLOCKED, UNSERVED, LEFT_BEHIND -> false;
+    };
   }
 
   private static String messageOf(Ending.Hang hang) {
@@ -87,8 +92,9 @@ final class HangText {
     boolean loops = hang.threads().stream().anyMatch(t -> t.kind() == Stuck.Kind.LOOP);
     return switch (hang.cause()) {
       case CYCLE -> blocked + " in a deadlock";
-      case BLOCKED -> "no thread can continue, and " + blocked;
-      case SPIN, OVERRUN ->
+      case BLOCKED, UNSERVED -> "no thread can continue, and " + blocked;
+      case OVERRUN -> "a loop may never end, although every thread gets its turn";
+      case SPIN, OVERDUE ->
           loops
               ? "a loop never ends, although every thread gets its turn"
               : "only periodic tasks still run, and " + blocked;

@@ -50,7 +50,8 @@ public final class FailureHooks {
   /** Runs when an exception reaches a thread group, so the thread has no handler of its own. */
   public static void onUncaught(Throwable error) {
     ProgramThread me = ProgramThreads.current();
-    if (me != null && Thread.getDefaultUncaughtExceptionHandler() == runnersHandler) {
+    boolean stopped = error.getClass().getName().equals("java.lang.ThreadDeath"); // an orderly end
+    if (me != null && !stopped && Thread.getDefaultUncaughtExceptionHandler() == runnersHandler) {
       report(me, error);
     }
   }

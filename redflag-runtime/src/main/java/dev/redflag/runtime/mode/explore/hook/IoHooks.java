@@ -10,7 +10,7 @@ import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import java.util.BitSet;
+import java.io.FileDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * the descriptor is ready. This holds as long as every peer is in this JVM.
  */
 public final class IoHooks {
-  private static final String OTHER_PROCESS = "blocking I/O with another process";
+  /** What a system call counts as, so that time passes in a loop that keeps trying to read. */
+  private static final int ITERATIONS_PER_OPERATION = 1_000;
+
+  /** The JDK's status of an operation that would block. */
+  private static final int UNAVAILABLE = -2;
 
   /** The JDK's operations on descriptors, which the boot loader's code cannot name. */
   public interface Descriptors {
@@ -42,7 +46,7 @@ public final class IoHooks {
       ThreadState state = Threads.current();
       boolean outer = state.enterRuntime();
       try {
-        return foreign || jdk.isReady(descriptor, event);
+        return Peers.isAnyForeign() || jdk.isReady(descriptor, event);
       } finally {
         state.inRuntime = outer;
       }
@@ -54,6 +58,11 @@ public final class IoHooks {
     }
 
     @Override
+    public boolean awaitsClient() {
+      return Peers.listens(descriptor);
+    }
+
+    @Override
     public String description() {
       return descriptor instanceof Integer ? "a channel of its selector" : "a socket or a pipe";
     }
@@ -61,21 +70,10 @@ public final class IoHooks {
 
   private static volatile @Nullable Descriptors descriptors;
 
-  /** The ports on which this JVM has listened. Guarded by the scheduler's lock. */
-  private static final BitSet PORTS = new BitSet();
-
-  /** Whether some descriptor may have its peer in another process. */
-  private static volatile boolean foreign;
-
   private IoHooks() {}
 
   public static void install(Descriptors jdk) {
     descriptors = jdk;
-  }
-
-  /** Forgets the peers of a program that has ended. */
-  public static void forgetPeers() {
-    foreign = false;
   }
 
   /** Runs before an operation that would block on a descriptor. */
@@ -84,6 +82,7 @@ public final class IoHooks {
     ProgramThread me = PointHooks.controlled();
     if (jdk != null && me != null) {
       Progress.count();
+      me.iterations += ITERATIONS_PER_OPERATION;
       ThreadState state = me.detectorState();
       boolean outer = state.enterRuntime();
       try {
@@ -94,16 +93,25 @@ public final class IoHooks {
     }
   }
 
-  /** Runs after a socket has begun to listen. */
-  public static void onListen(Object descriptor) {
-    Descriptors jdk = descriptors;
-    int port = jdk == null ? -1 : jdk.localPort(descriptor);
-    SchedulerLock.lock();
-    try {
-      PORTS.set(Math.max(0, port));
-    } finally {
-      SchedulerLock.unlock();
+  /**
+   * Runs after a channel in blocking mode has written to its descriptor, and returns the result for
+   * the JDK. A blocking descriptor takes every byte, so the JDK repeats only a write that took
+   * none.
+   *
+   * @param total holds the number of bytes that this call of the channel has written so far
+   * @param complete whether no byte remains
+   */
+  public static long afterWrite(long result, long[] total, boolean complete) {
+    if (result <= 0) {
+      return result;
     }
+    total[0] += result;
+    return complete ? total[0] : UNAVAILABLE;
+  }
+
+  /** Runs after a socket has begun to listen. */
+  public static void onListen(FileDescriptor descriptor, int backlog) {
+    Peers.onListen(descriptor, portOf(descriptor), backlog);
   }
 
   /**
@@ -112,13 +120,43 @@ public final class IoHooks {
    * @param port the remote port, or -1 for a datagram or a Unix domain socket
    */
   public static void onConnect(int port) {
+    ProgramThread me = PointHooks.controlled();
     SchedulerLock.lock();
     try {
-      if (port <= 0 || !PORTS.get(port)) {
-        foreign = true;
+      boolean overflows = Peers.onConnect(port);
+      Scheduler scheduler = Turns.schedulerOf(me);
+      if (scheduler != null && overflows) {
+        scheduler.outside().onRetransmission();
       }
     } finally {
       SchedulerLock.unlock();
+    }
+  }
+
+  /** Runs after a socket has accepted a connection. */
+  public static void onAccept(FileDescriptor descriptor) {
+    int port = portOf(descriptor);
+    ProgramThread me = PointHooks.controlled();
+    SchedulerLock.lock();
+    try {
+      boolean own = Peers.onAccept(port);
+      Scheduler scheduler = Turns.schedulerOf(me);
+      if (scheduler != null && !own) {
+        scheduler.referee().markUncontrolled(Peers.CAUSE);
+      }
+    } finally {
+      SchedulerLock.unlock();
+    }
+  }
+
+  private static int portOf(FileDescriptor descriptor) {
+    Descriptors jdk = descriptors;
+    ThreadState state = Threads.current();
+    boolean outer = state.enterRuntime();
+    try {
+      return jdk == null ? -1 : jdk.localPort(descriptor);
+    } finally {
+      state.inRuntime = outer;
     }
   }
 
@@ -135,7 +173,7 @@ public final class IoHooks {
       return millis;
     }
     int wanted = event == 0 ? jdk.inputEvent() : event;
-    if (!foreign) {
+    if (!Peers.isAnyForeign()) {
       long nanos = millis < 0 ? Long.MAX_VALUE : VirtualClock.toNanos(millis);
       if (WaitHooks.tryBlock(
           me, Wait.Kind.RESOURCE, new Readiness(jdk, descriptor, wanted), nanos)) {
@@ -147,7 +185,7 @@ public final class IoHooks {
     try {
       Scheduler scheduler = Turns.schedulerOf(me);
       if (scheduler != null) {
-        scheduler.stall(me, OTHER_PROCESS, System.nanoTime());
+        scheduler.stall(me, Peers.CAUSE, System.nanoTime());
       }
     } finally {
       SchedulerLock.unlock();

@@ -6,6 +6,7 @@ import dev.redflag.runtime.mode.explore.model.Points;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.mode.explore.schedule.Changes;
 import dev.redflag.runtime.mode.explore.schedule.Deaths;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
@@ -96,6 +97,7 @@ public final class PointHooks {
     ProgramThread me = atPoint();
     if (me != null) {
       Point point = Points.of(text);
+      Changes.onUse(point.subject, point.increments);
       step(me, point, point.subject, null);
       if (point.operation == Operation.CALL) {
         Deaths.await(); // The method may count or list threads.
@@ -107,6 +109,9 @@ public final class PointHooks {
   public static void onAccess(String text) {
     if (Points.anyRacy() && Points.of(text).racy) {
       onPoint(text);
+    } else if (Changes.isWatching()) {
+      Point point = Points.of(text);
+      Changes.onUse(point.subject, point.increments);
     }
   }
 
@@ -119,6 +124,9 @@ public final class PointHooks {
     Point point = Points.of(text);
     if (point.advances) {
       Progress.count();
+    } else if (Changes.isWatching()) {
+      Changes.onUse(receiver, point.increments);
+      Changes.onStore(Receivers.permitsOf(receiver));
     }
     Receivers.Kind kind = Receivers.kindOf(receiver.getClass());
     if (kind != Receivers.Kind.PLAIN || point.racy) {
@@ -152,6 +160,7 @@ public final class PointHooks {
       me.call = (Point) outerCall;
       me.freshCall = false;
       me.innerSteps = 0;
+      me.target = null;
     }
   }
 
@@ -160,7 +169,9 @@ public final class PointHooks {
     ProgramThread me = ProgramThreads.current();
     if (me != null && me.innerSteps > 0 && isControlled(me)) {
       me.innerSteps--;
-      step(me, INNER_READ, me.target, null);
+      Object collection = me.target;
+      step(me, INNER_READ, collection, null);
+      me.target = collection;
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.thread.Prefixes;
 import java.lang.ref.WeakReference;
@@ -54,6 +55,12 @@ final class Receivers {
           "toArray",
           "drainTo");
 
+  private static final Class<?> SEMAPHORE = Memory.jdkClass("java.util.concurrent.Semaphore");
+  private static final long SEMAPHORE_SYNC = Memory.offset(SEMAPHORE, "sync");
+  private static final long SYNC_STATE =
+      Memory.offset(
+          Memory.jdkClass("java.util.concurrent.locks.AbstractQueuedSynchronizer"), "state");
+
   private record Entry(WeakReference<Class<?>> type, Kind kind) {}
 
   /** A cache by identity hash. Entries are immutable, so it needs no synchronization. */
@@ -75,6 +82,13 @@ final class Receivers {
   static boolean takesMonitor(Kind kind, String method) {
     return kind == Kind.SYNCHRONIZED
         || (kind == Kind.THREAD && (method.endsWith(".start") || method.endsWith(".join")));
+  }
+
+  /** Returns the number of permits if the receiver is a semaphore, and otherwise 0. */
+  static int permitsOf(Object receiver) {
+    return SEMAPHORE.isInstance(receiver)
+        ? Memory.U.getInt(Memory.U.getReference(receiver, SEMAPHORE_SYNC), SYNC_STATE)
+        : 0;
   }
 
   static boolean isBulk(Point call) {

@@ -14,6 +14,7 @@ import dev.redflag.runtime.mode.explore.schedule.Handover;
 import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
@@ -96,9 +97,10 @@ public final class ThreadHooks {
     if (me == null && Turns.active() == null) {
       return;
     }
+    SyncObject clock = Threads.ENDED.find(thread);
     SchedulerLock.lock();
     try {
-      Deaths.add(thread);
+      Deaths.add(thread, clock);
       WakeHooks.tryNotify(thread, true, me);
       Scheduler scheduler = Turns.schedulerOf(me);
       if (me != null) {

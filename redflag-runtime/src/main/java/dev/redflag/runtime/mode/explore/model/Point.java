@@ -22,12 +22,25 @@ public final class Point {
   /** The flag of a point that schedule files of version 1 do not know. */
   public static final char SINCE_VERSION_2 = 'n';
 
-  /** Calls that a thread can repeat forever without getting closer to the end of its loop. */
+  /** The flag of a point that belongs to an increment whose result is discarded. */
+  public static final char INCREMENTS = 'i';
+
+  /**
+   * Calls that a thread can repeat forever without getting closer to the end of its loop, and calls
+   * whose arguments or results show whether it does.
+   */
   private static final Prefixes IDLE_METHODS =
       Prefixes.of(
           "lock",
           "unlock",
-          "try",
+          "tryLock",
+          "tryReadLock",
+          "tryWriteLock",
+          "tryOptimisticRead",
+          "tryConvert",
+          "tryAcquire",
+          "poll",
+          "offer",
           "acquire",
           "release",
           "set",
@@ -77,6 +90,7 @@ public final class Point {
   /** Whether this is a call that may bring a loop closer to its end. */
   public final boolean advances;
 
+  public final boolean increments;
   public final boolean project;
   public final boolean test;
   public final boolean inLoop;
@@ -100,7 +114,9 @@ public final class Point {
     this.sinceVersion2 = text.indexOf(SINCE_VERSION_2, end) >= 0;
     this.method = subject.substring(subject.lastIndexOf('.') + 1);
     this.reads = operation == Operation.READ || (operation == Operation.CALL && isGetter(subject));
-    this.advances = operation == Operation.CALL && !reads && !IDLE_METHODS.match(method);
+    this.increments = text.indexOf(INCREMENTS, end) >= 0;
+    this.advances =
+        operation == Operation.CALL && !reads && !increments && !IDLE_METHODS.match(method);
     boolean field = operation != Operation.CALL && !subject.endsWith("[]");
     this.trigger = field ? subject : methodOf(location);
   }

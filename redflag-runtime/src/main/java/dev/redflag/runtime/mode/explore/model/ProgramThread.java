@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.model;
 
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,10 @@ public final class ProgramThread {
     FORKED
   }
 
-  public final Thread thread;
+  private static final long NAME = Memory.offset(Thread.class, "name");
+
+  /** The real thread, and after its end a stand-in that has only its name. */
+  public Thread thread;
 
   /** Written by the thread itself. */
   public final HeldMonitors held = new HeldMonitors();
@@ -172,6 +176,19 @@ public final class ProgramThread {
 
   public ProgramThread(Thread thread) {
     this.thread = thread;
+  }
+
+  /** Lets go of a thread that has ended, because the model outlives it. */
+  public void forgetThread() {
+    try {
+      Object standIn = Memory.U.allocateInstance(Thread.class); // A constructor has side effects.
+      Memory.U.putReference(standIn, NAME, thread.getName());
+      thread = (Thread) standIn;
+    } catch (InstantiationException e) {
+      throw new AssertionError(e);
+    }
+    target = null;
+    detectorState = null;
   }
 
   public boolean isBlocked() {

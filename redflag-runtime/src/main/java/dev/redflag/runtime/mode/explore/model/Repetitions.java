@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.model;
 
+import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /** Counts how often one thread repeats an operation on the same object without blocking. */
@@ -12,7 +13,7 @@ public final class Repetitions {
   /** Allocated on first use, because most threads of a JVM are never controlled. */
   private @Nullable Point[] points = new Point[0];
 
-  private @Nullable Object[] targets = new Object[0];
+  private @Nullable WeakReference<?>[] targets = new WeakReference<?>[0];
   private int[] counts = new int[0];
   private int size;
   private int oldest;
@@ -56,8 +57,9 @@ public final class Repetitions {
   private int slotOf(Point point, @Nullable Object target) {
     for (int i = 0; i < size; i++) {
       if (points[i] == point) {
-        if (targets[i] != target) {
-          targets[i] = target;
+        WeakReference<?> known = targets[i];
+        if (known == null ? target != null : (target == null || known.get() != target)) {
+          targets[i] = weak(target);
           counts[i] = 0;
         }
         return i;
@@ -65,14 +67,18 @@ public final class Repetitions {
     }
     if (points.length == 0) {
       points = new Point[CAPACITY];
-      targets = new Object[CAPACITY];
+      targets = new WeakReference<?>[CAPACITY];
       counts = new int[CAPACITY];
     }
     int slot = size < CAPACITY ? size++ : oldest++ % CAPACITY;
     points[slot] = point;
-    targets[slot] = target;
+    targets[slot] = weak(target);
     counts[slot] = 0;
     spinning = false;
     return slot;
+  }
+
+  private static @Nullable WeakReference<?> weak(@Nullable Object target) {
+    return target == null ? null : new WeakReference<>(target);
   }
 }

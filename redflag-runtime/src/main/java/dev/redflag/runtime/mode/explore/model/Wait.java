@@ -32,6 +32,11 @@ public record Wait(Kind kind, @Nullable Object object, long deadline) {
     /** Returns the only thread that can make this resource available, if there is one. */
     @Nullable ProgramThread owner();
 
+    /** Returns true if a client in another process could make this resource available. */
+    default boolean awaitsClient() {
+      return false;
+    }
+
     /** Returns the words that follow "waits for" in a report. */
     String description();
   }

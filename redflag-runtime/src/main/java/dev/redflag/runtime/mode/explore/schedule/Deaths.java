@@ -1,10 +1,14 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
+import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that have ended in the model. Their last hook runs while they are still alive, so a
@@ -15,20 +19,27 @@ public final class Deaths {
   private static final int MAX_THREADS = 4_096;
 
   /** Guarded by the {@link SchedulerLock}. */
-  private static final List<Thread> ENDED = new ArrayList<>();
+  private static final List<Ended> ENDED = new ArrayList<>();
 
   /** The number of threads at the list's start that are known to be dead. */
   private static int dead;
 
+  /** A thread that the program may drop, and the clock that a join of it would acquire. */
+  private record Ended(WeakReference<Thread> thread, @Nullable SyncObject clock) {}
+
   private Deaths() {}
 
-  /** Adds a thread. The caller holds the scheduler's lock. */
-  public static void add(Thread thread) {
+  /**
+   * Adds a thread. The caller holds the scheduler's lock.
+   *
+   * @param clock what the detector has recorded for the thread's end
+   */
+  public static void add(Thread thread, @Nullable SyncObject clock) {
     if (ENDED.size() == MAX_THREADS) {
       ENDED.subList(0, MAX_THREADS / 2).clear();
       dead = Math.max(0, dead - MAX_THREADS / 2);
     }
-    ENDED.add(thread);
+    ENDED.add(new Ended(new WeakReference<>(thread), clock));
   }
 
   /**
@@ -36,7 +47,7 @@ public final class Deaths {
    */
   public static boolean isDying(Thread thread) {
     for (int i = ENDED.size() - 1; i >= dead; i--) {
-      if (ENDED.get(i) == thread) {
+      if (ENDED.get(i).thread.get() == thread) {
         return true;
       }
     }
@@ -55,19 +66,22 @@ public final class Deaths {
 
   /** Waits for the real end of all these threads. This creates no happens-before edge. */
   public static void await() {
-    Thread[] dying;
+    Ended[] dying;
     SchedulerLock.lock();
     try {
       if (dead == ENDED.size()) {
         return;
       }
-      dying = ENDED.subList(dead, ENDED.size()).toArray(new Thread[0]);
+      dying = ENDED.subList(dead, ENDED.size()).toArray(new Ended[0]);
       dead = ENDED.size();
     } finally {
       SchedulerLock.unlock();
     }
-    for (Thread thread : dying) {
-      await(thread, 0);
+    for (Ended ended : dying) {
+      Thread thread = ended.thread.get();
+      if (thread != null) {
+        await(thread, 0);
+      }
     }
   }
 
@@ -100,18 +114,21 @@ public final class Deaths {
   /** Orders the current thread after all these threads, as a join does, and forgets them. */
   static void joinAll() {
     await();
-    Thread[] ended;
+    Ended[] ended;
     SchedulerLock.lock();
     try {
-      ended = ENDED.toArray(new Thread[0]);
+      ended = ENDED.toArray(new Ended[0]);
       ENDED.clear();
       dead = 0;
     } finally {
       SchedulerLock.unlock();
     }
-    for (Thread thread : ended) {
-      if (thread.isAlive()) { // The detector's rule for a false result creates the edge.
+    for (Ended one : ended) {
+      Thread thread = one.thread.get();
+      if (thread != null && thread.isAlive()) { // The rule for a false result creates the edge.
         await(thread, 0);
+      } else if (thread == null && one.clock != null) {
+        Detectors.installed().join(Threads.current(), one.clock);
       }
     }
   }

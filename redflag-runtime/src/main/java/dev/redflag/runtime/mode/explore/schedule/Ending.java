@@ -31,10 +31,14 @@ public sealed interface Ending {
     CYCLE,
     /** No thread can run, and no deadline is pending. */
     BLOCKED,
-    /** The threads repeat steps that count nothing. */
+    /** The threads repeat steps that change nothing. */
     SPIN,
-    /** The threads have repeated steps for longer than {@link Rules#endlessAfter}. */
+    /** The threads have repeated steps, and have mostly slept, for at least ten minutes. */
+    OVERDUE,
+    /** The threads have repeated steps for too long, but may be doing finite work. */
     OVERRUN,
+    /** No thread can do anything new, unless a client in another process connects. */
+    UNSERVED,
     /** The test has returned, and nothing can wake threads that end in other schedules. */
     LEFT_BEHIND
   }

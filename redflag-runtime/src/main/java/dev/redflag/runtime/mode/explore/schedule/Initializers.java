@@ -14,16 +14,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The initialization locks of JLS 12.4.2. A thread that uses a class waits while another one
- * initializes that class or a superclass. The JVM claims a class before it initializes the
- * superclass, so a waiting thread holds the locks of the subclasses. Guarded by the scheduler's
- * lock.
+ * initializes that class, a superclass, or a superinterface that declares a default method. The JVM
+ * claims a class before it initializes these, so a waiting thread holds the locks of the
+ * subclasses. Guarded by the scheduler's lock.
  *
- * <p>A <em>chain</em> lists a class and its superclasses, each followed by a semicolon.
+ * <p>A <em>chain</em> lists the types that one use may initialize, the last one first. Each name is
+ * followed by a semicolon, and that of a superinterface is preceded by {@link #INTERFACE}.
  */
 public final class Initializers {
+  /** Marks a superinterface in a chain. */
+  public static final String INTERFACE = "+";
+
   private static final Map<String, Claim> CLAIMS = new HashMap<>();
 
-  /** The classes that were used, and so initialized, during the initializer of a superclass. */
+  /** The classes that were used, and so initialized, during the initializer of a supertype. */
   private static final Set<String> INITIALIZED = new HashSet<>();
 
   /** Read without the lock. */
@@ -36,9 +40,9 @@ public final class Initializers {
    * The initialization lock of one class.
    *
    * @param until the class whose initializer the owner runs or awaits
-   * @param exact whether the subclasses that the owner has claimed are known
+   * @param chain the use that has led to the claim, or an empty one if it is not known
    */
-  public record Claim(String name, ProgramThread owner, String until, boolean exact)
+  public record Claim(String name, ProgramThread owner, String until, String chain)
       implements Wait.Resource {
     @Override
     @SuppressWarnings("ReferenceEquality") // A later claim of the same class is another resource.
@@ -75,38 +79,57 @@ public final class Initializers {
     }
   }
 
+  /** Returns true if a chain names a type other than as its first one. */
+  public static boolean hasSupertype(String chain, String name) {
+    return chain.contains(';' + name + ';') || chain.contains(INTERFACE + name + ';');
+  }
+
   /** Returns the lock for which the user of a class must wait, and claims the subclasses. */
   public static @Nullable Claim use(ProgramThread me, String chain) {
-    List<String> below = new ArrayList<>();
-    for (String name : namesIn(chain)) {
-      Claim claim = CLAIMS.get(name);
+    List<String> entries = namesIn(chain);
+    int end = 0; // The JVM ascends to the first class that needs no initialization by this use.
+    while (end < entries.size()
+        && !CLAIMS.containsKey(entries.get(end))
+        && !INITIALIZED.contains(entries.get(end))) {
+      end++;
+    }
+    boolean nested = end < entries.size();
+    for (int i = Math.min(end, entries.size() - 1); i >= 0; i--) {
+      Claim claim = CLAIMS.get(nameOf(entries.get(i)));
       if (claim != null && claim.owner != me && claim.owner.controlled) {
-        if (claim.exact) {
-          claim(me, below, name, true);
+        if (!claim.chain.isEmpty()) {
+          claim(me, classesIn(entries.subList(0, i)), claim.name, chain);
         }
         return claim;
-      } else if (claim != null || INITIALIZED.contains(name)) {
-        INITIALIZED.addAll(below);
-        return null;
       }
-      below.add(name);
+      nested |= claim != null;
+    }
+    if (nested) {
+      INITIALIZED.addAll(classesIn(entries.subList(0, end)));
     }
     return null;
   }
 
-  /** Claims a class whose initializer begins, and the subclasses whose use has caused that. */
+  /** Claims a type whose initializer begins, and the subclasses whose use has caused that. */
   public static void begin(ProgramThread me, String name) {
-    List<String> names = namesIn(lastUse);
-    int position = names.indexOf(name);
+    List<String> entries = namesIn(lastUse);
+    int position = Math.max(entries.indexOf(name), entries.lastIndexOf(INTERFACE + name));
     Claim earlier = CLAIMS.get(name);
-    boolean exact = position >= 0 || (earlier != null && earlier.owner == me);
-    claim(me, position < 0 ? List.of(name) : names.subList(0, position + 1), name, exact);
+    String inherited = (earlier != null && earlier.owner == me) ? earlier.chain : "";
+    List<String> names = classesIn(entries.subList(0, Math.max(0, position)));
+    names.add(name);
+    claim(me, names, name, position < 0 ? inherited : lastUse);
   }
 
   /**
    * Releases the claims that a thread has held while it ran or awaited the initializer of a class.
    */
   public static void release(ProgramThread me, String name) {
+    Claim ended = CLAIMS.get(name);
+    if (ended != null && ended.owner == me) {
+      lastUse = ended.chain; // The JVM goes on with the next type of that use.
+      INITIALIZED.add(name);
+    }
     for (Iterator<Claim> claims = CLAIMS.values().iterator(); claims.hasNext(); ) {
       Claim claim = claims.next();
       if ((claim.owner == me && claim.until.equals(name)) || !claim.owner.controlled) {
@@ -119,12 +142,25 @@ public final class Initializers {
     }
   }
 
-  private static void claim(ProgramThread me, List<String> names, String until, boolean exact) {
+  private static void claim(ProgramThread me, List<String> names, String until, String chain) {
     for (String name : names) {
-      INITIALIZED.remove(name);
-      CLAIMS.put(name, new Claim(name, me, until, exact));
+      CLAIMS.put(name, new Claim(name, me, until, chain));
       anyRunning = true;
     }
+  }
+
+  private static String nameOf(String entry) {
+    return entry.startsWith(INTERFACE) ? entry.substring(INTERFACE.length()) : entry;
+  }
+
+  private static List<String> classesIn(List<String> entries) {
+    List<String> classes = new ArrayList<>();
+    for (String entry : entries) {
+      if (!entry.startsWith(INTERFACE)) {
+        classes.add(entry);
+      }
+    }
+    return classes;
   }
 
   private static List<String> namesIn(String chain) {

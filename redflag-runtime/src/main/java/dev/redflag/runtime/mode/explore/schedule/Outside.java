@@ -33,6 +33,11 @@ public final class Outside {
     expectReaction(COLLECTOR_NANOS);
   }
 
+  /** Notes that the kernel may have dropped a packet, which it sends again in real time. */
+  public void onRetransmission() {
+    expectReaction(SERVICE_NANOS);
+  }
+
   private void expectReaction(long nanos) {
     long until = System.nanoTime() + nanos;
     reactsUntil = (involved && reactsUntil - until > 0) ? reactsUntil : until;

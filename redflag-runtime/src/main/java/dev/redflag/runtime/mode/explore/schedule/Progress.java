@@ -9,13 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Distinguishes a schedule that is long from one that is endless. Both stop reaching new points. A
- * finite loop also counts something: it computes, reads a clock, draws a random number, or changes
- * a collection. A loop that does so is endless only in comparison with the schedules that end.
- * Guarded by the scheduler's lock.
+ * finite loop also counts something: it computes, stores a new value, reads a clock, draws a random
+ * number, or changes a JDK object. Nothing proves that a loop which does so is endless. Guarded by
+ * the scheduler's lock.
  */
 public final class Progress {
   /** The steps without a new point that a schedule may take in any case. */
   public static final int MIN_STEPS = 50_000;
+
+  /** How many times more steps a loop may take if it works, than if it mostly sleeps. */
+  public static final int WORK_FACTOR = 32;
+
+  /** The weight of steps that count nothing, after which {@link Changes} compares values. */
+  private static final int UNWATCHED_STEPS = 200;
 
   /** The virtual time for which periodic tasks must have run, because they can hide a timer. */
   private static final long MIN_NANOS = 600_000 * VirtualClock.NANOS_PER_MILLI;
@@ -40,12 +46,18 @@ public final class Progress {
     long firstStep;
     long startNanos;
     long weight;
+    long sleptNanos;
 
     void restart(long step, long now) {
       firstStep = step;
       startNanos = now;
       weight = 0;
+      sleptNanos = 0;
     }
+  }
+
+  Progress() {
+    Changes.reset();
   }
 
   /** Notes that the program has done something that may bring a loop closer to its end. */
@@ -89,7 +101,19 @@ public final class Progress {
     repeating.weight += weight;
     idling.weight += weight;
     longest = Math.max(longest, repeating.weight);
+    Changes.watch(idling.weight > UNWATCHED_STEPS);
     return novel;
+  }
+
+  /** Notes that time has jumped, because no thread could run. */
+  void onJump(long nanos) {
+    repeating.sleptNanos += nanos;
+  }
+
+  /** Notes that something from outside has given the threads new work. */
+  void restart(long step, long now) {
+    repeating.restart(step, now);
+    idling.restart(step, now);
   }
 
   /** Returns the weight of the steps since the last new point. */
@@ -120,9 +144,12 @@ public final class Progress {
     if (idling.weight > MIN_STEPS && hasTriedAll(idling, step, now, threads)) {
       return Ending.Cause.SPIN;
     }
-    boolean overruns =
-        repeating.weight > endlessAfter && hasTriedAll(repeating, step, now, threads);
-    return overruns ? Ending.Cause.OVERRUN : null;
+    boolean sleeps = repeating.sleptNanos >= MIN_NANOS;
+    long bound = sleeps ? endlessAfter / WORK_FACTOR : endlessAfter;
+    if (repeating.weight <= bound || !hasTriedAll(repeating, step, now, threads)) {
+      return null;
+    }
+    return sleeps ? Ending.Cause.OVERDUE : Ending.Cause.OVERRUN;
   }
 
   /** Returns true if no thread that waits for a deadline can be expected to do something new. */

@@ -94,19 +94,26 @@ public final class Referee {
     }
   }
 
-  /** Ends the schedule if it is finished or endless. */
-  void beforeStep(boolean mayBeEndless, long steps, long now) {
+  /** Ends the schedule if it is finished. */
+  void beforeStep() {
     if (returned != null && isFinished()) {
       end(new Ending.Passed());
-    } else if (mayBeEndless && (returned == null || settings.isProgram())) {
-      Cause cause = progress.endless(settings.rules().endlessAfter(), steps, now, roster.living);
-      if (cause != null && !settings.isSetUp()) {
-        long kept = Math.min(progress.lastNovelStep() + REPEATED_STEPS, Integer.MAX_VALUE);
-        trace.close((int) kept, progress.longest());
-        long since = Math.max(progress.lastNovelStep() + 1, steps - RECENT_STEPS);
-        end(Hangs.describe(cause, roster.living, since));
-      }
     }
+  }
+
+  /** Returns true if the threads have repeated their steps for so long that they may never end. */
+  boolean mayBeEndless() {
+    return progress.repeated() > Progress.MIN_STEPS
+        && !settings.isSetUp()
+        && (returned == null || settings.isProgram());
+  }
+
+  /** Ends a schedule whose threads keep repeating their steps. */
+  void endLoop(Cause cause, long steps) {
+    long kept = Math.min(progress.lastNovelStep() + REPEATED_STEPS, Integer.MAX_VALUE);
+    trace.close((int) kept, progress.longest());
+    long since = Math.max(progress.lastNovelStep() + 1, steps - RECENT_STEPS);
+    end(Hangs.describe(cause, roster.living, since));
   }
 
   private boolean isFinished() {

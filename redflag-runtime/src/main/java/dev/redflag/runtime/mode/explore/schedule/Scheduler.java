@@ -105,6 +105,7 @@ public final class Scheduler {
   public void remove(ProgramThread thread) {
     thread.status = Status.ENDED;
     thread.controlled = false;
+    thread.forgetThread();
     living.remove(thread);
     vacate(thread);
     if (thread.index == 0 && settings.isProgram()) {
@@ -223,8 +224,16 @@ public final class Scheduler {
     if (running != null || isOver()) {
       return null;
     }
-    boolean mayBeEndless = progress.repeated() > Progress.MIN_STEPS && !hasOutsideWork();
-    referee.beforeStep(mayBeEndless, steps, clock.now());
+    referee.beforeStep();
+    Cause endless = causeOfEndlessLoop();
+    Wait.Resource client = endless == null ? null : awaitedClient();
+    if (client != null && !client.isAvailable()) {
+      return null; // The watchdog tries again, until the client is overdue.
+    } else if (client != null) {
+      progress.restart(steps, clock.now());
+    } else if (endless != null) {
+      referee.endLoop(endless, steps);
+    }
     while (!isOver()) {
       classifyThreads();
       WakeUp early = waiting.isEmpty() ? null : strategy.wakeEarly(ready, waiting, clock.now());
@@ -238,6 +247,12 @@ public final class Scheduler {
       }
     }
     return null;
+  }
+
+  private @Nullable Cause causeOfEndlessLoop() {
+    return (referee.mayBeEndless() && !isOver() && !hasOutsideWork())
+        ? progress.endless(settings.rules().endlessAfter(), steps, clock.now(), living)
+        : null;
   }
 
   /** Sorts the threads that need no taken monitor into those that are ready and the others. */
@@ -297,6 +312,7 @@ public final class Scheduler {
     }
     timekeeper.onStep(chosen, progress.onStep(chosen, steps, clock.now()), ready, living);
     chosen.status = Status.RUNNING;
+    chosen.target = null;
     chosen.steps++;
     chosen.lastStep = ++steps;
     running = chosen;
@@ -339,6 +355,32 @@ public final class Scheduler {
       timekeeper.markHaste();
     }
     referee.end(Hangs.describe(Cause.BLOCKED, living, Long.MAX_VALUE));
+  }
+
+  /** Returns true if only a client in another process can let the schedule go on. */
+  boolean needsClient() {
+    return awaitedClient() != null && (!hasDeadline() || causeOfEndlessLoop() != null);
+  }
+
+  /** A replay does not wait for a client that has not come to its recording either. */
+  private Wait.@Nullable Resource awaitedClient() {
+    return strategy.hasReplayedAll() ? null : timekeeper.awaitedClient(living);
+  }
+
+  /** Ends a schedule to which no client has come. */
+  void endUnserved() {
+    referee.end(Hangs.describe(Cause.UNSERVED, living, Long.MAX_VALUE));
+  }
+
+  /** Ends a schedule at its time limit. */
+  void endOverTime() {
+    if (needsClient()) {
+      endUnserved();
+    } else if (referee.mayBeEndless() && !hasOutsideWork()) {
+      referee.endLoop(Cause.OVERRUN, steps);
+    } else {
+      referee.end(new Ending.Abandoned(Ending.Abandoned.TIME_LIMIT));
+    }
   }
 
   // ---- state ------------------------------------------------------------------------------------

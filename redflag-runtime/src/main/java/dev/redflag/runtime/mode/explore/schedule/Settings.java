@@ -12,6 +12,8 @@ import java.util.Set;
  *     speed
  * @param limitMillis the real time after which the schedule is abandoned
  * @param leaks the ids of the threads that are aborted if they outlive the test
+ * @param clientMillis the real time for which a schedule that cannot continue waits for a client in
+ *     another process, or 0 if the subject is known to need none
  */
 public record Settings(
     Kind kind,
@@ -21,7 +23,11 @@ public record Settings(
     Rules rules,
     long patience,
     long limitMillis,
-    Set<String> leaks) {
+    Set<String> leaks,
+    long clientMillis) {
+  /** The time for which a schedule waits for a client that may well come. */
+  public static final long CLIENT_MILLIS = 10_000;
+
   /** What a schedule runs. */
   public enum Kind {
     /** A whole program. Its threads end with the schedule. */
@@ -44,7 +50,8 @@ public record Settings(
         rules,
         Long.MAX_VALUE,
         Long.MAX_VALUE,
-        Set.of());
+        Set.of(),
+        0);
   }
 
   /** Returns true if time must not outrun working threads, or threads outside control. */

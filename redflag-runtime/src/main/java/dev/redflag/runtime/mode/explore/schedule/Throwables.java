@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 final class Throwables {
   private static final int CAPACITY = 256;
 
-  private final @Nullable Throwable[] errors = new Throwable[CAPACITY];
+  private final @Nullable WeakReference<?>[] errors = new WeakReference<?>[CAPACITY];
   private final int[] steps = new int[CAPACITY];
   private int next;
 
   void add(Throwable error, int step) {
-    errors[next] = error;
+    errors[next] = new WeakReference<>(error);
     steps[next] = step;
     next = (next + 1) % CAPACITY;
   }
@@ -24,7 +25,8 @@ final class Throwables {
   @SuppressWarnings("ReferenceEquality") // A subclass of Throwable may override equals.
   int stepsBefore(Throwable error) {
     for (int i = 0; i < CAPACITY; i++) {
-      if (errors[i] == error) {
+      WeakReference<?> known = errors[i];
+      if (known != null && known.get() == error) {
         return steps[i];
       }
     }

@@ -5,6 +5,7 @@ import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThread.Status;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the time of a schedule advances. Time jumps to the next deadline if no thread can
@@ -62,6 +63,24 @@ final class Timekeeper {
     return outside.hasChildProcess();
   }
 
+  /** Returns the socket or selector at which a thread may be waiting for another process. */
+  Wait.@Nullable Resource awaitedClient(List<ProgramThread> threads) {
+    Wait.Resource found = null;
+    for (int i = 0; settings.clientMillis() > 0 && i < threads.size(); i++) {
+      Wait.Resource resource = threads.get(i).awaitedResource();
+      if (resource != null
+          && resource.awaitsClient()
+          && (found == null || resource.isAvailable())) {
+        found = resource;
+      }
+    }
+    return found;
+  }
+
+  private boolean dependsOnOutside(List<ProgramThread> threads) {
+    return outside.isInvolved() || awaitedClient(threads) != null;
+  }
+
   static long nextDeadline(List<ProgramThread> threads) {
     long earliest = Wait.NEVER;
     for (int i = 0; i < threads.size(); i++) {
@@ -75,14 +94,15 @@ final class Timekeeper {
     long earliest = nextDeadline(threads);
     if (earliest == Wait.NEVER
         || settings.isSetUp()
-        || (settings.patient() && outside.isInvolved())
+        || (settings.patient() && dependsOnOutside(threads))
         || outside.mayReact()
         || hasOutsideWork(threads)) {
       return false;
     }
-    if (outside.isInvolved()) {
+    if (dependsOnOutside(threads)) {
       markHaste();
     }
+    progress.onJump(earliest - clock.now());
     for (ProgramThread thread : threads) {
       if (thread.deadline() <= earliest + TIMER_SLACK) {
         clock.advanceTo(thread.deadline());
@@ -140,7 +160,7 @@ final class Timekeeper {
 
   private void accelerate(int weight, List<ProgramThread> threads) {
     if (settings.isSetUp()
-        || (settings.patient() && outside.isInvolved())
+        || (settings.patient() && dependsOnOutside(threads))
         || outside.mayReact()
         || hasOutsideWork(threads)) {
       clock.flowSince(System.nanoTime());
@@ -149,7 +169,7 @@ final class Timekeeper {
     boolean works = !progress.isIdling();
     boolean awaitsWork = works && progress.repeated() < settings.patience();
 
-    hasty |= !awaitsWork && (works || outside.isInvolved());
+    hasty |= !awaitsWork && (works || dependsOnOutside(threads));
     long nanos = awaitsWork ? REAL_NANOS_PER_STEP : weight * nanosPerWork;
     clock.advanceTo(Math.min(clock.now() + nanos, nextDeadline(threads)));
   }

@@ -2,8 +2,10 @@ package dev.redflag.runtime.mode.explore.schedule;
 
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.RecentObjects;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.strategy.WakeUp;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Trace {
   private static final int MAX_STEPS = 1 << 20;
 
-  /** Bounds the objects that a long schedule keeps alive. */
+  /** Bounds the references that the collector must visit. */
   private static final int MAX_TARGETS = 1 << 14;
 
   /**
@@ -30,7 +32,8 @@ public final class Trace {
       int step, WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {}
 
   private final List<Step> steps = new ArrayList<>();
-  private final List<@Nullable Object> targets = new ArrayList<>();
+  private final List<@Nullable WeakReference<?>> targets = new ArrayList<>();
+  private final RecentObjects recentTargets = new RecentObjects(32);
   private final BitSet preempting = new BitSet();
   private final List<EarlyWakeUp> earlyWakeUps = new ArrayList<>();
   private final Set<Long> orders = new HashSet<>();
@@ -51,7 +54,7 @@ public final class Trace {
     if (closed) {
       return;
     }
-    hash = Dice.mix(hash + 31L * step.thread().hashCode() + step.point().number);
+    hash = Dice.mix(hash + 31L * step.thread().hashCode() + step.point().text.hashCode());
 
     truncated |= steps.size() == MAX_STEPS;
     if (!truncated) {
@@ -59,9 +62,14 @@ public final class Trace {
       decisions.set(steps.size(), decided);
       steps.add(step);
       if (targets.size() < MAX_TARGETS) {
-        targets.add(target);
+        targets.add(target == null ? null : referenceTo(target));
       }
     }
+  }
+
+  private WeakReference<?> referenceTo(Object target) {
+    WeakReference<?> known = recentTargets.find(target);
+    return known == null ? recentTargets.add(target) : known;
   }
 
   /** Notes that the next step ends a wait early. */
@@ -97,9 +105,14 @@ public final class Trace {
     return steps;
   }
 
-  /** Returns the object that a step uses, if it is known. */
+  /**
+   * Returns the object that a step uses, if it is known. For an object that was collected, the
+   * result is a token that neighboring steps on that object share.
+   */
   public @Nullable Object target(int step) {
-    return step < targets.size() ? targets.get(step) : null;
+    WeakReference<?> reference = step < targets.size() ? targets.get(step) : null;
+    Object target = reference == null ? null : reference.get();
+    return target == null ? reference : target;
   }
 
   /** Returns true if a step took the turn from a thread that could have continued. */
@@ -120,7 +133,7 @@ public final class Trace {
     return orders;
   }
 
-  /** Returns a hash of all steps, which distinguishes the schedules of one JVM. */
+  /** Returns a hash of all steps, which distinguishes the schedules of a subject. */
   public long hash() {
     return hash;
   }

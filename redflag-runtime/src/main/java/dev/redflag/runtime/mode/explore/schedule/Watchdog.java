@@ -116,7 +116,7 @@ public final class Watchdog implements Runnable {
       progress = now;
       long limit = VirtualClock.toNanos(scheduler.settings().limitMillis());
       if (!debugging && System.nanoTime() - startNanos > limit) {
-        scheduler.referee().end(new Ending.Abandoned(Ending.Abandoned.TIME_LIMIT));
+        scheduler.endOverTime();
       } else if (running == null && quietTicks > 0) {
         waitForOutside(scheduler);
       }
@@ -144,6 +144,10 @@ public final class Watchdog implements Runnable {
               scheduler.outside().hasChildProcess() ? "a child process" : "blocking I/O");
       if (quietTicks > OUTSIDE_TICKS && !scheduler.hasDeadline()) {
         scheduler.referee().end(new Ending.Abandoned("I/O or native calls that did not return"));
+      }
+    } else if (scheduler.needsClient()) {
+      if (quietTicks * TICK > VirtualClock.toNanos(scheduler.settings().clientMillis())) {
+        scheduler.endUnserved();
       }
     } else if (!scheduler.hasDeadline()
         && quietTicks > (scheduler.settings().patient() ? PATIENT_LATE_TICKS : LATE_TICKS)) {

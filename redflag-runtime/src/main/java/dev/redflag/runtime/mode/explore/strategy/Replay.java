@@ -57,6 +57,11 @@ public final class Replay extends Guided {
   }
 
   @Override
+  public boolean hasReplayedAll() {
+    return !isFollowing();
+  }
+
+  @Override
   protected boolean isFollowing() {
     return script.peek() != null;
   }

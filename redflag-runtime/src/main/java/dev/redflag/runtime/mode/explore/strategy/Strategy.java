@@ -32,6 +32,11 @@ public interface Strategy {
     return null;
   }
 
+  /** Returns true if this strategy has repeated a recorded schedule up to its last step. */
+  default boolean hasReplayedAll() {
+    return false;
+  }
+
   /** Returns true if no ready thread may run yet, because a stalled one should be next. */
   default boolean waitsForOutside(List<ProgramThread> waiting) {
     return false;

@@ -23,7 +23,7 @@ final class Stage {
     Rules rules = new Rules(Rules.Granularity.FINE, endlessAfter, mustEnd, Set.of());
     scheduler =
         new Scheduler(
-            new Settings(Settings.Kind.TEST, 1, 0, 0, rules, 0, Long.MAX_VALUE, Set.of()),
+            new Settings(Settings.Kind.TEST, 1, 0, 0, rules, 0, Long.MAX_VALUE, Set.of(), 0),
             strategy);
     scheduler.addRoot(main);
   }
