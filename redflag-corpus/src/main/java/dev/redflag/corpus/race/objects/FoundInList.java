@@ -43,7 +43,6 @@ public class FoundInList {
           lists.get(6).set(2, "d"); // race with: equal
           lists.get(7).set(2, "d"); // race with: removing
           lists.get(8).get(0); // race with: sorted
-          lists.get(8).get(1);
           lists.get(9).get(2); // race with: reversed
           lists.get(9).get(1);
           lists.get(10).get(2); // race with: wrapped
