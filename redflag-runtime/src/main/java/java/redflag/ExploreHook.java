@@ -306,6 +306,11 @@ public final class ExploreHook {
     ThreadHooks.onCollection();
   }
 
+  /** See {@link ThreadHooks#onSpawn}. */
+  public static void spawning() {
+    ThreadHooks.onSpawn();
+  }
+
   /** See {@link FailureHooks#onUncaught}. */
   public static void uncaught(Throwable error) {
     FailureHooks.onUncaught(error);

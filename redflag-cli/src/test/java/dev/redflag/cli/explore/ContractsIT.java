@@ -138,6 +138,29 @@ class ContractsIT {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"bean atomic", "factory racy"})
+  void aProgramThatCannotBeRepeatedGetsANewJvmPerSchedule(String arguments) throws IOException {
+    assertFails("Registers " + arguments, "lost update");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bean", "port"})
+  void aCorrectProgramThatRegistersSomethingPasses(String what) throws IOException {
+    assertPasses(user(), "--schedules 3", "Registers " + what + " fixed");
+    assertThat(user().tests())
+        .singleElement()
+        .matches(test -> test.schedules() == 3 && (test.reason() == null) == what.equals("port"));
+  }
+
+  @Test
+  void aProgramThatFailsInEveryLaterJvmIsNotExplored() throws IOException {
+    Outcome outcome = user().explore("--seed 1", "Registers file fixed");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(69);
+    assertThat(outcome.stderr()).contains("it cannot be repeated, even in a new JVM");
+    assertThat(user().run().failures()).isEmpty();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"direct", "inherited"})
   void anInterfaceWithADefaultMethodIsInitializedWithItsClass(String name) throws IOException {
     assertFails("Interfaces " + name, "waits for the initialization of");

@@ -9,12 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls and configures file descriptors with the JDK's internal methods. */
 final class JdkDescriptors implements IoHooks.Descriptors {
+  /** The value of {@code Net.SHUT_RDWR}. */
+  private static final int BOTH_DIRECTIONS = 2;
+
   private @Nullable Methods methods;
 
   /** The methods are looked up on first use, because most programs need none of them. */
   private record Methods(
       Method poll,
       Method localPort,
+      Method shutdown,
       Method setOption,
       Method configure,
       Method newDescriptor,
@@ -29,6 +33,7 @@ final class JdkDescriptors implements IoHooks.Descriptors {
             new Methods(
                 find(net, "poll", FileDescriptor.class, int.class, long.class),
                 find(net, "localPort", FileDescriptor.class),
+                find(net, "shutdown", FileDescriptor.class, int.class),
                 find(
                     net, "setSocketOption", FileDescriptor.class, SocketOption.class, Object.class),
                 find(util, "configureBlocking", FileDescriptor.class, boolean.class),
@@ -72,6 +77,11 @@ final class JdkDescriptors implements IoHooks.Descriptors {
   @Override
   public int localPort(Object descriptor) {
     return call(methods().localPort(), descriptor) instanceof Integer port ? port : -1;
+  }
+
+  @Override
+  public void stopListening(Object descriptor) {
+    call(methods().shutdown(), descriptor, BOTH_DIRECTIONS);
   }
 
   /**

@@ -93,12 +93,12 @@ final class PointTransformer implements ClassFileTransformer {
 
   private byte @Nullable [] weaveOrReuse(
       ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
-    if (!(loader instanceof ScheduleLoader)) {
+    if (!(loader instanceof ScheduleLoader again)) {
       return weave(loader, name, domain, bytes);
     }
     Woven woven = reloaded.get(name);
     if (woven == null || !Arrays.equals(woven.original, bytes)) {
-      woven = new Woven(bytes, weave(loader.getParent(), name, domain, bytes));
+      woven = new Woven(bytes, weave(again.original(), name, domain, bytes));
       reloaded.put(name, woven);
     }
     return woven.result;

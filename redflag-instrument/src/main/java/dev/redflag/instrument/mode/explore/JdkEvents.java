@@ -195,6 +195,8 @@ final class JdkEvents {
     switch (called.owner + '.' + called.name) {
       case "java/lang/Thread.start0" ->
           code.before(called, new InsnNode(Opcodes.DUP), call("starting", "(" + THREAD + ")V"));
+      case "java/lang/ProcessImpl.forkAndExec", "java/lang/ProcessImpl.create" ->
+          code.before(called, call("spawning", "()V"));
       case "java/lang/Shutdown.exit" ->
           code.before(called, new InsnNode(Opcodes.DUP), call("exiting", "(I)V"));
       case "java/lang/Thread$UncaughtExceptionHandler.uncaughtException" -> {

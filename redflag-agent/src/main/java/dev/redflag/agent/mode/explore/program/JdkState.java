@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class JdkState {
   private static final Unsafe U = Memory.U;
 
+  @SuppressWarnings("removal")
+  private final @Nullable Object securityManager = System.getSecurityManager();
+
   private final Map<Object, Object> properties = new HashMap<>(System.getProperties());
   private final Thread.@Nullable UncaughtExceptionHandler handler =
       Thread.getDefaultUncaughtExceptionHandler();
@@ -35,6 +38,7 @@ final class JdkState {
 
   /** Restores the state that the JDK had when this object was created. */
   void reset() {
+    resetSecurityManager();
     Properties now = System.getProperties();
     if (!now.equals(properties)) {
       now.keySet().retainAll(properties.keySet());
@@ -47,6 +51,15 @@ final class JdkState {
     }
     poolNumber.set(1);
     resetPools();
+  }
+
+  /** The program's security manager may forbid its own removal. */
+  @SuppressWarnings("removal")
+  private void resetSecurityManager() {
+    if (System.getSecurityManager() != securityManager) {
+      long offset = U.objectFieldOffset(System.class, "security");
+      U.putReferenceVolatile(System.class, offset, securityManager);
+    }
   }
 
   private void resetPools() {

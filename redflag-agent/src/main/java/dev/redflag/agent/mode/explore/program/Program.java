@@ -4,7 +4,7 @@ import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.search.Subject;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
-import dev.redflag.runtime.mode.explore.hook.Peers;
+import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
@@ -96,7 +96,7 @@ final class Program implements Subject {
     boolean outer = state.enterRuntime();
     try {
       jdk.reset();
-      Peers.forget();
+      IoHooks.onProgramEnd();
     } finally {
       state.inRuntime = outer;
     }

@@ -5,6 +5,7 @@ import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchListener;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.Investigation;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
@@ -121,15 +122,26 @@ public final class ProgramExplorer implements SearchListener {
             false,
             Set.of(),
             Set.of()),
-        limits -> jvm.explorer().search(program, limits, this),
-        () ->
-            Worker.start(
-                results.command(
-                    MainCommand.words(program.name(), arguments), Map.of(), input.consumed()),
-                run -> {}));
+        limits -> search(program, limits, () -> startWorker(program, arguments, input, true)),
+        () -> startWorker(program, arguments, input, false));
     if (showsProgress) {
       StandardError.write("\r" + " ".repeat(60) + "\r");
     }
+  }
+
+  private SearchResult search(Program program, Limits limits, Investigation.Workers workers)
+      throws IOException {
+    SearchResult result = jvm.explorer().search(program, limits, this);
+    return result.lessons() == null ? result : new FreshJvms(workers, this).search(limits, result);
+  }
+
+  /** Starts a JVM that runs the program. The findings of one that searches are reported here. */
+  private Worker startWorker(
+      Program program, List<String> arguments, ProgramInput input, boolean searches)
+      throws IOException {
+    return Worker.start(
+        results.command(MainCommand.words(program.name(), arguments), Map.of(), input.consumed()),
+        run -> results.report(searches ? results.takeNew(run) : List.of(), name -> name));
   }
 
   private int total() {

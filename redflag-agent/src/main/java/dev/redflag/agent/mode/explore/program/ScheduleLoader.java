@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
+import java.security.AccessController;
 import java.security.CodeSigner;
 import java.security.CodeSource;
+import java.security.PrivilegedActionException;
+import java.security.PrivilegedExceptionAction;
 import java.security.ProtectionDomain;
 import java.util.Collections;
 import java.util.HashMap;
@@ -74,22 +77,32 @@ public final class ScheduleLoader extends ClassLoader {
         return mainClass.getProtectionDomain();
       }
       CodeSource source = new CodeSource(URI.create(root).toURL(), (CodeSigner[]) null);
-      return new ProtectionDomain(source, null);
+      return new ProtectionDomain(
+          source, mainClass.getProtectionDomain().getPermissions(), null, null);
     }
   }
 
   private final ClassPath classPath;
 
+  /** The program may lack the permission for {@link #getParent}. */
+  private final ClassLoader parent;
+
   ScheduleLoader(ClassPath classPath) {
     super(classPath.mainClass.getClassLoader());
     this.classPath = classPath;
+    this.parent = getParent();
+  }
+
+  /** Returns the loader from which the classes come. */
+  public ClassLoader original() {
+    return parent;
   }
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     ClassFile file = name.startsWith("java.") ? null : find(name);
     if (file == null) {
-      return Class.forName(name, false, getParent());
+      return Class.forName(name, false, parent);
     }
     synchronized (getClassLoadingLock(name)) {
       Class<?> loaded = findLoadedClass(name);
@@ -99,12 +112,14 @@ public final class ScheduleLoader extends ClassLoader {
     }
   }
 
+  @SuppressWarnings("removal") // The program may have installed a security manager.
   private @Nullable ClassFile find(String name) throws ClassNotFoundException {
     ThreadState state = Threads.current();
     boolean outer = state.enterRuntime();
     try {
-      return classPath.find(name);
-    } catch (IOException | IllegalArgumentException e) {
+      return AccessController.doPrivileged(
+          (PrivilegedExceptionAction<@Nullable ClassFile>) () -> classPath.find(name));
+    } catch (PrivilegedActionException | IllegalArgumentException e) {
       throw new ClassNotFoundException(name, e);
     } finally {
       state.inRuntime = outer;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param inSuite whether the subject is a test that nobody has marked, and that has just passed
  * @param known the ids of the failures that need not be reported again
  * @param stillAlive the stems of the names of the threads that the test's ordinary run left behind
+ * @param lessons the state of the search, if this JVM is to run only its next schedule
  */
 public record Limits(
     int schedules,
@@ -24,13 +25,32 @@ public record Limits(
     long seed,
     boolean inSuite,
     Set<String> known,
-    Set<String> stillAlive) {
+    Set<String> stillAlive,
+    @Nullable Lessons lessons) {
 
   /** The real time after which one schedule is abandoned, if the search has no time limit. */
   public static final long SCHEDULE_MILLIS = 60_000;
 
   /** The time for which a search checks and shrinks its failures, besides its own. */
   public static final long ANALYSIS_MILLIS = 30_000;
+
+  /** Creates the limits of a search that runs all its schedules in one JVM. */
+  public Limits(
+      int schedules,
+      boolean exact,
+      int extraSchedules,
+      long millis,
+      long seed,
+      boolean inSuite,
+      Set<String> known,
+      Set<String> stillAlive) {
+    this(schedules, exact, extraSchedules, millis, seed, inSuite, known, stillAlive, null);
+  }
+
+  /** Returns the limits for a JVM that runs only the next schedule of a search. */
+  public Limits inFreshJvm(int total, long millisLeft, Lessons soFar) {
+    return new Limits(total, exact, 0, millisLeft, seed, inSuite, known, stillAlive, soFar);
+  }
 
   /** Returns the limits of the search that continues an earlier one, or null if nothing is left. */
   public @Nullable Limits after(ExploredTest done, Set<String> failures) {

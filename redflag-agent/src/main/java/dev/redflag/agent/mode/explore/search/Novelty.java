@@ -19,6 +19,19 @@ final class Novelty {
   private int repeats;
   private int sinceNewOrder;
 
+  Novelty(Lessons lessons) {
+    schedules.addAll(lessons.distinct());
+    repeats = lessons.repeats();
+  }
+
+  Set<Long> hashes() {
+    return Set.copyOf(schedules);
+  }
+
+  int repeats() {
+    return repeats;
+  }
+
   void add(Outcome outcome) {
     boolean distinct = schedules.add(outcome.trace().hash());
     repeats = (distinct || outcome.drewRandomNumbers()) ? 0 : repeats + 1;

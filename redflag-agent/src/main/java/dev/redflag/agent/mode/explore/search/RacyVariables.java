@@ -20,6 +20,13 @@ final class RacyVariables {
     return triggers;
   }
 
+  /** Adds the triggers that another JVM has found. */
+  void addAll(Set<String> others) {
+    Set<String> more = new HashSet<>(triggers);
+    more.addAll(others);
+    triggers = Set.copyOf(more);
+  }
+
   /** Looks at the races since the last call, and returns true if one of them is new. */
   boolean update() {
     List<Races.Tally> all = Races.tallies();

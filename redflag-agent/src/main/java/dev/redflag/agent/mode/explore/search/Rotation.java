@@ -2,6 +2,8 @@ package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.explore.model.Points;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Alternates the strategies and the granularity, and aims them with what earlier schedules showed.
@@ -39,8 +42,11 @@ final class Rotation {
   private final Aims coarse = new Aims();
   private int count;
 
-  Rotation(long seed) {
-    this.dice = new Dice(seed);
+  Rotation(long seed, Lessons lessons) {
+    this.dice = new Dice(seed + Dice.mix(lessons.schedules()));
+    this.count = lessons.schedules();
+    fine.learn(lessons.fine());
+    coarse.learn(lessons.coarse());
   }
 
   /** Deals its items in random order, and each once before any is dealt again. */
@@ -100,6 +106,21 @@ final class Rotation {
       return new PriorityChanges(seed, 1 + dice.nextInt(MAX_DEPTH), decisions);
     }
 
+    Lessons.Profile profile() {
+      Map<String, Integer> arrivals = new LinkedHashMap<>();
+      for (Place place : places.items) {
+        arrivals.put(
+            place.point().text + '\n' + place.caller().text, places.counts.getOrDefault(place, 1));
+      }
+      return new Lessons.Profile(decisions, arrivals, new TreeMap<>(threads.counts));
+    }
+
+    void learn(Lessons.Profile profile) {
+      decisions = profile.decisions();
+      profile.places().forEach((name, arrivals) -> places.addAll(Map.of(placeOf(name), arrivals)));
+      threads.addAll(profile.threads());
+    }
+
     void learn(Trace trace) {
       decisions = Math.max(decisions, trace.decisions());
       Map<Place, Integer> arrivals = new LinkedHashMap<>();
@@ -121,6 +142,19 @@ final class Rotation {
       places.addAll(arrivals);
       threads.addAll(lengths);
     }
+  }
+
+  private static Place placeOf(String name) {
+    int end = name.indexOf('\n');
+    return new Place(pointOf(name.substring(0, end)), pointOf(name.substring(end + 1)));
+  }
+
+  private static Point pointOf(String text) {
+    return text.equals(Point.NONE.text) ? Point.NONE : Points.of(text);
+  }
+
+  Lessons.Profile profile(Rules.Granularity granularity) {
+    return (granularity == Rules.Granularity.COARSE ? coarse : fine).profile();
   }
 
   /** Returns the kind of the next schedule. Every second one is coarse. */

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,8 @@ final class Search {
   private final Dice seeds;
   private final Rotation rotation;
   private final Experience experience;
-  private final Novelty novelty = new Novelty();
+  private final Novelty novelty;
+  private final Lessons earlier;
   private final Verifier verifier;
   private final long start = System.nanoTime();
   private final List<Failure> settled = new ArrayList<>();
@@ -62,6 +64,7 @@ final class Search {
   private int doubts;
   private @Nullable String outside;
   private @Nullable Suspect suspect;
+  private @Nullable Lessons lessons;
   private boolean patient;
   private boolean spurious = true;
   private boolean damaged;
@@ -73,9 +76,16 @@ final class Search {
     this.limits = limits;
     this.listener = listener;
     this.seeds = new Dice(Dice.mix(limits.seed()) + subject.name().hashCode());
-    this.rotation = new Rotation(seeds.nextLong());
+    this.earlier = Objects.requireNonNullElse(limits.lessons(), Lessons.NONE);
+    this.rotation = new Rotation(seeds.nextLong(), earlier);
+    this.novelty = new Novelty(earlier);
     this.experience = new Experience(subject, limits);
     this.verifier = new Verifier(subject);
+    this.patient = hasOwnJvm(); // No second run could show that a failure needs virtual time.
+    for (; schedules < earlier.schedules(); schedules++) {
+      seeds.nextLong();
+    }
+    explorer.racy.addAll(earlier.racy());
   }
 
   SearchResult run() {
@@ -84,8 +94,28 @@ final class Search {
     while (end == null) {
       end = runSchedule();
       end = end == null ? checkLimits() : end;
+      if (end == null && hasOwnJvm()) {
+        lessons = learned();
+        end = entry(Stopped.TIME, null);
+      }
     }
     return resultOf(end, false);
+  }
+
+  /** Returns true if this JVM runs only one schedule of the search. */
+  private boolean hasOwnJvm() {
+    return limits.lessons() != null;
+  }
+
+  private Lessons learned() {
+    return new Lessons(
+        schedules,
+        earlier.passes() + experience.passes(),
+        explorer.racy.triggers(),
+        novelty.hashes(),
+        novelty.repeats(),
+        rotation.profile(Granularity.FINE),
+        rotation.profile(Granularity.COARSE));
   }
 
   private @Nullable ExploredTest checkLimits() {
@@ -231,7 +261,13 @@ final class Search {
             || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
     String suppression = explorer.suppressions.coveringId(failure, subject.name());
     listener.onProgress(resultOf(entry(Stopped.TIME, null), true));
-    if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis, experience.patience())) {
+    if (hasOwnJvm() && suppression == null) {
+      suspect = verifier.firstEvidence(plan, outcome, failure, earlier.passes(), false);
+      return entry(Stopped.FAILURE, null);
+    } else if (subject.isProgram() && verifier.isCausedByRepetition(diagnosis)) {
+      lessons = Lessons.NONE;
+      return entry(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM");
+    } else if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis, experience.patience())) {
       patient = true;
     } else if (!known && suppression != null) {
       settled.add(failure.withSuppression(suppression));
@@ -297,6 +333,7 @@ final class Search {
         Map.copyOf(raceSchedules),
         unfinished,
         damaged || unfinished,
-        analyzing);
+        analyzing,
+        lessons);
   }
 }

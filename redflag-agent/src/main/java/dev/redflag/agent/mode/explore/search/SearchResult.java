@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param unfinished whether the search stopped early, and can continue in a new JVM
  * @param damaged whether later searches need a new JVM
  * @param analyzing whether the search is checking or shrinking a failure now
+ * @param lessons what the next JVM must know, if the search goes on with a new JVM per schedule
  */
 public record SearchResult(
     ExploredTest test,
@@ -23,12 +24,13 @@ public record SearchResult(
     Map<String, String> raceSchedules,
     boolean unfinished,
     boolean damaged,
-    boolean analyzing) {
+    boolean analyzing,
+    @Nullable Lessons lessons) {
 
   /** Returns the result of a search that has run no schedule. */
   public static SearchResult notExplored(String test, String reason) {
     return new SearchResult(
-        ExploredTest.notExplored(test, reason), List.of(), null, Map.of(), false, true, false);
+        ExploredTest.notExplored(test, reason), List.of(), null, Map.of(), false, true, false, null);
   }
 
   /**
@@ -37,6 +39,6 @@ public record SearchResult(
    * @param continues whether the search should continue in a new JVM
    */
   public SearchResult endedWith(ExploredTest other, boolean continues) {
-    return new SearchResult(other, settled, suspect, raceSchedules, continues, true, false);
+    return new SearchResult(other, settled, suspect, raceSchedules, continues, true, false, null);
   }
 }

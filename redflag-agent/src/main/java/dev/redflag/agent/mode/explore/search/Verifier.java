@@ -62,6 +62,11 @@ final class Verifier {
         diagnosis);
   }
 
+  /** Returns true if a schedule that has passed now fails in the same way as another one. */
+  boolean isCausedByRepetition(Diagnosis diagnosis) {
+    return passed != null && failsAlike(replay(passed.plan, passed.outcome), diagnosis);
+  }
+
   /** Returns false if a failure has left the subject unable to pass. */
   boolean mayGoOn() {
     return passed == null

@@ -94,6 +94,11 @@ public final class Worker implements AutoCloseable {
     return ask(new Request(++requests, target, limits, null, false), target.test().name());
   }
 
+  /** Searches the schedules of the program that the worker runs. */
+  public SearchResult searchProgram(Limits limits) throws IOException {
+    return ask(new Request(++requests, null, limits, null, false), "the program").search();
+  }
+
   /** Replays a schedule of a test, or of the program, and returns its failure if it has one. */
   @Nullable Failure replay(@Nullable Target target, String schedule, boolean mayRunTwice)
       throws IOException {

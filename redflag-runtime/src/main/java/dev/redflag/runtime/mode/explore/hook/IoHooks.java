@@ -38,6 +38,9 @@ public final class IoHooks {
 
     /** Returns the port to which a socket is bound, or -1. */
     int localPort(Object descriptor);
+
+    /** Frees the port of a socket. Its owner still closes the descriptor. */
+    void stopListening(Object descriptor);
   }
 
   private record Readiness(Descriptors jdk, Object descriptor, int event) implements Wait.Resource {
@@ -74,6 +77,16 @@ public final class IoHooks {
 
   public static void install(Descriptors jdk) {
     descriptors = jdk;
+  }
+
+  /** Frees the ports of a program that has ended, as the end of its process would. */
+  public static void onProgramEnd() {
+    Descriptors jdk = descriptors;
+    for (FileDescriptor listener : Peers.forget()) {
+      if (jdk != null) {
+        jdk.stopListening(listener);
+      }
+    }
   }
 
   /** Runs before an operation that would block on a descriptor. */

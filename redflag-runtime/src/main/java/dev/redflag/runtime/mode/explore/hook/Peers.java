@@ -35,12 +35,20 @@ public final class Peers {
 
   private Peers() {}
 
-  /** Forgets the peers of a program that has ended. */
-  public static void forget() {
+  /** Forgets the peers of a program that has ended, and returns its sockets that still listen. */
+  static List<FileDescriptor> forget() {
     SchedulerLock.lock();
     try {
+      List<FileDescriptor> open = new ArrayList<>();
+      for (WeakReference<FileDescriptor> reference : LISTENERS) {
+        FileDescriptor listener = reference.get();
+        if (listener != null && listener.valid()) {
+          open.add(listener);
+        }
+      }
       foreign = false;
       LISTENERS.clear();
+      return open;
     } finally {
       SchedulerLock.unlock();
     }

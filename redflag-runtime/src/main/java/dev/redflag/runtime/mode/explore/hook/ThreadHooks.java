@@ -70,6 +70,14 @@ public final class ThreadHooks {
     }
   }
 
+  /** Runs before a child process starts. Its time is real, so the schedule's must be too. */
+  public static void onSpawn() {
+    Scheduler scheduler = Turns.schedulerOf(PointHooks.controlled());
+    if (scheduler != null) {
+      scheduler.clock().flowSince(System.nanoTime());
+    }
+  }
+
   private static boolean isService(Thread thread) {
     ThreadGroup group = thread.getThreadGroup();
     return SERVICES.match(thread.getClass().getName())

@@ -122,7 +122,9 @@ final class Timekeeper {
       List<ProgramThread> candidates,
       List<ProgramThread> threads) {
     clock.onStep();
-    clock.stop();
+    if (!outside.hasChildProcess()) {
+      clock.stop();
+    }
     if (chosen.operation == Operation.LOOP) {
       clock.advanceTo(clock.now() + NANOS_PER_LOOP_STEP);
     }

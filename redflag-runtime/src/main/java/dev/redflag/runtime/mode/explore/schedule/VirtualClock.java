@@ -118,7 +118,7 @@ public final class VirtualClock {
   }
 
   /** Lets the clock flow, as if it had done so since a moment of the real time. */
-  void flowSince(long realNanos) {
+  public void flowSince(long realNanos) {
     if (flowOffset == STILL) {
       flowOffset = now - realNanos;
     }

@@ -1,0 +1,48 @@
+import java.lang.management.ManagementFactory;
+import java.net.*;
+import java.nio.file.*;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.ObjectName;
+
+/**
+ * Does something that fails the second time, and then counts in two threads. Usage: {@code Registers
+ * bean|factory|port|file atomic|racy|fixed}.
+ */
+public class Registers {
+  public interface StockMBean {}
+
+  public static class Stock implements StockMBean {}
+
+  static final AtomicInteger count = new AtomicInteger();
+  static int plain;
+  static ServerSocket server;
+
+  public static void main(String[] args) throws Exception {
+    switch (args[0]) {
+      case "bean" ->
+          ManagementFactory.getPlatformMBeanServer()
+              .registerMBean(new Stock(), new ObjectName("shop:type=Stock"));
+      case "factory" -> URL.setURLStreamHandlerFactory(protocol -> null);
+      case "port" -> listenOnTheSamePort();
+      default -> Files.createFile(Path.of("created"));
+    }
+    Runnable add =
+        () -> {
+          if (args[1].equals("fixed")) count.incrementAndGet();
+          else if (args[1].equals("racy")) plain++;
+          else count.set(count.get() + 1);
+        };
+    Thread other = new Thread(add);
+    other.start();
+    add.run();
+    other.join();
+    if (count.get() + plain != 2) throw new AssertionError("lost update");
+  }
+
+  static void listenOnTheSamePort() throws Exception {
+    Path file = Path.of("port");
+    int port = Files.exists(file) ? Integer.parseInt(Files.readString(file)) : 0;
+    server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    Files.writeString(file, String.valueOf(server.getLocalPort()));
+  }
+}
