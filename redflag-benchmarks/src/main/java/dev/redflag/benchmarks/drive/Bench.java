@@ -4,6 +4,7 @@ import dev.redflag.benchmarks.Group;
 import dev.redflag.benchmarks.Kernel;
 import dev.redflag.benchmarks.Kernels;
 import dev.redflag.benchmarks.Size;
+import dev.redflag.benchmarks.drive.suites.SuiteBench;
 import dev.redflag.benchmarks.hooks.HookBench;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,8 @@ public final class Bench {
         BenchOptions options =
             WholeBench.options(without("--whole", words, List.of("fasttrack")), root);
         status = new Bench(options).report(WholeBench.run(options));
+      } else if (words.contains("--suites")) {
+        status = suites(words, root);
       } else if (words.contains("--compare")) {
         status =
             CompareBench.run(without("--compare", words, List.of("fasttrack")), root, System.out);
@@ -115,6 +118,37 @@ public final class Bench {
               options.size());
     }
     return allocating == 0 ? 0 : 1;
+  }
+
+  /** What the agent costs the test JVMs of public projects. */
+  private static int suites(List<String> words, Path root) throws Exception {
+    List<String> names = words.stream().filter(SuiteBench.names()::contains).toList();
+    List<String> rest = without("--suites", words, List.of("fasttrack"));
+    rest.removeAll(names);
+    BenchOptions options = BenchOptions.parse(rest.toArray(new String[0]), root);
+    if (options.detectors().isEmpty() || !options.areUnnamed()) {
+      throw new UsageException(
+          UsageException.WRONG_USE,
+          "--suites needs the agent, and runs these suites: "
+              + String.join(", ", SuiteBench.names()));
+    }
+    List<String> java = new ArrayList<>(List.of(options.jdk().resolve("bin/java").toString()));
+    if (words.stream().anyMatch(word -> word.startsWith("--jvm-args"))) {
+      java.addAll(options.jvmArgs());
+    }
+    Map<String, String> agents = new LinkedHashMap<>();
+    for (DetectorSpec detector : options.detectors()) {
+      String flag = "-javaagent:" + options.agent().toAbsolutePath();
+      agents.put(detector.label(), flag + "=" + detector.agentOptions(options.switches()));
+    }
+    SuiteBench.Plan plan =
+        new SuiteBench.Plan(
+            root.resolve("redflag-benchmarks"),
+            java,
+            agents,
+            options.forks(),
+            options.timeoutSeconds());
+    return SuiteBench.run(plan, names.isEmpty() ? SuiteBench.names() : names, System.out) ? 0 : 1;
   }
 
   /** What sampling costs and finds; options that are given go before those of the table. */

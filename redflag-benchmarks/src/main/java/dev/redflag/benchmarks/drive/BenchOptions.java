@@ -84,6 +84,9 @@ public record BenchOptions(
                            that fasttrack reports
         --whole            times whole processes instead, from start to exit, on as many rounds as
                            take --measure ms without the agent (default: real and suites, 3 forks)
+        --suites           times instead the test JVMs of public projects: plain, with JaCoCo, and with
+                           a cold and a warm class cache; NAME is collections, text, jexl,
+                           config-server or failsafe; fails if a test changes its outcome
         --compare          times whole processes under each detector instead, relative to the first;
                            the JVMs take turns, so that changes in the machine's speed cancel out
         --against JAR      with --compare, adds another build of the agent, with the first detector

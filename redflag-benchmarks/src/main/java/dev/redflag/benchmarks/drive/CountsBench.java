@@ -19,7 +19,7 @@ final class CountsBench {
   static final List<String> DETECTORS =
       List.of("eraser", "multirace", "goldilocks", "basicvc", "djit", "fasttrack");
   static final List<String> DEFAULTS =
-      List.of("--warm-up", "1", "--measure", "1", "--switches", "stats=on");
+      List.of("--warm-up", "1", "--measure", "1", "--switches", "stats=on,prune=no-single-thread");
 
   private static final String ROW = "%-12s %-12s %9s %16s %16s%n";
 
