@@ -3,12 +3,15 @@ package dev.redflag.agent.transform;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
 import dev.redflag.runtime.hook.HiddenClasses;
+import org.objectweb.asm.ClassReader;
 
 /**
  * Gives the classes that the JDK makes for method references to their weaver: the calls in them are
  * the program's, though no instruction of its own makes them.
  */
 public final class ReferenceTransformer implements HiddenClasses.Weaver {
+  private static final int CONSTANT_NAME_AND_TYPE = 12;
+
   private final Instrumenter instrumenter;
 
   public ReferenceTransformer(Instrumenter instrumenter) {
@@ -16,11 +19,30 @@ public final class ReferenceTransformer implements HiddenClasses.Weaver {
   }
 
   @Override
-  public boolean concerns(Class<?> host) {
+  public boolean concerns(Class<?> host, byte[] bytes) {
     ClassLoader loader = host.getClassLoader();
     return loader != null
         && !(loader instanceof AgentLoader)
-        && !CodeOrigin.isJdk(host.getName().replace('.', '/'), host.getModule(), loader);
+        && !CodeOrigin.isJdk(host.getName().replace('.', '/'), host.getModule(), loader)
+        && !callsLambdaBody(bytes);
+  }
+
+  /**
+   * Returns true if the class only forwards to the body of a lambda expression. That body is a
+   * method of the host, and has its own hooks.
+   */
+  private static boolean callsLambdaBody(byte[] bytes) {
+    ClassReader reader = new ClassReader(bytes);
+    char[] buffer = new char[reader.getMaxStringLength()];
+    for (int i = 1; i < reader.getItemCount(); i++) {
+      int offset = reader.getItem(i);
+      if (offset != 0
+          && reader.readByte(offset - 1) == CONSTANT_NAME_AND_TYPE
+          && reader.readUTF8(offset, buffer).startsWith("lambda$")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * A size-bounded directory of checksummed files, which several JVMs may use at once. No method
  * fails: a file that is missing, damaged or unreadable is absent, and a failed write is dropped.
  *
- * <p>A file is written under a temporary name and then renamed. The file {@code written} grows by
- * one byte per block that any JVM writes. When it shows an eighth of the limit, the oldest files
- * are deleted until three quarters of the limit are left.
+ * <p>A file is written in place, because its checksum hides an incomplete one. The file {@code
+ * written} grows by one byte per block that any JVM is about to write. When it shows an eighth of
+ * the limit, the oldest files are deleted until three quarters of the limit are left.
  *
  * <p>The code runs inside class loading. It uses {@code java.io} only, which an interrupt does not
  * affect, and no lambdas.
@@ -26,9 +26,15 @@ public final class EntryFiles {
   private static final String SUFFIX = ".woven";
   private static final int BLOCK = 4096;
 
+  /** A JVM reserves one part in this many of the limit at a time. */
+  private static final int RESERVATIONS = 1024;
+
   private final File directory;
   private final File ledger;
   private final long limit;
+
+  /** The blocks that are entered in the ledger but not yet written. Guarded by this object. */
+  private long reserved;
 
   /** Set after a failed write, because the next would probably fail too. */
   private volatile boolean readOnly;
@@ -66,33 +72,33 @@ public final class EntryFiles {
     if (readOnly || content.length > limit / 16 || hasSecurityManager()) {
       return;
     }
-    File temporary = new File(directory, name + '-' + System.nanoTime() + SUFFIX);
+    byte[] stored = Arrays.copyOf(content, content.length + Long.BYTES);
+    System.arraycopy(checksum(content), 0, stored, content.length, Long.BYTES);
+    File file = new File(directory, name + SUFFIX);
     try {
-      try (FileOutputStream out = new FileOutputStream(ledger, true)) {
-        out.write(new byte[(int) (onDisk(content.length + Long.BYTES) / BLOCK)]);
-      }
-      try (FileOutputStream out = new FileOutputStream(temporary)) {
-        out.write(content);
-        out.write(checksum(content));
+      reserve(onDisk(stored.length) / BLOCK);
+      try (FileOutputStream out = new FileOutputStream(file)) {
+        out.write(stored);
       }
     } catch (IOException e) {
       readOnly = true;
-    }
-    File file = new File(directory, name + SUFFIX);
-    if (readOnly || !replace(file, temporary)) {
-      temporary.delete();
-    }
-    if (ledger.length() * BLOCK >= limit / 8 && ledger.delete()) {
-      trim();
+      file.delete();
     }
   }
 
-  private static boolean replace(File file, File replacement) {
-    if (replacement.renameTo(file)) {
-      return true;
+  /** Enters blocks in the ledger, with some more for the next files. */
+  private synchronized void reserve(long blocks) throws IOException {
+    if (blocks > reserved) {
+      long more = blocks + limit / RESERVATIONS / BLOCK;
+      try (FileOutputStream out = new FileOutputStream(ledger, true)) {
+        out.write(new byte[(int) more]);
+      }
+      reserved += more;
+      if (ledger.length() * BLOCK >= limit / 8 && ledger.delete()) {
+        trim();
+      }
     }
-    file.delete(); // Windows does not rename onto an existing file.
-    return replacement.renameTo(file);
+    reserved -= blocks;
   }
 
   /** Deletes the oldest entries, and never a file of another kind. */

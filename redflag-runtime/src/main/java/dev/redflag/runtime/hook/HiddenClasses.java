@@ -20,8 +20,8 @@ public final class HiddenClasses {
 
   /** Weaves hidden classes. */
   public interface Weaver {
-    /** Whether the hidden classes of a host are woven at all; called for each, so it is quick. */
-    boolean concerns(Class<?> host);
+    /** Whether a hidden class of a host is woven at all; called for each, so it is quick. */
+    boolean concerns(Class<?> host, byte[] bytes);
 
     /**
      * Weaves a class that is about to be defined.
@@ -55,7 +55,8 @@ public final class HiddenClasses {
     boolean outer = t.enterRuntime();
     try {
       Class<?> host = lookup.lookupClass();
-      byte[] woven = by.concerns(host) ? by.weave(host, new CallChain().frames(), bytes) : null;
+      byte[] woven =
+          by.concerns(host, bytes) ? by.weave(host, new CallChain().frames(), bytes) : null;
       return woven == null ? bytes : woven;
     } catch (Throwable error) {
       Faults.caught("weaving of a hidden class", error);

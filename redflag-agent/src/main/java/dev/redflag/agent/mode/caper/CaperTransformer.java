@@ -172,7 +172,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   // ---- hidden classes ---------------------------------------------------------------------------
 
   @Override
-  public boolean concerns(Class<?> host) {
+  public boolean concerns(Class<?> host, byte[] bytes) {
     return isProgram(host.getName().replace('.', '/'), host.getModule(), host.getClassLoader());
   }
 
