@@ -1,18 +1,23 @@
 package programs;
 
-import java.util.concurrent.CountDownLatch;
-
 /** Fills many small arrays that stay alive, and prints the bytes that each occupies. */
 public final class ShadowFree {
   private static final int ARRAYS = 100_000;
 
   private ShadowFree() {}
 
-  /** With the argument "threads", the program has a second thread first. */
+  /** With the argument "threads", a second thread runs meanwhile. */
   public static void main(String[] args) {
-    CountDownLatch done = new CountDownLatch(1);
     if (args[0].equals("threads")) {
-      new Thread(done::countDown).start();
+      Thread other =
+          new Thread(
+              () -> {
+                while (true) {
+                  Thread.onSpinWait();
+                }
+              });
+      other.setDaemon(true);
+      other.start();
     }
     int[][] arrays = new int[ARRAYS][];
     long before = usedMemory();

@@ -69,7 +69,8 @@ public class Contexts {
     static String venue;
 
     @RegisterExtension
-    static BeforeAllCallback configured = context -> venue = context.getConfigurationParameter("venue").orElse("");
+    static BeforeAllCallback configured =
+        context -> venue = context.getConfigurationParameter("venue").orElse("");
 
     @Test
     void a_prepares() {
@@ -227,10 +228,15 @@ public class Contexts {
   static class Seats {
     @TestFactory
     Stream<DynamicTest> sells() {
-      return Stream.of(System.getProperty("areas", "stalls,circle").split(",")).map(area -> DynamicTest.dynamicTest(area, () -> {
-        System.out.println("RAN " + area);
-        count(true);
-      }));
+      return Stream.of(System.getProperty("areas", "stalls,circle").split(","))
+          .map(
+              area ->
+                  DynamicTest.dynamicTest(
+                      area,
+                      () -> {
+                        System.out.println("RAN " + area);
+                        count(true);
+                      }));
     }
   }
 
@@ -240,9 +246,15 @@ public class Contexts {
       assertEquals("open-sesame", System.getProperty("db.password"));
       assertTrue(System.getProperty("author").startsWith("Jos"));
       if (isInWorker()) {
-        assertFalse(ProcessHandle.current().info().commandLine().orElse("").contains("open-sesame"));
-        for (File file : new File(System.getProperty("java.io.tmpdir")).getParentFile().listFiles(File::isFile)) {
-          assertFalse(new String(Files.readAllBytes(file.toPath())).contains("open-sesame"), file.getName());
+        assertFalse(
+            ProcessHandle.current().info().commandLine().orElse("").contains("open-sesame"));
+        for (File file :
+            new File(System.getProperty("java.io.tmpdir"))
+                .getParentFile()
+                .listFiles(File::isFile)) {
+          assertFalse(
+              new String(Files.readAllBytes(file.toPath())).contains("open-sesame"),
+              file.getName());
           assertNotEquals("arguments", file.getName());
         }
       }

@@ -1,4 +1,5 @@
-// Runs JUnit Platform classes in the given order. An argument KEY=VALUE is a configuration parameter.
+// Runs JUnit Platform classes in the given order. An argument KEY=VALUE is a configuration
+// parameter.
 import java.util.*;
 import org.junit.platform.engine.*;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -15,15 +16,22 @@ public class RunTests {
         parameters.put(parts[0], parts[1]);
         continue;
       }
-      LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
-          .selectors(DiscoverySelectors.selectClass(argument)).configurationParameters(parameters).build();
-      LauncherFactory.create().execute(request, new TestExecutionListener() {
-        @Override
-        public void executionFinished(TestIdentifier id, TestExecutionResult result) {
-          if (result.getStatus() == TestExecutionResult.Status.FAILED) failed[0] = true;
-          if (id.isTest()) System.out.println("RESULT " + id.getDisplayName() + " " + result.getStatus());
-        }
-      });
+      LauncherDiscoveryRequest request =
+          LauncherDiscoveryRequestBuilder.request()
+              .selectors(DiscoverySelectors.selectClass(argument))
+              .configurationParameters(parameters)
+              .build();
+      LauncherFactory.create()
+          .execute(
+              request,
+              new TestExecutionListener() {
+                @Override
+                public void executionFinished(TestIdentifier id, TestExecutionResult result) {
+                  if (result.getStatus() == TestExecutionResult.Status.FAILED) failed[0] = true;
+                  if (id.isTest())
+                    System.out.println("RESULT " + id.getDisplayName() + " " + result.getStatus());
+                }
+              });
     }
     System.exit(failed[0] ? 1 : 0);
   }

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.ObjectName;
 
 /**
- * Does something that fails the second time, and then counts in two threads. Usage: {@code Registers
- * bean|factory|port|file atomic|racy|fixed}.
+ * Does something that fails the second time, and then counts in two threads. Usage: {@code
+ * Registers bean|factory|port|file atomic|racy|fixed}.
  */
 public class Registers {
   public interface StockMBean {}

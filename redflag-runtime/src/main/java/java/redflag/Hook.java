@@ -1275,6 +1275,25 @@ public final class Hook {
     JdkWaits.met();
   }
 
+  /** Before a thread parks for some nanoseconds, or without a timeout if they are 0. */
+  @Hidden
+  public static void parking(long nanos) {
+    JdkWaits.parking(nanos);
+  }
+
+  /** Before a thread parks until a time of the system clock, in milliseconds. */
+  @Hidden
+  public static void parkingUntil(long deadline) {
+    JdkWaits.parking(
+        Math.min(deadline - System.currentTimeMillis(), Integer.MAX_VALUE) * 1_000_000);
+  }
+
+  /** Before a thread is unparked. */
+  @Hidden
+  public static void unparking(Thread target) {
+    JdkWaits.unparking(target);
+  }
+
   /** After code of the JDK has waited on a monitor. */
   @Hidden
   public static void jdkWaited(Object monitor) {

@@ -145,13 +145,30 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       byte[] bytes) {
+    return instrument(loader, internalName, redefined, addMembers, false, bytes);
+  }
+
+  /**
+   * Weaves a class whose origin is known.
+   *
+   * @param dependency whether the class comes from a dependency of the project
+   * @see #instrument(ClassLoader, String, Class, boolean, byte[])
+   */
+  public byte[] instrument(
+      ClassLoader loader,
+      String internalName,
+      Class<?> redefined,
+      boolean addMembers,
+      boolean dependency,
+      byte[] bytes) {
     Scope.Verdict verdict = scope.of(internalName.replace('/', '.'));
     if (verdict == Scope.Verdict.UNTOUCHED) {
       return null;
     }
     String className = internalName.replace('/', '.');
     try {
-      return weave(loader, redefined, addMembers, bytes, verdict == Scope.Verdict.WHOLE);
+      return weave(
+          loader, redefined, addMembers, bytes, verdict == Scope.Verdict.WHOLE, dependency);
     } catch (IllegalArgumentException e) {
       coverage.untouched(className, "its class file is not understood: " + e.getMessage());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
@@ -214,7 +231,12 @@ public final class Instrumenter {
   }
 
   private byte[] weave(
-      ClassLoader loader, Class<?> redefined, boolean addMembers, byte[] bytes, boolean checked) {
+      ClassLoader loader,
+      Class<?> redefined,
+      boolean addMembers,
+      byte[] bytes,
+      boolean checked,
+      boolean dependency) {
     RecordedMethod.Reader reader;
     ClassShape shape;
     try {
@@ -226,13 +248,14 @@ public final class Instrumenter {
     if (reader.getSuperName() != null) {
       scope.hidden().loads(shape.className(), reader.getSuperName().replace('/', '.'));
     }
-    SkippedAccesses.restrictFor(shape, reader);
+    SkippedAccesses.restrictFor(shape, reader, checked, dependency);
     if (shape.isModule() || shape.isEmpty() || shape.isWoven(reader)) {
       return null;
     }
     Set<AccessSite> selected = selection == null ? null : selected(shape.className(), bytes);
     boolean checks = selected == null ? checked : !selected.isEmpty();
     ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks);
+    record.dependency = dependency;
     boolean members = redefined == null ? addMembers : hasMembers(redefined, record);
     if (checks) {
       plainAtomics.examine(loader, shape.className(), bytes);

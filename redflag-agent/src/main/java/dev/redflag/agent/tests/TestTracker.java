@@ -1,5 +1,6 @@
 package dev.redflag.agent.tests;
 
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.thread.TestCase;
@@ -11,6 +12,7 @@ import dev.redflag.runtime.work.TestListener;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.concurrent.ForkJoinWorkerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,10 +137,17 @@ final class TestTracker implements TestListener {
       return false;
     }
     Work before = t.history.work;
+    if (t.thread instanceof ForkJoinWorkerThread || RunningTests.isAnyRunning()) {
+      LoneThread.endForGood(); // Tests run in parallel.
+    }
+    if (container && before == null) {
+      LoneThread.onClassStart(t);
+    }
     TestCase test = RunningTests.start(t, name, container);
     failures.start(test);
     if (!container) {
       atTestStart.run();
+      LoneThread.onTestStart(t);
     }
     running.put(key, new Running(test, source, before));
     failures.extension().onStart(source, test);

@@ -14,6 +14,7 @@ import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -37,6 +38,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final Coverage coverage;
   private final ClassDump dump;
   private final ClassCache cache;
+  private final BiPredicate<String, ProtectionDomain> isDependency;
 
   /**
    * @param instrumenter weaves the classes outside the JDK
@@ -48,6 +50,7 @@ public final class HookTransformer implements ClassFileTransformer {
    * @param coverage is told of what could not be woven
    * @param dump folder into which woven classes are written, or null
    * @param cache the cache for JDK classes, or null
+   * @param isDependency recognizes the classes of dependencies
    */
   public HookTransformer(
       Instrumenter instrumenter,
@@ -57,7 +60,9 @@ public final class HookTransformer implements ClassFileTransformer {
       Consumer<String> warnings,
       Coverage coverage,
       Path dump,
-      ClassCache cache) {
+      ClassCache cache,
+      BiPredicate<String, ProtectionDomain> isDependency) {
+    this.isDependency = isDependency;
     this.cache = cache;
     this.instrumenter = instrumenter;
     this.unpruned = instrumenter.withoutPruning();
@@ -130,7 +135,9 @@ public final class HookTransformer implements ClassFileTransformer {
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
     jarRules.of(domain);
     Instrumenter chosen = ownRules.concerns(name, bytes) ? unpruned : instrumenter;
-    byte[] woven = chosen.instrument(loader, name, redefined, redefined == null, bytes);
+    byte[] woven =
+        chosen.instrument(
+            loader, name, redefined, redefined == null, isDependency.test(name, domain), bytes);
     byte[] ruled = ownRules.weave(name, woven == null ? bytes : woven);
     return ruled == null ? woven : ruled;
   }

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.fasttrack;
 
+import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
@@ -40,6 +41,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public class FastTrackDetector extends HappensBeforeDetector implements FastPath {
+  /**
+   * A read word that happens before everything. It keeps a lone thread from skipping a field whose
+   * only history is atomic.
+   */
+  private static final long HAS_ATOMIC_HISTORY = 1L << Epoch.SITE_SHIFT;
+
   /** A separate class, because the detector is created before the settings are installed. */
   private static final class Settings {
     static final boolean FAST_MODE = RuntimeConfig.get().retireAfter() > 0;
@@ -53,6 +60,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @Override
   public boolean has(Capability c) {
     return c == Capability.EPOCH_WORDS
+        || c == Capability.LONE_THREAD
         || c == Capability.SEPARATE_ATOMICS
         || c == Capability.VOLATILE_CHECKS
         || super.has(c);
@@ -218,6 +226,11 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
       ThreadState t, Object base, long slot, Object side, int site, boolean write) {
     if (!FastTrackAtomics.enter(t, slot, side, site, write)) {
       return false; // already recorded in this epoch; later plain accesses were checked against it
+    }
+    boolean isField =
+        !(side instanceof TableShadow table) || table.holds() == TableShadow.Holds.STATICS;
+    if (isField && ShadowWords.readWord(base, slot) == Epoch.NONE) {
+      ShadowWords.tryReplaceReadWord(base, slot, Epoch.NONE, HAS_ATOMIC_HISTORY);
     }
     if (Settings.FAST_MODE) {
       long w = Memory.U.getLong(base, Slot.writeOffset(slot));

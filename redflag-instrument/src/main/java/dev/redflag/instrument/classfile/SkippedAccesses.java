@@ -2,7 +2,8 @@ package dev.redflag.instrument.classfile;
 
 import dev.redflag.runtime.doubt.NativeIo;
 import dev.redflag.runtime.hook.NativeSegmentChecks;
-import dev.redflag.runtime.thread.SingleThread;
+import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 
@@ -16,11 +17,15 @@ public final class SkippedAccesses {
 
   private SkippedAccesses() {}
 
-  /** Examines a class that is being loaded. */
-  public static void restrictFor(ClassShape shape, ClassReader reader) {
-    if (shape.hasFinalizer() || !shape.nativeMethods().isEmpty()) {
-      SingleThread.end();
-    }
+  /**
+   * Examines a class that is being loaded.
+   *
+   * @param checked whether its accesses are checked
+   * @param dependency whether it comes from a dependency of the project
+   */
+  public static void restrictFor(
+      ClassShape shape, ClassReader reader, boolean checked, boolean dependency) {
+    boolean setsUpThreads = shape.hasFinalizer() || !shape.nativeMethods().isEmpty();
     for (String method : shape.nativeMethods()) {
       NativeIo.declare(shape.className() + '.' + method);
     }
@@ -32,16 +37,20 @@ public final class SkippedAccesses {
       }
       String name = reader.readUTF8(offset, buffer);
       switch (name) {
-        case "addShutdownHook", "addNotificationListener", "upcallStub" -> SingleThread.end();
+        case "addShutdownHook", "addNotificationListener", "upcallStub" -> setsUpThreads = true;
         case "reinterpret", "withTargetLayout" -> NativeSegmentChecks.expectForeignPointers();
         case "handle", "register" -> {
           String descriptor = reader.readUTF8(offset + 2, buffer);
           if (descriptor.endsWith("/SignalHandler;") || descriptor.endsWith("$Cleanable;")) {
-            SingleThread.end();
+            setsUpThreads = true;
           }
         }
         default -> {}
       }
+    }
+    boolean ofProject = checked && !(dependency && LoneAccesses.isProjectKnown());
+    if (setsUpThreads && (ofProject || !LoneThread.restarts())) {
+      LoneThread.expectUnstartedThreads();
     }
   }
 }

@@ -22,7 +22,7 @@ public enum Optimization {
   FIRST_WRITES,
   /** Has no effect. Its switches are accepted for compatibility. */
   YOUNG_OBJECTS,
-  /** Nothing is recorded while the program has one thread: unrecorded-accesses.md. */
+  /** A thread that works alone creates no history: unrecorded-accesses.md. */
   SINGLE_THREAD,
   /** Has no effect. Its switches are accepted for compatibility. */
   SETTLED_CLASSES,

@@ -96,7 +96,23 @@ final class WaitPoints {
           super.visitCode();
           if (atStart) {
             hook();
+            reportParking();
           }
+        }
+
+        /** Passes the thread to unpark, or the timeout, which is the last argument. */
+        private void reportParking() {
+          if (name.equals("unpark")) {
+            mv.visitVarInsn(Opcodes.ALOAD, 0);
+            HookCalls.hook(mv, "unparking", "(Ljava/lang/Thread;)V");
+            return;
+          }
+          if (descriptor.endsWith("J)V")) {
+            mv.visitVarInsn(Opcodes.LLOAD, descriptor.equals("(J)V") ? 0 : 1);
+          } else {
+            mv.visitInsn(Opcodes.LCONST_0);
+          }
+          HookCalls.hook(mv, name.equals("parkUntil") ? "parkingUntil" : "parking", "(J)V");
         }
 
         @Override

@@ -30,6 +30,9 @@ public enum Capability {
   VOLATILE_CHECKS,
   /** Its shadow words are epochs, and an access in the same epoch may be skipped. */
   EPOCH_WORDS,
+
+  /** A location whose two words are zero has no history, so a lone thread may skip it. */
+  LONE_THREAD,
   /**
    * Restoring a thread's earlier clock undoes an acquire. The JDK model uses this for internal
    * locks that order just one access.

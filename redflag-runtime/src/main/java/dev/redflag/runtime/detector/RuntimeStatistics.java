@@ -1,6 +1,7 @@
 package dev.redflag.runtime.detector;
 
 import dev.redflag.runtime.clock.ClockCounts;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Stacks;
@@ -34,6 +35,7 @@ public final class RuntimeStatistics {
         .add("locks, tasks and the like", SyncTable.OBJECTS.size())
         .add("vector clocks allocated", ClockCounts.allocations())
         .add("vector clock operations", ClockCounts.operations())
+        .add("accesses skipped by a lone thread", LoneThread.skippedAccesses())
         .add("optimistic reads not checked", HeldReads.dropped())
         .add("call chains taken for the history", Stacks.taken())
         .add("call chains that would have taken too long", Stacks.skipped())

@@ -4,6 +4,8 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -44,6 +46,9 @@ public final class AccessChecks {
    */
   static final boolean EPOCHS = WORDS && !PARTS && DETECTOR.has(Capability.EPOCH_WORDS);
 
+  /** Whether the words show that a field has no history. */
+  private static final boolean LONE = WORDS && DETECTOR.has(Capability.LONE_THREAD);
+
   private AccessChecks() {}
 
   /**
@@ -60,9 +65,22 @@ public final class AccessChecks {
     return ON;
   }
 
-  /** Returns whether the detector may skip any access that the thread's current epoch covers. */
-  public static boolean keepsEpochs() {
-    return EPOCHS;
+  /** Returns whether a lone thread skips an access to a field. */
+  @ForceInline
+  static boolean trySkip(ThreadState t, Object base, long slot, int site) {
+    return LONE
+        && LoneAccesses.trySkip(
+            t,
+            Memory.U.getLong(base, Slot.writeOffset(slot)),
+            Memory.U.getLong(base, Slot.readOffset(slot)),
+            site);
+  }
+
+  /** Returns whether a lone thread skips an access to a static field. */
+  @ForceInline
+  static boolean trySkipStatic(ThreadState t, TableShadow statics, int location, int site) {
+    long[] words = LONE ? statics.words(location) : null;
+    return words != null && trySkip(t, words, TableShadow.slot(location), site);
   }
 
   /** Returns whether the detector ignores an element access that repeats one of the same epoch. */

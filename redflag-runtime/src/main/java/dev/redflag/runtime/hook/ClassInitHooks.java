@@ -10,6 +10,8 @@ import dev.redflag.runtime.site.UnorderedUses;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.util.ArrayList;
+import java.util.List;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -91,11 +93,20 @@ public final class ClassInitHooks {
       ClassRecord record = recordOf(classNumber);
       boolean complete = acquireInitializer(t, record);
       if (record.inheritsInitializers) {
-        Class<?> used = Class.forName(record.name, false, record.loader());
-        if (UnorderedUses.find(record, used)) {
-          return;
+        ClassRecord[] inherited = record.initializedWith;
+        if (inherited == null) {
+          Class<?> used = Class.forName(record.name, false, record.loader());
+          if (UnorderedUses.find(record, used)) {
+            return;
+          }
+          List<ClassRecord> found = new ArrayList<>();
+          collectInherited(found, used.getSuperclass(), used.getInterfaces());
+          inherited = found.toArray(new ClassRecord[0]);
+          record.initializedWith = inherited;
         }
-        complete &= acquireInherited(t, used.getSuperclass(), used.getInterfaces());
+        for (ClassRecord supertype : inherited) {
+          complete &= acquireInitializer(t, supertype);
+        }
       }
       if (complete) {
         markUsed(t, classNumber);
@@ -122,28 +133,23 @@ public final class ClassInitHooks {
     return record.initialised;
   }
 
-  /**
-   * Acquires the initializers of the supertypes that are initialized with a class (JLS 12.4.2, step
-   * 7). Returns false if one of them is still running.
-   */
-  private static boolean acquireInherited(
-      ThreadState t, @Nullable Class<?> superclass, Class<?>[] interfaces) {
-    boolean complete = true;
+  /** Collects the supertypes that are initialized with a class (JLS 12.4.2, step 7). */
+  private static void collectInherited(
+      List<ClassRecord> found, @Nullable Class<?> superclass, Class<?>[] interfaces) {
     if (superclass != null) {
       ClassRecord record = ClassRecords.classRecord(superclass);
-      if (record != null) {
-        complete = acquireInitializer(t, record);
+      if (record != null && record.hasInitializer) {
+        found.add(record);
       }
-      complete &= acquireInherited(t, superclass.getSuperclass(), superclass.getInterfaces());
+      collectInherited(found, superclass.getSuperclass(), superclass.getInterfaces());
     }
     for (Class<?> i : interfaces) {
       ClassRecord record = ClassRecords.classRecord(i);
-      if (record != null && record.hasDefaultMethods) {
-        complete &= acquireInitializer(t, record);
+      if (record != null && record.hasDefaultMethods && record.hasInitializer) {
+        found.add(record);
       }
-      complete &= acquireInherited(t, null, i.getInterfaces());
+      collectInherited(found, null, i.getInterfaces());
     }
-    return complete;
   }
 
   /** A record is removed only when its class is unloaded, and a class in use is not. */

@@ -5,6 +5,8 @@ import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
+import dev.redflag.runtime.lone.LoneAccesses;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
@@ -100,6 +102,7 @@ public final class ElementHooks {
   private static boolean needsCheck(Object array, int index, ThreadState t, boolean write) {
     return ON
         && array != null
+        && !(AccessChecks.EPOCHS && LoneAccesses.skips(array))
         && !(AccessChecks.skipsRepetitions() && CheckedRanges.contains(t, array, index, write));
   }
 
@@ -117,7 +120,7 @@ public final class ElementHooks {
   private static void checkFound(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
-      if (!t.needsNoRecord(array) && !FAST_PATH.ignores(site, moment.writes())) {
+      if (!StateShadows.trySkip(t, array, site) && !FAST_PATH.ignores(site, moment.writes())) {
         TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
         // The callers do not find a large shadow, because the thread holds it only softly.
         if (found == null

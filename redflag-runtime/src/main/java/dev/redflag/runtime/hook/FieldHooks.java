@@ -9,6 +9,7 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 import static dev.redflag.runtime.hook.AccessChecks.thread;
 
+import dev.redflag.runtime.lone.LoneAccesses;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
@@ -54,7 +55,7 @@ public final class FieldHooks {
   @ForceInline
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
     if (EPOCHS
-        ? !t.hasRead(written, read)
+        ? !t.skips(written, read) && !t.hasRead(written, read)
         : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
       firstRead(target, SiteBindings.slot(site), t, site);
     }
@@ -157,7 +158,7 @@ public final class FieldHooks {
   /** Checks a read that is not redundant. The slot is a constant in the caller's compiled code. */
   @DontInline
   private static void firstRead(Object target, long slot, ThreadState t, int site) {
-    if (slot <= 0 || !FAST_PATH.tryRecordOwnField(t, target, slot, site, false)) {
+    if (slot <= 0 || !tryComplete(t, target, slot, site, false)) {
       checkRead(target, t, site);
     }
   }
@@ -165,9 +166,16 @@ public final class FieldHooks {
   /** Checks a write that is not redundant. */
   @DontInline
   private static void firstWrite(Object target, long slot, ThreadState t, int site, Moment moment) {
-    if (slot <= 0 || !FAST_PATH.tryRecordOwnField(t, target, slot, site, true)) {
+    if (slot <= 0 || !tryComplete(t, target, slot, site, true)) {
       checkWrite(target, t, site, moment);
     }
+  }
+
+  @ForceInline
+  private static boolean tryComplete(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    return AccessChecks.trySkip(t, target, slot, site)
+        || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
   }
 
   @DontInline
@@ -232,15 +240,23 @@ public final class FieldHooks {
     }
     boolean race;
     if (b.slot > 0) {
-      race = check(t, target, b.slot, target, site, moment.writes());
+      race = checkUnlessSkipped(t, target, b.slot, target, site, moment);
     } else if (b.slot == Slot.LAZY) {
       long[] words = SideAccess.lazyWords(target, site, b.declaring);
-      race = check(t, words, TableShadow.slot(b.location), target, site, moment.writes());
+      race = checkUnlessSkipped(t, words, TableShadow.slot(b.location), target, site, moment);
     } else {
-      race = check(t, ShadowTable.UNWOVEN.get(target), b.location, site, moment.writes());
+      race =
+          !LoneAccesses.trySkip(t, target, site)
+              && check(t, ShadowTable.UNWOVEN.get(target), b.location, site, moment.writes());
     }
     if (race) {
       Races.field(t, target, site, moment);
     }
+  }
+
+  private static boolean checkUnlessSkipped(
+      ThreadState t, Object base, long slot, Object target, int site, Moment moment) {
+    return !AccessChecks.trySkip(t, base, slot, site)
+        && check(t, base, slot, target, site, moment.writes());
   }
 }

@@ -2,6 +2,7 @@ package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.UnmodelledCalls;
 import dev.redflag.runtime.thread.CallChain;
@@ -70,6 +71,24 @@ public final class JdkWaits {
       Faults.caught("wait without a rule", error);
     } finally {
       t.inRuntime = outer;
+    }
+  }
+
+  /**
+   * Before a thread parks.
+   *
+   * @param timeoutNanos 0 if there is no timeout
+   */
+  public static void parking(long timeoutNanos) {
+    if (DETECTOR != null) {
+      LoneThread.onPark(Threads.current(), timeoutNanos);
+    }
+  }
+
+  /** Before a thread is unparked. */
+  public static void unparking(Thread target) {
+    if (DETECTOR != null && target != null) {
+      LoneThread.onWake(Threads.current(), target);
     }
   }
 

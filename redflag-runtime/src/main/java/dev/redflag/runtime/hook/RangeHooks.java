@@ -7,6 +7,8 @@ import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
+import dev.redflag.runtime.lone.LoneAccesses;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
@@ -33,7 +35,7 @@ public final class RangeHooks {
   }
 
   private static void range(Object array, int from, int to, int site, boolean write) {
-    if (ON && array != null && array.getClass().isArray()) {
+    if (ON && array != null && !isSkipped(array) && array.getClass().isArray()) {
       run(array, from, to, Threads.current(), site, write);
     }
   }
@@ -44,9 +46,15 @@ public final class RangeHooks {
    */
   @ForceInline
   public static void run(Object array, int from, int to, ThreadState t, int site, boolean write) {
-    if (ON && array != null && from < to) {
+    if (ON && array != null && from < to && !isSkipped(array)) {
       checkRange(array, from, to, t, site, write);
     }
+  }
+
+  /** Returns true if a lone thread skips all accesses to an array. */
+  @ForceInline
+  public static boolean isSkipped(Object array) {
+    return EPOCHS && LoneAccesses.skips(array);
   }
 
   @DontInline
@@ -57,7 +65,7 @@ public final class RangeHooks {
       if (cached && CheckedRanges.contains(t, array, from, to, write)) {
         return;
       }
-      if (t.inRuntime || t.needsNoRecord(array)) {
+      if (t.inRuntime || StateShadows.trySkip(t, array, site)) {
         return;
       }
       ShadowRoom.lookWhereGrown();

@@ -113,7 +113,14 @@ public final class StaticHooks {
       return slot == Slot.UNTRACKED;
     }
     TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
-    return statics != null && FAST_PATH.isRedundantRead(t, statics, Slot.ordinal(slot));
+    return statics != null
+        && (FAST_PATH.isRedundantRead(t, statics, Slot.ordinal(slot))
+            || (t.isAlone() && isSkipped(t, statics, Slot.ordinal(slot), site)));
+  }
+
+  @DontInline
+  private static boolean isSkipped(ThreadState t, TableShadow statics, int location, int site) {
+    return AccessChecks.trySkipStatic(t, statics, location, site);
   }
 
   @DontInline
@@ -128,7 +135,7 @@ public final class StaticHooks {
       long slot = SiteBindings.slot(site);
       if (statics == null || slot <= 0) {
         checkUnbound(t, site, moment);
-      } else if (check(t, statics, Slot.ordinal(slot), site, moment.writes())) {
+      } else if (races(t, statics, Slot.ordinal(slot), site, moment)) {
         Races.field(t, null, site, moment);
       }
       Values.note(t, added, null, -1, site, moment);
@@ -150,8 +157,14 @@ public final class StaticHooks {
     if (b != null
         && b.slot > 0
         && b.statics != null
-        && check(t, b.statics, b.location, site, moment.writes())) {
+        && races(t, b.statics, b.location, site, moment)) {
       Races.field(t, null, site, moment);
     }
+  }
+
+  private static boolean races(
+      ThreadState t, TableShadow statics, int location, int site, Moment moment) {
+    return !AccessChecks.trySkipStatic(t, statics, location, site)
+        && check(t, statics, location, site, moment.writes());
   }
 }

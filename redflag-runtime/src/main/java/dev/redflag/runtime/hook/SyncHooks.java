@@ -3,6 +3,7 @@ package dev.redflag.runtime.hook;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -73,8 +74,11 @@ public final class SyncHooks {
   private static void entered(Object monitor, int site, Object[] lost) {
     ThreadState t = Threads.current();
     try {
-      if (!t.inRuntime) {
+      if (!t.inRuntime && !(site == 0 && LoneMonitors.tryAcquire(t, monitor))) {
         SyncObject sync = t.monitors.syncOf(monitor);
+        if (!sync.wasEntered) {
+          LoneMonitors.acquireEarlierReleases(t, monitor, sync);
+        }
         if (t.locks.taken(sync, site, false)) {
           DETECTOR.acquire(t, sync, EdgeKind.EXCLUSIVE_LOCK);
         }
@@ -108,6 +112,10 @@ public final class SyncHooks {
       if (!t.inRuntime) {
         sync = t.locks.innermost();
         if (sync == null || !sync.monitor || !sync.isFor(monitor)) {
+          sync = null;
+          if (LoneMonitors.tryRelease(t, monitor)) {
+            return;
+          }
           sync = t.monitors.syncOf(monitor);
         }
         if (t.muted > 0 && t.calls.depth() == 0) {
@@ -175,6 +183,9 @@ public final class SyncHooks {
    * from it. Where it does not hold the monitor, the call is about to fail.
    */
   public static void notifying(Object monitor) {
+    if (ON) {
+      LoneThread.onSignal(Threads.current());
+    }
     if (!SIGNALS || monitor == null || !Thread.holdsLock(monitor)) {
       return;
     }

@@ -178,6 +178,11 @@ public final class Memory {
     return (int) (U.getLong(object, 0L) >>> HASH_SHIFT);
   }
 
+  /** Returns the identity hash in an object's header, or 0 if it has none. */
+  static int hashIn(long header) {
+    return (int) (header >>> HASH_SHIFT) & Integer.MAX_VALUE;
+  }
+
   private static boolean probeHashes() {
     int ones = 0;
     int zeros = 0;

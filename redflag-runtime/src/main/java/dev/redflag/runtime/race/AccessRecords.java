@@ -126,6 +126,9 @@ final class AccessRecords {
       if (!whole && history != null) {
         stack = stackOf(site, index, history.latestAt(number));
       }
+      if (stack == null && history != null && history.lacksTraces) {
+        stack = stackOf(site, index, History.anyAt(number));
+      }
       if (stack == null) {
         stack = site == null ? NO_STACK : new StackTraceElement[] {site.frame()};
       } else if (site != null) {

@@ -8,8 +8,10 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.LocksHeld;
-import dev.redflag.runtime.thread.SingleThread;
+import dev.redflag.runtime.thread.StackBudget;
+import dev.redflag.runtime.thread.StackBudget.Purpose;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.TracedSites;
 import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -24,6 +26,12 @@ public final class Stacks {
 
   /** In place of that number: none, and the site is known not to be aimed at. */
   private static final byte NEVER = -1;
+
+  /**
+   * What a thread may use when the budget is spent: for a few traces in the project's code, or for
+   * passing this many sites of dependencies on its way there.
+   */
+  private static final int ALLOWANCE = 128;
 
   private static final String[] NO_LOCKS = {};
 
@@ -71,12 +79,13 @@ public final class Stacks {
     if (t.thread == null || t.inRuntime) { // in a replay there is no call chain
       return;
     }
-    if (!t.isAlone()) {
-      SingleThread.end(); // a thread that the program did not start runs its code
-    }
     History history = t.history;
     long start = System.nanoTime();
-    if (!atAnyCost && !history.sampler.affords(start)) {
+    if (!atAnyCost && !isAffordable(t, site, start)) {
+      history.lacksTraces = true;
+      if (!hasFreeTraces(t)) {
+        history.sampler.rest();
+      }
       skipped++;
       return;
     }
@@ -89,8 +98,37 @@ public final class Stacks {
       t.inRuntime = outer;
     }
     if (!atAnyCost) {
-      history.sampler.charge(System.nanoTime() - start);
+      StackBudget.JVM.charge(start, System.nanoTime());
     }
+  }
+
+  /**
+   * Returns true if the budget allows a trace. The project's code is exempt at the first execution
+   * of a site, and for the first traces of a thread, so that a first race shows both stacks.
+   */
+  private static boolean isAffordable(ThreadState t, int site, long now) {
+    Purpose purpose =
+        t.history.added() < History.CAPACITY ? Purpose.YOUNG_THREAD : Purpose.REPETITION;
+    if (StackBudget.JVM.affords(
+        TracedSites.hasTrace(site) ? purpose : Purpose.UNTRACED_SITE, now)) {
+      return true;
+    }
+    if (!hasFreeTraces(t) && !TracedSites.isNew(site)) {
+      return false;
+    }
+    Site place = Sites.site(site);
+    boolean ofProject = place != null && place.owner() != null && !place.owner().dependency;
+    t.history.allowanceUsed += ofProject ? costOfFreeTrace(t) : 1;
+    return ofProject;
+  }
+
+  private static boolean hasFreeTraces(ThreadState t) {
+    return t.history.allowanceUsed < ALLOWANCE;
+  }
+
+  /** A platform thread gets more traces, because its start costs as much as they do. */
+  private static int costOfFreeTrace(ThreadState t) {
+    return ALLOWANCE / (t.virtual ? 2 : 8);
   }
 
   @ForceInline

@@ -81,6 +81,12 @@ public final class ClassRecord {
    */
   public volatile boolean initialised;
 
+  /** The supertypes whose initializers a use of the class acquires; null until its first use. */
+  public volatile ClassRecord[] initializedWith;
+
+  /** Whether the class comes from a dependency of the project. Set before its code runs. */
+  public boolean dependency;
+
   /** Which fields have a handle; null where none has. Replaced under FieldResolver's monitor. */
   private volatile boolean[] withHandle;
 

@@ -39,6 +39,9 @@ public final class SyncObject extends IdentityEntry {
   /** Whether a reference that watches the referent asks for the clocks when that is gone. */
   public volatile boolean watched;
 
+  /** Whether a thread has entered the monitor since it got this object. Guarded by the monitor. */
+  public boolean wasEntered;
+
   /**
    * How reports name the lock that this stands for; else made of the referent when first asked for.
    */

@@ -137,8 +137,8 @@ public final class CheckedRanges {
   }
 
   private static void store(ThreadState t, TableShadow shadow, int from, int to, boolean write) {
-    if (t.isAlone() || !t.epochUsed || !Memory.HAS_RANDOM_HASHES) {
-      return; // In the first two cases, the next release may not change the key.
+    if (!t.epochUsed || !Memory.HAS_RANDOM_HASHES) {
+      return; // In the first case, the next release may not change the key.
     }
     if (t.checkedRanges == NONE) {
       if (ShadowRoom.isShort()) {

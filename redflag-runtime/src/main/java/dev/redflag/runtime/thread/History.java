@@ -39,6 +39,12 @@ public final class History {
   private int cursor;
   private int added;
 
+  /** True once the {@link StackBudget} has denied the thread a stack trace. */
+  public boolean lacksTraces;
+
+  /** How much of its allowance for traces beyond the budget the thread has used. */
+  public int allowanceUsed;
+
   /** Decides which accesses are remembered. */
   public final StackSampler sampler = new StackSampler();
 
@@ -129,6 +135,7 @@ public final class History {
     History alone = new History(threadName, firstClock, null);
     alone.creation = creation;
     alone.entries = entries;
+    alone.lacksTraces = lacksTraces;
     return alone;
   }
 
@@ -166,6 +173,7 @@ public final class History {
     Entry entry =
         new Entry(Epoch.at(epoch, site), chain, locks, work == null ? null : work.atAccess());
     Remembered.ACCESSES.add(entry);
+    TracedSites.noteKept(site);
     Entry[] old = entries;
     Entry[] ring = old == null ? new Entry[Math.min(4, CAPACITY)] : old;
     if (cursor == ring.length && ring.length < CAPACITY) {
@@ -241,6 +249,11 @@ public final class History {
       }
     }
     return latest;
+  }
+
+  /** Returns an access at this site that any thread has remembered, or null. */
+  public static Entry anyAt(int site) {
+    return Remembered.ACCESSES.latestAt(site);
   }
 
   /**

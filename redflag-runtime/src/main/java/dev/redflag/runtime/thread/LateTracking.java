@@ -33,7 +33,7 @@ public final class LateTracking {
 
   /** Returns true if an access is skipped. An object without an identity hash has no shadow. */
   @ForceInline
-  static boolean trySkip(ThreadState t, Object object) {
+  public static boolean trySkip(ThreadState t, Object object) {
     if (t.trackingCredit >= 0 || !Memory.seemsUnhashed(object)) {
       return false;
     }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.thread;
 
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 
 /**
@@ -10,6 +11,9 @@ import dev.redflag.runtime.sync.SyncObject;
 public final class LentArray {
   /** Locked methods within each other that are known. */
   private static final int MAX_DEPTH = 4;
+
+  /** In place of a hash: the access needed no record. */
+  private static final int SKIPPED = -1;
 
   private final SyncObject[] locks = new SyncObject[MAX_DEPTH];
   private final int[] starts = new int[MAX_DEPTH];
@@ -35,7 +39,13 @@ public final class LentArray {
   /** That call has returned, or one that it led to; whether a locked method accessed the array. */
   public boolean takeBack(Object lent) {
     array = null;
-    return accessed != 0 && accessed == System.identityHashCode(lent);
+    return accessed == SKIPPED || (accessed != 0 && accessed == System.identityHashCode(lent));
+  }
+
+  /** Ends the loan without an access, which the caller must not record either. */
+  public void skip() {
+    array = null;
+    accessed = SKIPPED;
   }
 
   /** Whether this array is lent. */
@@ -99,7 +109,8 @@ public final class LentArray {
 
   /** The innermost method is done. */
   public void end() {
-    accessed = System.identityHashCode(array);
+    // An array without a hash has no shadow, and a hash would make it seem to have one.
+    accessed = Memory.seemsUnhashed(array) ? SKIPPED : System.identityHashCode(array);
     depth--;
     if (depth > 0) {
       entered[depth - 1] = true;

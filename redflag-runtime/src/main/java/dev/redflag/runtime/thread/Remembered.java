@@ -1,5 +1,6 @@
 package dev.redflag.runtime.thread;
 
+import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Sweepable;
 import dev.redflag.runtime.shadow.Sweeper;
@@ -52,7 +53,20 @@ final class Remembered extends Sweepable {
     entries[i] = entry; // of two that meet here one stays until its thread forgets it
     if (oldest != null) {
       oldest.forget();
+      TracedSites.noteDropped(Epoch.site(oldest.word));
     }
+  }
+
+  /** Returns the newest entry of a site, or null. */
+  History.Entry latestAt(int site) {
+    int newest = cursor;
+    for (int age = 1; age <= entries.length; age++) {
+      History.Entry entry = entries[newest - age & entries.length - 1];
+      if (entry != null && Epoch.site(entry.word) == site) {
+        return entry;
+      }
+    }
+    return null;
   }
 
   @Override

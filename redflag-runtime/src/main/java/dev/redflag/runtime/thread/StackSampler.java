@@ -7,19 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which accesses of a thread get their stack traces recorded in its {@link History}. Stack
- * traces are expensive, so each site is sampled with exponential backoff, within a time budget.
- * Only the thread itself uses its sampler.
+ * traces are expensive, so each site is sampled with exponential backoff. Only the thread itself
+ * uses its sampler.
  */
 @NullMarked
 public final class StackSampler {
-  /** The time that a thread may spend on stack traces regardless of its age. */
-  private static final long FREE_NANOS = 30_000_000;
-
-  /** Beyond {@link #FREE_NANOS}, a thread may spend 1/SHARE of its time. */
-  private static final int SHARE = HistorySize.share();
-
   /** A site gets 2^DOUBLINGS samples between two powers of two of its execution count. */
   private static final int DOUBLINGS = HistorySize.doublings();
+
+  private static final int REST = 16_384;
 
   private static final int INITIAL_SLOTS = 16;
   private static final int MAX_SLOTS = 1024;
@@ -34,10 +30,8 @@ public final class StackSampler {
   /** The number of sites that were evicted from their slots since the table last grew. */
   private int evictions;
 
-  /** The time of the first stack trace, or 0. */
-  private long startNanos;
-
-  private long spentNanos;
+  /** The accesses at traced sites that pass uncounted, because the budget has denied a trace. */
+  private int resting;
 
   StackSampler() {}
 
@@ -53,6 +47,10 @@ public final class StackSampler {
   /** Counts an execution of a site if it is certainly not sampled, and returns whether it did. */
   @ForceInline
   public boolean trySkip(int site) {
+    if (resting > 0 && TracedSites.hasTrace(site)) {
+      resting--;
+      return true;
+    }
     long[] slots = countdowns;
     int i = site & (slots.length - 1);
     long slot = slots[i];
@@ -112,22 +110,15 @@ public final class StackSampler {
     return largerNext;
   }
 
+  /** Asks for no trace of a site that has one for a while, because even asking takes time. */
+  public void rest() {
+    resting = REST;
+  }
+
   /** Makes every site count as new, and frees the table. */
   void forgetSites() {
     countdowns = NO_SITES;
     nextSamples = null;
-  }
-
-  /** Returns true if the thread's time budget allows another stack trace. */
-  public boolean affords(long nowNanos) {
-    if (startNanos == 0) {
-      startNanos = nowNanos;
-    }
-    return spentNanos < FREE_NANOS + (nowNanos - startNanos) / SHARE;
-  }
-
-  /** Charges the time that a stack trace took to the budget. */
-  public void charge(long nanos) {
-    spentNanos += nanos;
+    resting = 0;
   }
 }

@@ -57,10 +57,8 @@ public final class ThreadState {
   /** The present epoch, site bits zero. Read by the hooks' fast path. */
   public long epoch;
 
-  /**
-   * The bits in which a current shadow word equals {@link #epoch}; none while the thread is alone.
-   */
-  private long presentMask = Epoch.MASK;
+  /** Zero while the thread skips {@link Skipped#EVERYTHING}. Another thread may set it. */
+  private long company = 1;
 
   /** The mark of the present epoch in the read word of a read-shared location, see ReaderMark. */
   private long readMark;
@@ -109,8 +107,8 @@ public final class ThreadState {
   /** The credit of {@link LateTracking}. Only RaceTrack spends it. */
   int trackingCredit = LateTracking.ALLOWANCE;
 
-  /** True during the {@link SingleThread} phase. Another thread may reset it. */
-  private boolean alone;
+  /** When the thread runs, and what it skips. Other threads use it too. */
+  public final Activity activity = new Activity();
 
   /** Stands for the state of each object whose accesses need no record; null until needed. */
   private TableShadow unrecordedState;
@@ -192,7 +190,7 @@ public final class ThreadState {
   public long ownerState = -1;
 
   /** The thread's id as the JVM numbers it (the field, not the method, which can be overridden). */
-  final long id;
+  public final long id;
 
   /** Whether this is a virtual thread. */
   public final boolean virtual;
@@ -257,31 +255,29 @@ public final class ThreadState {
     takePlace();
   }
 
-  /** While the thread is alone, every shadow word counts as current, so every check is skipped. */
-  void setAlone(boolean value) {
-    alone = value;
-    presentMask = value ? 0 : Epoch.MASK;
+  /** Sets in which code the thread skips the locations that have no history. */
+  public void skip(Skipped skipped) {
+    activity.skipped = skipped;
+    company = skipped == Skipped.EVERYTHING ? 0 : 1;
   }
 
-  /** Returns true during the {@link SingleThread} phase. */
-  public boolean isAlone() {
-    return alone;
-  }
-
-  /** Returns true if an access to an array or JDK object is skipped, and counts it. */
+  /** Returns true if the thread skips {@link Skipped#EVERYTHING}. */
   @ForceInline
-  public boolean needsNoRecord(Object object) {
-    return alone || LateTracking.trySkip(this, object);
+  public boolean isAlone() {
+    return company == 0;
+  }
+
+  /** Returns true if the thread is alone, and the shadow words of a field hold no access. */
+  @ForceInline
+  public boolean skips(long written, long read) {
+    return (written | read | company) == 0;
   }
 
   /**
-   * Returns the shadow of a JDK object's state. If the access needs no record, this is a stand-in
-   * that the thread has written in its current epoch, so that every check finds it redundant.
+   * Returns a stand-in for the shadow of a JDK object whose access is skipped. The thread has
+   * written it in its current epoch, so that every check finds it redundant.
    */
-  public TableShadow stateOf(Object owner) {
-    if (!needsNoRecord(owner)) {
-      return arrays.stateOf(owner);
-    }
+  public TableShadow unrecordedState() {
     if (unrecordedState == null) {
       unrecordedState = TableShadow.detached(1, TableShadow.Holds.STATICS);
     }
@@ -291,7 +287,7 @@ public final class ThreadState {
     return unrecordedState;
   }
 
-  /** Returns true if {@link #stateOf} has returned its stand-in. */
+  /** Returns true if a shadow is the {@link #unrecordedState}. */
   public boolean isUnrecorded(TableShadow state) {
     return state == unrecordedState;
   }
@@ -307,7 +303,7 @@ public final class ThreadState {
    */
   @ForceInline
   public boolean isPresent(long word) {
-    return ((word ^ epoch) & presentMask) == 0;
+    return ((word ^ epoch) & Epoch.MASK) == 0;
   }
 
   /**
@@ -317,8 +313,8 @@ public final class ThreadState {
    */
   @ForceInline
   public boolean hasRead(long written, long read) {
-    return ((read ^ epoch) & presentMask) == 0
-        || ((written ^ epoch) & presentMask) == 0
+    return ((read ^ epoch) & Epoch.MASK) == 0
+        || ((written ^ epoch) & Epoch.MASK) == 0
         || ((read ^ readMark) & readMarkMask) == 0;
   }
 

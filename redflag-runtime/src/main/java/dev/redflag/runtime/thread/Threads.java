@@ -129,6 +129,12 @@ public final class Threads {
     }
   }
 
+  /** Returns the state of a living thread, or null. It takes no lock in the usual case. */
+  public static ThreadState peek(Thread thread) {
+    ThreadState s = FRONT[(int) Memory.U.getLong(thread, THREAD_ID) & FRONT_SIZE - 1];
+    return s.thread == thread ? s : find(thread);
+  }
+
   /**
    * A thread that is thought to hold a monitor, or whose release of it was lost, other than {@code
    * besides}; null where there is none. For rare use.
@@ -200,7 +206,6 @@ public final class Threads {
    * @return the child's state, or null where the thread has one already (a second start)
    */
   public static ThreadState fork(ThreadState parent, Thread child) {
-    SingleThread.end();
     VectorClock inherited = parent.releaseClock();
     ThreadState s;
     lock();

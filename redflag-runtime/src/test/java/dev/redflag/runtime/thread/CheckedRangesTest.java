@@ -61,12 +61,10 @@ class CheckedRangesTest {
   }
 
   @Test
-  void theSingleThreadPhaseLeavesNoRange() {
-    ThreadState current = busy(Threads.current());
-    SingleThread.begin();
-    CheckedRanges.add(current, shadow, 0, 300, true);
-    SingleThread.end();
-    assertThat(CheckedRanges.contains(current, array, 1, false)).isFalse();
+  void aLoneThreadTakesNoUnrecordedElementForChecked() {
+    thread.skip(Skipped.EVERYTHING);
+    assertThat(thread.hasRead(0, 0)).isFalse();
+    assertThat(thread.isPresent(0)).isFalse();
   }
 
   @Test

@@ -90,17 +90,6 @@ class HistoryTest {
   }
 
   @Test
-  void aThreadSpendsAShareOfItsTimeOnly() {
-    History history = history();
-    long second = 1_000_000_000;
-    assertThat(history.sampler.affords(second)).isTrue();
-    history.sampler.charge(second / 10);
-    assertThat(history.sampler.affords(second)).isFalse();
-    assertThat(history.sampler.affords(3 * second)).isFalse();
-    assertThat(history.sampler.affords(11 * second)).isTrue();
-  }
-
-  @Test
   void theWholeJvmKeepsSoManyChainsOnly() {
     History first = history();
     add(first, 1, 5);

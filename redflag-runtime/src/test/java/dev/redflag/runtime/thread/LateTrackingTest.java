@@ -14,7 +14,7 @@ class LateTrackingTest {
   void aNewThreadTracksThousandsOfObjectsAtOnce() {
     for (int i = 0; i < 5_000; i++) {
       int[] array = new int[1];
-      assertThat(thread.needsNoRecord(array)).isFalse();
+      assertThat(LateTracking.trySkip(thread, array)).isFalse();
       LateTracking.charge(thread, ShadowTable.ARRAYS.get(array));
     }
   }
@@ -22,10 +22,11 @@ class LateTrackingTest {
   @Test
   void aThreadInDebtSkipsUntrackedObjectsUntilItHasPaid() {
     int[] array = new int[1];
-    for (int i = 0; !thread.needsNoRecord(array); i++) {
+    for (int i = 0; !LateTracking.trySkip(thread, array); i++) {
       LateTracking.charge(thread, ShadowTable.ARRAYS.get(new int[1]));
       assertThat(i).as("shadows before the first skipped access").isLessThan(50_000);
     }
-    assertThat(IntStream.range(0, 512).anyMatch(i -> !thread.needsNoRecord(array))).isTrue();
+    assertThat(IntStream.range(0, 512).anyMatch(i -> !LateTracking.trySkip(thread, array)))
+        .isTrue();
   }
 }

@@ -25,6 +25,7 @@ import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Watchdog;
 import dev.redflag.runtime.site.SiteName;
@@ -97,6 +98,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     }
     instrumentation.addTransformer(new PointTransformer(false, loaded, project), true);
     Runnable finish = full.starter().start(context);
+    LoneThread.endForGood(); // Every access can matter in some schedule.
     instrumentation.addTransformer(new PointTransformer(true, loaded, project), true);
     weaveLoadedJdkClasses(instrumentation);
     OwnThread.start("Redflag scheduler watchdog", new Watchdog(Debugger.isPresent()));

@@ -1,11 +1,9 @@
 package dev.redflag.agent.mode.fast;
 
-import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.options.FastOptions;
 import dev.redflag.agent.output.CoverageReport;
 import dev.redflag.analysis.run.FastCoverage;
-import dev.redflag.runtime.mode.fast.Gates;
 import dev.redflag.runtime.mode.fast.Retirement;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.ClassRecord;
@@ -15,10 +13,7 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
-import java.lang.ref.WeakReference;
-import java.nio.file.Path;
 import java.security.ProtectionDomain;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +23,9 @@ public final class FastMode implements ClassFileTransformer {
   private static final long TICK_MILLIS = 20;
 
   private final Rearming rearming;
-  private final List<Path> projectCode;
 
-  private record Origin(WeakReference<ProtectionDomain> domain, boolean isDependency) {}
-
-  /** The origin of the last class, which the next class usually shares. */
-  private volatile @Nullable Origin lastOrigin;
-
-  private FastMode(Rearming rearming, List<Path> projectCode) {
+  private FastMode(Rearming rearming) {
     this.rearming = rearming;
-    this.projectCode = projectCode;
   }
 
   /**
@@ -45,12 +33,9 @@ public final class FastMode implements ClassFileTransformer {
    *
    * @return what to run when a test starts
    */
-  public static Runnable start(
-      FastOptions options, List<Path> projectCode, Instrumentation instrumentation) {
+  public static Runnable start(FastOptions options, Instrumentation instrumentation) {
     Rearming rearming = new Rearming(new LiveGates(), options.budget(), System.nanoTime());
-    FastMode mode = new FastMode(rearming, projectCode);
-    // A transformer must not load classes while it runs for another class.
-    mode.isDependency(FastMode.class.getProtectionDomain());
+    FastMode mode = new FastMode(rearming);
     instrumentation.addTransformer(mode, true);
     CoverageReport.includeFastMode(
         () -> new FastCoverage(Retirement.retiredSites(), rearming.rearmings()));
@@ -74,7 +59,7 @@ public final class FastMode implements ClassFileTransformer {
     }
   }
 
-  /** Notes the origin of a class that has just been instrumented. It changes no class. */
+  /** Resets the reused sites of a class that has just been instrumented. It changes no class. */
   @Override
   public byte @Nullable [] transform(
       @Nullable ClassLoader loader,
@@ -92,9 +77,6 @@ public final class FastMode implements ClassFileTransformer {
     ThreadState t = Threads.current();
     boolean outer = t.enterRuntime();
     try {
-      if (domain != null && isDependency(domain)) {
-        Gates.noteDependency(record);
-      }
       if (Sites.recycled() > 0) {
         for (int site : Sites.sitesOf(record)) {
           Retirement.reset(site);
@@ -104,15 +86,5 @@ public final class FastMode implements ClassFileTransformer {
       t.inRuntime = outer;
     }
     return null;
-  }
-
-  private boolean isDependency(ProtectionDomain domain) {
-    Origin last = lastOrigin;
-    if (last != null && last.domain().refersTo(domain)) {
-      return last.isDependency();
-    }
-    boolean dependency = !CodeLocation.of(domain, projectCode).isProject();
-    lastOrigin = new Origin(new WeakReference<>(domain), dependency);
-    return dependency;
   }
 }

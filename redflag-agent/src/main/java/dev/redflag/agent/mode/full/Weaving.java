@@ -30,10 +30,11 @@ import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.hook.AccessChecks;
+import dev.redflag.runtime.detector.Capability;
+import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
-import dev.redflag.runtime.thread.SingleThread;
+import dev.redflag.runtime.lone.LoneThread;
 import java.lang.instrument.Instrumentation;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -99,9 +100,10 @@ record Weaving(
             warnings,
             context.coverage(),
             options.classDump(),
-            cache);
-    if (isSingleThreaded()) {
-      SingleThread.begin();
+            cache,
+            new ClassOrigins(options.reporting().projectCode()));
+    if (startsAlone()) {
+      LoneThread.begin(needsLaterAccesses() ? null : JvmThreadProbe.create());
     }
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);
@@ -109,9 +111,7 @@ record Weaving(
       analyses.start(scope, suppressions::watches, context.coverage(), instrumentation);
     }
     Runnable rearm =
-        options.fast() == null
-            ? () -> {}
-            : FastMode.start(options.fast(), options.reporting().projectCode(), instrumentation);
+        options.fast() == null ? () -> {} : FastMode.start(options.fast(), instrumentation);
     TestFrameworks.follow(
         instrumentation,
         context.tests(),
@@ -135,12 +135,17 @@ record Weaving(
   }
 
   /** Returns true if accesses need no record until the program starts a thread. */
-  private boolean isSingleThreaded() {
+  private boolean startsAlone() {
     boolean predictsLive = options.schedule().predict() && options.record() == null;
     return options.pruning().has(Optimization.SINGLE_THREAD)
-        && (AccessChecks.keepsEpochs() || predictsLive)
+        && (Detectors.installed().has(Capability.LONE_THREAD) || predictsLive)
         && Thread.currentThread().getName().equals("main") // not so after a dynamic attach
         && Thread.activeCount() == 1;
+  }
+
+  /** Returns true if an analysis needs all that follows the start of the first thread. */
+  private boolean needsLaterAccesses() {
+    return analyses != null;
   }
 
   private Instrumenter instrumenter(

@@ -34,7 +34,7 @@ public final class BulkCalls {
    */
   @DontInline
   public static void elements(Object receiver, Object array, int a, int b, int number, int site) {
-    if (array == null || isEntered(array, number)) {
+    if (array == null || isEntered(array, number) || isSkipped(array, number)) {
       return;
     }
     try {
@@ -55,6 +55,13 @@ public final class BulkCalls {
     } catch (Throwable error) {
       Faults.caught("access to a range of an array", error);
     }
+  }
+
+  /** A lent array takes the long way for its lock's edge, and one of arrays for its elements. */
+  private static boolean isSkipped(Object array, int number) {
+    return (number & BulkEffects.LENT_BEFORE) == 0
+        && !(array instanceof Object[])
+        && RangeHooks.isSkipped(array);
   }
 
   /** Whether a call lent an array to a method with a lock, which has entered what it did. */
@@ -213,7 +220,7 @@ public final class BulkCalls {
    * @param result the index that it found, or one less than the negated place where it would be
    */
   public static void searched(Object array, int from, int to, int result, int site) {
-    if (array == null) {
+    if (array == null || RangeHooks.isSkipped(array)) {
       return;
     }
     try {

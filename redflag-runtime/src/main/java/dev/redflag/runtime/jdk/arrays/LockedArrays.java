@@ -5,7 +5,9 @@ import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hook.AccessChecks;
+import dev.redflag.runtime.hook.LoneMonitors;
 import dev.redflag.runtime.hook.RangeHooks;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -141,6 +143,9 @@ public final class LockedArrays {
       return;
     }
     try {
+      if (trySkip(t, lent, monitor)) {
+        return;
+      }
       lent.begin(t.monitors.syncOf(monitor), from);
       if (lent.ends(monitor)) {
         access(t, lent, count, monitor, false);
@@ -158,7 +163,9 @@ public final class LockedArrays {
     LentArray lent = lent(t, array);
     if (lent != null) {
       try {
-        lent.begin(t.monitors.syncOf(monitor), from);
+        if (!trySkip(t, lent, monitor)) {
+          lent.begin(t.monitors.syncOf(monitor), from);
+        }
       } catch (Throwable error) {
         Faults.caught("array that is written under a lock", error);
       }
@@ -192,6 +199,19 @@ public final class LockedArrays {
   public static void shown(Object result, Object monitor, Object array) {
     boolean fits = result == array && array instanceof Object[];
     ended(fits ? BulkCalls.shownEnd((Object[]) array) : 0, monitor, array);
+  }
+
+  /** Ends the loan of a lone thread if neither the array nor the lock has a history. */
+  private static boolean trySkip(ThreadState t, LentArray lent, Object monitor) {
+    if (lent.depth() > 0
+        || !t.isAlone()
+        || !Memory.seemsUnhashed(lent.array())
+        || !LoneMonitors.tryPublish(t, monitor)) {
+      return false;
+    }
+    lent.skip();
+    t.activity.skippedAccesses++;
+    return true;
   }
 
   private static void access(

@@ -2,6 +2,7 @@ package dev.redflag.runtime.jdk.sync;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
@@ -28,6 +29,7 @@ final class ThreadSteps {
       if (child != null) {
         child.history.createdAt(new CallChain());
         Tasks.inherit(t, child);
+        LoneThread.onStart(t, child);
       }
       f.argument = child;
     }
@@ -51,6 +53,7 @@ final class ThreadSteps {
       if (f.self == t.thread) {
         Stamps.flush(t);
         t.epochUsed = true; // Thread.stop may have aborted a hook before it set the flag
+        LoneThread.onEnd(t);
         Threads.end(t);
       }
     }
@@ -74,6 +77,7 @@ final class ThreadSteps {
     public void run(ThreadState t, CallFrame f) {
       Object interrupted = thread.resolve(f);
       if (interrupted != null) {
+        LoneThread.onWake(t, (Thread) interrupted);
         DETECTOR.release(t, INTERRUPTS.get(interrupted), EdgeKind.EDGE);
       }
     }

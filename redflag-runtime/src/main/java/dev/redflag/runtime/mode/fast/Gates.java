@@ -2,7 +2,6 @@ package dev.redflag.runtime.mode.fast;
 
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.Site;
-import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,9 +16,6 @@ public final class Gates {
   private static final int HALF = Long.SIZE / 2;
   private static final Gate[] ALL = new Gate[Long.SIZE];
 
-  /** Whether a class belongs to a dependency, by class id. Written under the class's monitor. */
-  private static volatile boolean[] dependencies = new boolean[1024];
-
   static {
     for (int i = 0; i < ALL.length; i++) {
       ALL[i] = new Gate(i);
@@ -33,16 +29,6 @@ public final class Gates {
     return ALL[Long.numberOfTrailingZeros(gates)];
   }
 
-  /** Notes that a class belongs to a dependency. All other classes count as the project's. */
-  public static synchronized void noteDependency(ClassRecord record) {
-    boolean[] known = dependencies;
-    if (record.number >= known.length) {
-      known = Arrays.copyOf(dependencies, record.number * 2);
-    }
-    known[record.number] = true;
-    dependencies = known;
-  }
-
   static Gate of(Site site) {
     String name = site.className();
     int hash = 0;
@@ -54,7 +40,6 @@ public final class Gates {
 
   static boolean isDependency(Site site) {
     ClassRecord owner = site.owner();
-    boolean[] known = dependencies;
-    return owner != null && owner.number < known.length && known[owner.number];
+    return owner != null && owner.dependency;
   }
 }

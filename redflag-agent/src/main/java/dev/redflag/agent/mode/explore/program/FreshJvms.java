@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches the schedules of a program that leaves state in the JDK, such as a registered MBean. Each
- * schedule runs in a worker JVM of its own, which passes its {@link Lessons} on to the next.
+ * Searches the schedules of a program that leaves state in the JDK, such as a registered MBean.
+ * Each schedule runs in a worker JVM of its own, which passes its {@link Lessons} on to the next.
  */
 final class FreshJvms {
   /** The number of schedules if the user has set no limit, because each takes a second or more. */

@@ -267,7 +267,8 @@ final class Search {
     } else if (subject.isProgram() && verifier.isCausedByRepetition(diagnosis)) {
       lessons = Lessons.NONE;
       return entry(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM");
-    } else if (!known && verifier.isCausedByVirtualTime(plan, outcome, diagnosis, experience.patience())) {
+    } else if (!known
+        && verifier.isCausedByVirtualTime(plan, outcome, diagnosis, experience.patience())) {
       patient = true;
     } else if (!known && suppression != null) {
       settled.add(failure.withSuppression(suppression));

@@ -30,7 +30,14 @@ public record SearchResult(
   /** Returns the result of a search that has run no schedule. */
   public static SearchResult notExplored(String test, String reason) {
     return new SearchResult(
-        ExploredTest.notExplored(test, reason), List.of(), null, Map.of(), false, true, false, null);
+        ExploredTest.notExplored(test, reason),
+        List.of(),
+        null,
+        Map.of(),
+        false,
+        true,
+        false,
+        null);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.jdk.objects.maps.EntryMaps;
 import dev.redflag.runtime.jdk.objects.maps.MapValues;
 import dev.redflag.runtime.memory.Memory;
@@ -75,7 +76,7 @@ final class IteratorCalls {
   /** A move writes the position, except at the end, where the iterator throws and only reads it. */
   private static void checkMove(
       ThreadState t, Object iterator, String name, String method, int site) {
-    TableShadow shadow = t.stateOf(iterator);
+    TableShadow shadow = StateShadows.of(t, iterator, site);
     StateChecks.nameIfNeeded(t, shadow, name);
     if (StateChecks.isRedundant(t, shadow, 0, true)) {
       return;

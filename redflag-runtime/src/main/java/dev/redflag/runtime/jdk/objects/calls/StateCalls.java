@@ -15,6 +15,7 @@ import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.locations.StateOwners;
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -39,7 +40,7 @@ public final class StateCalls {
    * @param index the first argument, or -1
    */
   public static void call(@Nullable Object receiver, int index, int number, int site) {
-    if (StateChecks.ON && receiver != null && site != 0 && !isStateless(receiver, number, site)) {
+    if (StateChecks.ON && receiver != null && site != 0 && !needsNoCheck(receiver, number, site)) {
       callSlow(receiver, index, number, site);
     }
   }
@@ -81,13 +82,13 @@ public final class StateCalls {
     return shadow != null && FAST_PATH.isRedundantRead(t, shadow, location);
   }
 
-  /** Returns true if the call matches the site's first effect, and accesses no state. */
+  /** Returns true if the call matches the site's first effect, and needs no check. */
   @ForceInline
-  private static boolean isStateless(Object receiver, int number, int site) {
+  private static boolean needsNoCheck(Object receiver, int number, int site) {
     CallEffect call = SiteEffects.first(site);
     return call != null
-        && call.way() == CallEffect.Way.NONE
-        && call.isOf(receiver.getClass(), number);
+        && call.isOf(receiver.getClass(), number)
+        && (call.way() == CallEffect.Way.NONE || LoneCalls.skips(receiver, call));
   }
 
   @DontInline
@@ -97,7 +98,9 @@ public final class StateCalls {
 
   @DontInline
   private static void callSlow(Object receiver, int index, int number, int site, ThreadState t) {
-    check(t, receiver, index, number, site);
+    if (!t.isAlone() || !needsNoCheck(receiver, number, site)) {
+      check(t, receiver, index, number, site);
+    }
   }
 
   private static void check(ThreadState t, Object receiver, int index, int number, int site) {
@@ -109,6 +112,9 @@ public final class StateCalls {
       return;
     }
     try {
+      if (LoneCalls.trySkip(t, receiver, call.effect(), site)) {
+        return;
+      }
       CoarseStates.before(t, receiver, index, number, site);
       if (call.way() == CallEffect.Way.OTHER) {
         dispatch(t, receiver, call.effect(), index, number & ~StateTable.EXACT, site);
@@ -123,7 +129,7 @@ public final class StateCalls {
   /** The most frequent case: an unconditional access to the receiver's own state. */
   private static void checkOwner(ThreadState t, Object o, CallEffect call, int index, int site) {
     String name = call.effect().reported();
-    TableShadow state = t.stateOf(StateOwners.of(o));
+    TableShadow state = StateShadows.of(t, StateOwners.of(o), site);
     if (t.isUnrecorded(state)) {
       return;
     }
@@ -167,7 +173,7 @@ public final class StateCalls {
 
   /** Translates the part of the state that a method accesses into a range of elements. */
   private static void checkPart(ThreadState t, Object o, StateEffect effect, int index, int site) {
-    if (effect.kind() == StateKind.OWNER && t.needsNoRecord(o)) {
+    if (effect.kind() == StateKind.OWNER && StateShadows.trySkip(t, o, site)) {
       return;
     }
     StateAccess access = effect.access();

@@ -12,6 +12,7 @@ import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.jdk.objects.maps.MapPlaces;
 import dev.redflag.runtime.jdk.objects.maps.MapValues;
 import dev.redflag.runtime.memory.Memory;
@@ -67,6 +68,9 @@ public final class ValueCalls {
     if (call == null || !call.isOf(receiver.getClass(), number)) {
       return false;
     }
+    if (LoneCalls.skips(receiver, call)) {
+      return true;
+    }
     if (!call.inPlace()) {
       return call.way() == CallEffect.Way.NONE;
     }
@@ -110,6 +114,9 @@ public final class ValueCalls {
       return;
     }
     try {
+      if (LoneCalls.trySkip(t, receiver, call.effect(), site)) {
+        return;
+      }
       if (call.way() == CallEffect.Way.READ_VALUE) {
         read(t, receiver, call.effect(), key, site);
       } else {
@@ -123,7 +130,7 @@ public final class ValueCalls {
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    TableShadow state = t.stateOf(map);
+    TableShadow state = StateShadows.of(t, map, site);
     StateChecks.check(t, state, 0, effect.reported(), false, site);
     if (!MapValues.isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
@@ -190,7 +197,8 @@ public final class ValueCalls {
       if (known != null && known.isOfValue(receiver.getClass(), number)) {
         ThreadState t = Threads.current();
         if (!t.inRuntime) {
-          StateChecks.check(t, t.stateOf(receiver), 0, known.effect().reported(), false, site);
+          StateChecks.check(
+              t, StateShadows.of(t, receiver, site), 0, known.effect().reported(), false, site);
         }
         return MapPlaces.structure(receiver);
       }
@@ -304,7 +312,7 @@ public final class ValueCalls {
       return;
     }
     try {
-      TableShadow state = t.stateOf(map);
+      TableShadow state = StateShadows.of(t, map, site);
       boolean changed = MapPlaces.structure(map) >>> 1 != kept >>> 1;
       if (changed) {
         StateChecks.check(t, state, 0, call.effect().reported(), true, site);

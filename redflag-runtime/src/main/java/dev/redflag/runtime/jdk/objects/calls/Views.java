@@ -8,6 +8,7 @@ import dev.redflag.runtime.jdk.objects.buffers.BufferElements;
 import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.jdk.objects.maps.MapValues;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
@@ -133,7 +134,7 @@ final class Views {
           boolean writesStructure = structure || (write && !ofValues);
           StateChecks.checkStructure(t, o, effect.reported(), writesStructure, site);
           if (effect.values() && structure) {
-            MapValues.discardIfOutgrown(t.stateOf(o), o);
+            MapValues.discardIfOutgrown(StateShadows.of(t, o, site), o);
           } else if (ofValues && from < to && to == OPEN) {
             MapValues.checkAll(t, o, write, site);
           }

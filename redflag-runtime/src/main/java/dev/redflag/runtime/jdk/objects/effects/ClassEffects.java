@@ -2,9 +2,11 @@ package dev.redflag.runtime.jdk.objects.effects;
 
 import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateTable;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
 import java.util.Arrays;
+import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ public final class ClassEffects extends IdentityEntry {
   }
 
   private static final ByClass BY_CLASS = new ByClass();
+
+  /** A cache in front of the table. An entry is complete before the table returns it. */
+  private static final @Nullable ClassEffects[] RECENT = new ClassEffects[1 << 10];
 
   /** The properties of the class that do not depend on the method. */
   public final ClassTraits traits;
@@ -51,7 +56,15 @@ public final class ClassEffects extends IdentityEntry {
 
   /** Returns the entry of a class. */
   public static ClassEffects of(Class<?> c) {
-    return BY_CLASS.get(c);
+    ClassEffects recent = RECENT[Memory.peekHash(c) & (RECENT.length - 1)];
+    return recent != null && recent.isFor(c) ? recent : lookUp(c);
+  }
+
+  @DontInline
+  private static ClassEffects lookUp(Class<?> c) {
+    ClassEffects found = BY_CLASS.get(c);
+    RECENT[System.identityHashCode(c) & (RECENT.length - 1)] = found;
+    return found;
   }
 
   /** Returns the traits of an object's class. */

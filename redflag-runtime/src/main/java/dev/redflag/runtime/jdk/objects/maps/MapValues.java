@@ -8,6 +8,7 @@ import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -79,7 +80,7 @@ public final class MapValues {
 
   private static void checkWalk(
       ThreadState t, Object map, @Nullable Object sought, boolean stops, boolean write, int site) {
-    TableShadow state = t.stateOf(map);
+    TableShadow state = StateShadows.of(t, map, site);
     if (!isCovered(t, state)) {
       MapPlaces.Walk walk = new MapPlaces.Walk(map, sought, stops);
       for (int i = 0; i < walk.count(); i++) {
@@ -92,7 +93,7 @@ public final class MapValues {
   public static void checkValue(
       ThreadState t, Object map, long slot, @Nullable Object key, boolean write, int site) {
     if (slot != MapPlaces.NONE) {
-      TableShadow state = t.stateOf(map);
+      TableShadow state = StateShadows.of(t, map, site);
       if (!isCovered(t, state)) {
         checkSlot(t, map, state, slot, key, write, site);
       }

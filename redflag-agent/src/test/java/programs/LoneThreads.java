@@ -1,0 +1,295 @@
+package programs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import com.google.gson.JsonArray;
+import dev.redflag.runtime.sync.SyncTable;
+import dev.redflag.runtime.thread.Skipped;
+import dev.redflag.runtime.thread.Threads;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Vector;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** Test classes in which a thread works alone before it meets another one. */
+public final class LoneThreads {
+  static int sink;
+
+  /** Runs one of the nested classes, and prints how many of its tests passed. */
+  public static void main(String[] args) {
+    SummaryGeneratingListener listener = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass("programs.LoneThreads$" + args[0]))
+                .build(),
+            listener);
+    listener.getSummary().getFailures().forEach(f -> f.getException().printStackTrace());
+    System.out.println(listener.getSummary().getTestsSucceededCount() + " passed");
+    System.exit(0);
+  }
+
+  static final class Box {
+    int afterSubmit;
+    int afterFork;
+    int afterNotify;
+    int afterInterrupt;
+    int afterConnect;
+    int beforePoll;
+    int beforeTimer;
+    int earlier;
+    int atomic;
+    int ordered;
+  }
+
+  static Skipped skipped() {
+    return Threads.current().activity.skipped;
+  }
+
+  /** Works until the thread skips at least this much. */
+  static void workUntil(Skipped level) {
+    while (skipped().compareTo(level) < 0) {
+      JsonArray array = new JsonArray();
+      array.add(new Box().earlier++);
+    }
+  }
+
+  static <T> FutureTask<T> start(Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
+    new Thread(task).start();
+    return task;
+  }
+
+  /** Waits for a thread's end without a happens-before edge. */
+  static void outlive(Runnable work) {
+    Thread thread = new Thread(work);
+    thread.start();
+    while (thread.getThreadGroup() != null) {
+      Thread.yield();
+    }
+  }
+
+  @TestMethodOrder(MethodOrderer.MethodName.class)
+  static class Phases {
+    static final ExecutorService POOL = Executors.newSingleThreadExecutor();
+
+    @BeforeAll
+    static void useAWorker() throws Exception {
+      Thread worker = POOL.submit(Thread::currentThread).get();
+      while (worker.getState() != Thread.State.WAITING) {
+        Thread.yield();
+      }
+    }
+
+    @Test
+    void beginsAtATestBesideAnIdleWorker() {
+      assertEquals(Skipped.EVERYTHING, skipped());
+      long monitors = SyncTable.MONITORS.size();
+      for (int i = 0; i < 10_000; i++) {
+        sink += new StringBuffer().append(i).length();
+      }
+      assertEquals(0, (SyncTable.MONITORS.size() - monitors) / 100);
+    }
+
+    @Test
+    void endsAtAWakeUpAndBeginsAfterAStretch() throws Exception {
+      Future<?> done = POOL.submit(() -> {});
+      assertEquals(Skipped.NOTHING, skipped());
+      done.get();
+      workUntil(Skipped.EVERYTHING);
+    }
+  }
+
+  /** The lone thread makes the first access. */
+  @TestMethodOrder(MethodOrderer.MethodName.class)
+  static class First {
+    final Box box = new Box();
+
+    @Test
+    void a_submit() throws Exception {
+      ExecutorService pool = Executors.newSingleThreadExecutor();
+      pool.submit(() -> {}).get();
+      workUntil(Skipped.EVERYTHING);
+      Future<Integer> read = pool.submit(() -> box.afterSubmit);
+      box.afterSubmit = 1;
+      read.get();
+    }
+
+    @Test
+    void b_fork() throws Exception {
+      ForkJoinPool pool = new ForkJoinPool(1);
+      FutureTask<Integer> first = new FutureTask<>(() -> 0);
+      pool.execute(first);
+      first.get();
+      workUntil(Skipped.EVERYTHING);
+      FutureTask<Integer> read = new FutureTask<>(() -> box.afterFork);
+      pool.execute(read);
+      box.afterFork = 1;
+      read.get();
+      pool.shutdown();
+    }
+
+    @Test
+    void c_notify() throws Exception {
+      Object lock = new Object();
+      boolean[] go = {false};
+      Future<Integer> read =
+          start(
+              () -> {
+                synchronized (lock) {
+                  while (!go[0]) {
+                    lock.wait();
+                  }
+                }
+                return box.afterNotify;
+              });
+      workUntil(Skipped.EVERYTHING);
+      synchronized (lock) {
+        go[0] = true;
+        lock.notifyAll();
+      }
+      box.afterNotify = 1;
+      read.get();
+    }
+
+    @Test
+    void d_interrupt() throws Exception {
+      Thread thread =
+          new Thread(
+              () -> {
+                try {
+                  Thread.currentThread().join();
+                } catch (InterruptedException expected) {
+                  sink = box.afterInterrupt;
+                }
+              });
+      thread.start();
+      workUntil(Skipped.EVERYTHING);
+      thread.interrupt();
+      box.afterInterrupt = 1;
+      thread.join();
+    }
+
+    @Test
+    void e_connect() throws Exception {
+      try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        Future<Integer> read =
+            start(
+                () -> {
+                  server.accept().close();
+                  return box.afterConnect;
+                });
+        workUntil(Skipped.EVERYTHING);
+        Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
+        box.afterConnect = 1;
+        read.get();
+        client.close();
+      }
+    }
+
+    @Test
+    void f_poll() throws Exception {
+      Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
+      Future<Integer> read =
+          start(
+              () -> {
+                while (queue.poll() == null) {
+                  LockSupport.parkNanos(10_000_000);
+                }
+                return box.beforePoll;
+              });
+      workUntil(Skipped.DEPENDENCIES);
+      queue.add(() -> {});
+      box.beforePoll = 1;
+      read.get();
+    }
+
+    @Test
+    void g_timer() throws Exception {
+      ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+      Future<Integer> read = timer.schedule(() -> box.beforeTimer, 700, TimeUnit.MILLISECONDS);
+      workUntil(Skipped.DEPENDENCIES);
+      box.beforeTimer = 1;
+      read.get();
+      timer.shutdown();
+    }
+  }
+
+  /** Another thread has made the first access. */
+  static class Second {
+    @Test
+    void checksEveryLocationWithAHistory() throws Exception {
+      VarHandle handle = MethodHandles.lookup().findVarHandle(Box.class, "atomic", int.class);
+      Box box = new Box();
+      long[] array = new long[4];
+      List<String> list = new ArrayList<>();
+      Map<String, String> map = new HashMap<>();
+      outlive(
+          () -> {
+            box.earlier = 1;
+            handle.setOpaque(box, 1);
+            array[2] = 1;
+            list.add("a");
+            map.put("a", "b");
+          });
+      workUntil(Skipped.EVERYTHING);
+      box.atomic = box.earlier + (int) array[2] + map.get("a").length();
+      for (String element : list) {
+        sink += element.length();
+      }
+    }
+  }
+
+  /** The monitor of a JDK object is the only edge, and the lone thread gives it no entry. */
+  static class Monitor {
+    @Test
+    void ordersALaterThread() throws Exception {
+      Box box = new Box();
+      outlive(() -> sink = 0);
+      box.ordered = 1; // The field now has a history, so that the next write is recorded.
+      Vector<String> vector = new Vector<>();
+      Thread reader =
+          new Thread(
+              () -> {
+                LockSupport.park(); // Creates no edge.
+                while (vector.isEmpty()) {
+                  LockSupport.park();
+                }
+                box.earlier = box.ordered;
+              });
+      reader.start();
+      workUntil(Skipped.EVERYTHING);
+      long monitors = SyncTable.MONITORS.size();
+      box.ordered = 2;
+      vector.add("ready");
+      assertEquals(true, SyncTable.MONITORS.size() <= monitors);
+      LockSupport.unpark(reader);
+      reader.join();
+    }
+  }
+}

@@ -1,0 +1,292 @@
+package dev.redflag.runtime.lone;
+
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.thread.Activity;
+import dev.redflag.runtime.thread.Activity.Role;
+import dev.redflag.runtime.thread.Skipped;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The phase in which one thread works alone, and skips the locations that have no history.
+ *
+ * <p>The phase begins with the main thread. It begins again at the start of a test and after a long
+ * stretch alone, as far as {@link OtherThreads} allows. It ends when a thread starts or wakes
+ * another one, or when another thread runs checked code.
+ *
+ * <p>Only accesses are skipped, and a race is always reported between two recorded accesses, so no
+ * state of this class can cause a false positive. For that reason it needs no lock.
+ */
+public final class LoneThread {
+  /** The slow paths between two reviews. */
+  private static final int REVIEW_PERIOD = 4_096;
+
+  /** A long stretch has at least this many reviews, and lasts at least {@link #STRETCH_NANOS}. */
+  private static final int STRETCH_REVIEWS = 4;
+
+  private static final long STRETCH_NANOS = 50_000_000;
+
+  /** Looking at the other threads may take one part in this many of the time. */
+  private static final int ASSESSMENT_SHARE = 100;
+
+  /** Null if the phase never begins again. */
+  private static volatile @Nullable ThreadProbe probe;
+
+  private static volatile @Nullable ThreadState lone;
+
+  /** The lone thread while it skips everything. Not volatile, so that loops can hoist the load. */
+  private static @Nullable Thread skipsEverything;
+
+  /** True if a thread may have woken another one since the last review. */
+  private static volatile boolean signalled;
+
+  /** The thread that has made all reviews of the present stretch. */
+  private static volatile @Nullable Activity candidate;
+
+  /** True once the program can have threads that it does not start itself. */
+  private static volatile boolean expectsUnstartedThreads;
+
+  private static long signalledAt = System.nanoTime();
+  private static long classStartedAt = signalledAt;
+  private static long stretchStart;
+  private static int stretchReviews;
+  private static long nextAssessment = signalledAt;
+  private static long skippedByEndedThreads;
+
+  private LoneThread() {}
+
+  /**
+   * Begins the phase. The caller is the main thread, before the program starts.
+   *
+   * @param others lets the phase begin again; null if every later access is needed
+   */
+  public static void begin(@Nullable ThreadProbe others) {
+    ThreadState t = Threads.current();
+    t.activity.role = Role.PROGRAM;
+    probe = others;
+    signalled = false;
+    candidate = t.activity;
+    enter(t, Skipped.EVERYTHING, true);
+  }
+
+  /** Returns true if the current thread skips everything, without looking up its state. */
+  @ForceInline
+  public static boolean isCurrent() {
+    return skipsEverything == Thread.currentThread();
+  }
+
+  /** Returns true if the phase can begin again after it has ended. */
+  public static boolean restarts() {
+    return probe != null;
+  }
+
+  /** Ends the phase. The lone thread may notice it a little later, if it is not the caller. */
+  public static void end() {
+    if (!signalled) {
+      signalled = true;
+    }
+    ThreadState t = lone;
+    if (t != null) {
+      lone = null;
+      stop(t);
+    }
+  }
+
+  private static void stop(ThreadState t) {
+    t.skip(Skipped.NOTHING);
+    if (skipsEverything == t.thread) {
+      skipsEverything = null;
+    }
+  }
+
+  /** Ends the phase for the rest of the run. */
+  public static void endForGood() {
+    probe = null;
+    end();
+  }
+
+  /**
+   * Keeps the project's code checked from now on, because the JVM may run it in a thread that
+   * nobody starts or wakes: as a finalizer, cleaner, signal handler, shutdown hook or callback.
+   */
+  public static void expectUnstartedThreads() {
+    if (!expectsUnstartedThreads) {
+      expectsUnstartedThreads = true;
+      end();
+    }
+  }
+
+  /** Notes that the current thread is about to start another one. */
+  public static void onStart(ThreadState parent, ThreadState child) {
+    child.activity.role = Role.STARTED;
+    if (parent.activity.role != Role.RUNNER) {
+      end();
+    }
+  }
+
+  /** Notes that the current thread ends, which wakes the threads that join it. */
+  public static void onEnd(ThreadState t) {
+    if (t.activity.skippedAccesses != 0) {
+      skippedByEndedThreads += t.activity.skippedAccesses;
+    }
+    if (t.activity.role != Role.RUNNER) {
+      end();
+    }
+  }
+
+  /** Notes that the current thread is about to do something that may wake another one. */
+  public static void onSignal(ThreadState t) {
+    if (t.activity.role != Role.RUNNER && !(t == lone && t.activity.sole)) {
+      end();
+    }
+  }
+
+  /** Notes that the current thread is about to unpark or interrupt a thread. */
+  public static void onWake(ThreadState t, Thread target) {
+    if (probe == null || target == t.thread) {
+      return;
+    }
+    ThreadState woken = Threads.peek(target);
+    if (woken != null && woken.activity.role != Role.RUNNER) {
+      woken.activity.wokenAt = System.nanoTime();
+      end();
+    }
+  }
+
+  /**
+   * Notes that the current thread is about to park.
+   *
+   * @param timeoutNanos 0 if there is no timeout
+   */
+  public static void onPark(ThreadState t, long timeoutNanos) {
+    if (probe != null) {
+      t.activity.wokenAt = 0;
+      t.activity.parkedUntil =
+          timeoutNanos <= 0 ? 0 : System.nanoTime() + Math.min(timeoutNanos, Long.MAX_VALUE / 2);
+    }
+  }
+
+  /**
+   * Notes that a class of tests starts. The servers of earlier classes expect no more input. Hooks
+   * must be off.
+   */
+  public static void onClassStart(ThreadState t) {
+    ThreadProbe others = probe;
+    if (others != null && !t.isAlone()) {
+      long now = System.nanoTime();
+      noteRun(t, now);
+      OtherThreads.observe(t, others, now);
+      classStartedAt = now;
+    }
+  }
+
+  /** Notes that the current thread starts a test. Hooks must be off. */
+  public static void onTestStart(ThreadState t) {
+    t.activity.role = Role.PROGRAM;
+    ThreadProbe others = probe;
+    if (others != null) {
+      long now = System.nanoTime();
+      noteRun(t, now);
+      assess(t, others, now, t == lone);
+    }
+  }
+
+  /** Begins, narrows or ends the phase. A thread calls it when its countdown has run out. */
+  @DontInline
+  static void review(ThreadState t) {
+    t.activity.untilReview = REVIEW_PERIOD;
+    ThreadProbe others = probe;
+    if (t.inRuntime || t.activity.role == Role.RUNNER) {
+      return;
+    }
+    if (others == null) {
+      if (t != lone) {
+        end();
+      }
+      return;
+    }
+    long now = System.nanoTime();
+    noteRun(t, now);
+    stretchReviews = Math.min(stretchReviews + 1, STRETCH_REVIEWS);
+    if (stretchReviews == STRETCH_REVIEWS && now - stretchStart >= STRETCH_NANOS) {
+      boolean outer = t.enterRuntime();
+      try {
+        assess(t, others, now, true);
+      } finally {
+        t.inRuntime = outer;
+      }
+    }
+  }
+
+  /** Ends another thread's phase, and restarts the stretch if it was interrupted. */
+  private static void noteRun(ThreadState t, long now) {
+    t.activity.ranAt = now;
+    if (t != lone) {
+      stop(t);
+      if (lone != null) {
+        end();
+      }
+    }
+    if (signalled || candidate != t.activity) {
+      signalled = false;
+      candidate = t.activity;
+      signalledAt = now;
+      stretchStart = now;
+      stretchReviews = 0;
+    }
+  }
+
+  /**
+   * Lets a thread skip what the other threads allow.
+   *
+   * @param afterStretch false if the thread may only skip everything or nothing
+   */
+  private static void assess(ThreadState t, ThreadProbe others, long now, boolean afterStretch) {
+    if ((t == lone && t.activity.sole) || (afterStretch && now - nextAssessment < 0)) {
+      return;
+    }
+    OtherThreads.Assessment found =
+        OtherThreads.assess(t, others, new OtherThreads.Times(now, signalledAt, classStartedAt));
+    nextAssessment = now + Math.min((System.nanoTime() - now) * ASSESSMENT_SHARE, STRETCH_NANOS);
+    Skipped allowed = found.skipped();
+    if (allowed == Skipped.EVERYTHING && expectsUnstartedThreads) {
+      allowed = Skipped.DEPENDENCIES;
+    }
+    if (allowed == Skipped.EVERYTHING || (allowed == Skipped.DEPENDENCIES && afterStretch)) {
+      enter(t, allowed, found.none());
+    } else if (t == lone) {
+      end();
+    }
+  }
+
+  private static void enter(ThreadState t, Skipped skipped, boolean sole) {
+    if (t != lone) {
+      for (ThreadState other : Threads.all()) {
+        if (other != t) {
+          other.activity.untilReview = 0; // Its next slow path ends the phase.
+        }
+      }
+    }
+    t.activity.sole = sole;
+    lone = t;
+    t.skip(skipped);
+    skipsEverything = skipped == Skipped.EVERYTHING ? t.thread : null;
+    Memory.U.fullFence();
+    if (signalled || candidate != t.activity) { // Another thread has come in between.
+      end();
+      stop(t);
+    }
+  }
+
+  /** Returns the number of skipped accesses, except those that an inlined check has skipped. */
+  public static long skippedAccesses() {
+    long sum = skippedByEndedThreads;
+    for (ThreadState t : Threads.all()) {
+      sum += t.activity.skippedAccesses;
+    }
+    return sum;
+  }
+}

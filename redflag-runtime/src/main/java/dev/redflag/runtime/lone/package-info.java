@@ -1,0 +1,8 @@
+/**
+ * Skips the accesses of a thread that works alone. {@link dev.redflag.runtime.lone.LoneThread}
+ * holds the phase, and {@link dev.redflag.runtime.lone.OtherThreads} decides how much it may skip.
+ */
+@NullMarked
+package dev.redflag.runtime.lone;
+
+import org.jspecify.annotations.NullMarked;
