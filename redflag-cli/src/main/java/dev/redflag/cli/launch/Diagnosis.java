@@ -133,7 +133,7 @@ public final class Diagnosis {
       costs(attempt.costs());
       if (run.coverage().fast() == null && attempt.costs().isDominatedByAccessChecks()) {
         out.println(
-            "Hot sites dominate this run. With --mode fast, they stop being checked after their first executions; that costs much less and can miss races (docs/detectors.md).");
+            "Hot sites dominate this run. With --mode fast, they stop being checked after their first executions; that costs much less and can miss races.");
       }
       out.print(new RunText(run, FailurePolicy.ALL).notices());
     }
@@ -216,7 +216,7 @@ public final class Diagnosis {
       }
     } else if (trial.buildTool()) {
       out.println(
-          "What to do: the build tool started no test JVM with the agent. Check that tests ran, or use the Maven or Gradle plugin (docs/running.md).");
+          "What to do: the build tool started no test JVM with the agent. Check that tests ran, or use the Maven or Gradle plugin.");
     } else if (direct) {
       out.println("What to do: the JVM did not load the agent; its own message above says why.");
     } else {

@@ -57,7 +57,7 @@ final class CoveragePage {
     } else {
       html.element(
           "p",
-          "If one of these calls orders the two accesses of a finding, the finding is a false positive. A custom rule fixes that (docs/own-rules.md).");
+          "If one of these calls orders the two accesses of a finding, the finding is a false positive. A custom rule, given with the option rules, fixes that.");
       html.markup("<table>\n<tr><th>method</th><th>first called at</th><th>calls</th></tr>\n");
       for (Unmodelled u : coverage.unmodelled()) {
         row(html, u.method(), u.site(), Long.toString(u.calls()));

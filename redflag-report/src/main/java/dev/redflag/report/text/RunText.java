@@ -208,7 +208,7 @@ public record RunText(Run run, FailurePolicy policy) {
     }
     return "Next, choose one:\n"
         + "  fix       follow the line \"Fix:\" of each race\n"
-        + "  suppress  list an intended race in a suppression file (docs/suppressions.md)\n"
+        + "  suppress  list an intended race in a file, and name it in the option \"suppressions\"\n"
         + "  baseline  accept today's races and fail on new ones:"
         + (baseline.contains("\n") ? "\n" + baseline.indent(14) : " " + baseline + "\n");
   }
