@@ -107,12 +107,20 @@ public final class CoverageReport {
     return calls;
   }
 
+  /** Returns true if a hidden class is one that the JDK generates, without code of the program. */
+  static boolean isGeneratedByJdk(String className) {
+    return className.contains("$$Lambda")
+        || className.contains("$$TypeSwitch")
+        || className.contains("$$StringConcat")
+        || className.contains("$$InjectedInvoker");
+  }
+
   /** Hidden classes reach no agent; those of lambdas hold no code of the program, others may. */
   private static void hidden(Instrumentation instrumentation, List<Untouched> untouched) {
     Set<String> names = new LinkedHashSet<>();
     int unlisted = 0;
     for (Class<?> c : instrumentation.getAllLoadedClasses()) {
-      if (c.isHidden() && c.getClassLoader() != null && !c.getName().contains("$$Lambda")) {
+      if (c.isHidden() && c.getClassLoader() != null && !isGeneratedByJdk(c.getName())) {
         String name = NormalizedNames.className(c.getName());
         if (names.size() < HIDDEN) {
           names.add(name);
