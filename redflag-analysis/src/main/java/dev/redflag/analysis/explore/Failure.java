@@ -87,6 +87,8 @@ public record Failure(
    * @param critical whether the failure depends on the switch to this step
    * @param librarySteps the number of steps inside libraries that are folded into this one
    * @param libraryLines the first and the last of those steps, in words
+   * @param value what the step has read or returned, if it is a primitive, a string or an enum
+   * @param omitted the steps that are left out before this one, in words
    */
   public record Step(
       int number,
@@ -95,9 +97,12 @@ public record Failure(
       String location,
       boolean critical,
       int librarySteps,
-      List<String> libraryLines) {
+      List<String> libraryLines,
+      @Nullable String value,
+      List<String> omitted) {
     public Step {
       libraryLines = List.copyOf(libraryLines);
+      omitted = List.copyOf(omitted);
     }
   }
 

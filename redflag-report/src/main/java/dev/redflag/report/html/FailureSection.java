@@ -64,7 +64,14 @@ final class FailureSection {
       String across = "<td></td><td colspan=\"" + lanes.size() + "\">";
       if (step.number() > previous + 1) {
         html.markup("<tr>" + across);
-        html.text("... " + Plural.of(step.number() - previous - 1, "step")).markup("</td></tr>\n");
+        String gap = "... " + Plural.of(step.number() - previous - 1, "step");
+        if (step.omitted().isEmpty()) {
+          html.text(gap);
+        } else {
+          html.markup("<details>").element("summary", gap);
+          html.element("pre", String.join("\n", step.omitted())).markup("</details>");
+        }
+        html.markup("</td></tr>\n");
       }
       if (step.critical()) {
         html.markup("<tr class=\"critical\">" + across)
@@ -86,10 +93,10 @@ final class FailureSection {
   }
 
   private static void writeStep(Step step, SourceRoots sources, Html html) throws IOException {
-    String place = step.location().isEmpty() ? "" : FailureText.placeOf(step.location()) + " ";
     html.markup("<td class=\"step\" title=\"").text(step.location()).markup("\">");
-    html.text(place + step.action());
-    Excerpt source = place.isEmpty() ? null : sources.excerpt(Frame.of(step.location()), 0);
+    html.text(FailureText.stepOf(step.location(), step.action(), step.value()));
+    Excerpt source =
+        step.location().isEmpty() ? null : sources.excerpt(Frame.of(step.location()), 0);
     if (source != null) {
       html.element("code", source.lines().get(0).strip());
     }

@@ -109,6 +109,10 @@ public final class ExplorationJson {
       out.name("action").value(step.action()).name("location").value(step.location());
       out.name("critical").value(step.critical()).name("librarySteps").value(step.librarySteps());
       write(out.name("libraryLines"), step.libraryLines());
+      writeIfPresent(out, "value", step.value());
+      if (!step.omitted().isEmpty()) {
+        write(out.name("omitted"), step.omitted());
+      }
       out.endObject();
     }
     write(out.endArray().name("output"), failure.output());
@@ -183,7 +187,9 @@ public final class ExplorationJson {
               required(step, "location").getAsString(),
               isSet(step, "critical"),
               step.has("librarySteps") ? step.get("librarySteps").getAsInt() : 0,
-              optionalStrings(step, "libraryLines")));
+              optionalStrings(step, "libraryLines"),
+              optional(step, "value"),
+              optionalStrings(step, "omitted")));
     }
     return new Failure(
         required(o, "id").getAsString(),

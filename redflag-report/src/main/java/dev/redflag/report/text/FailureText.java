@@ -166,20 +166,25 @@ public final class FailureText {
         lines.add("       ...");
       }
       String number = Integer.toString(step.number());
-      String place = step.location().isEmpty() ? "" : placeOf(step.location()) + " ";
       String folded = step.librarySteps() < 2 ? "" : " (" + step.librarySteps() + " library steps)";
       lines.add(
           " ".repeat(Math.max(1, 5 - number.length()))
               + number
               + ". "
-              + place
-              + step.action()
+              + stepOf(step.location(), step.action(), step.value())
               + folded);
       previous = step;
     }
     if (!steps.isEmpty()) {
       lines.add("");
     }
+  }
+
+  /** Returns the words of one step. Its location may be empty. */
+  public static String stepOf(String location, String action, @Nullable String value) {
+    return (location.isEmpty() ? "" : placeOf(location) + " ")
+        + action
+        + (value == null ? "" : " -> " + value);
   }
 
   /** Shortens a stack frame to its class without the package, its method and its line. */

@@ -91,7 +91,9 @@ class BrowserTest {
                 "a.Coupons.redeem(Coupons.java:1)",
                 false,
                 2,
-                List.of("Cache.get:3 reads Cache.table", "Cache.get:4 enters a monitor")),
+                List.of("Cache.get:3 reads Cache.table", "Cache.get:4 enters a monitor"),
+                null,
+                List.of()),
             new Failure.Step(
                 2,
                 "two",
@@ -99,6 +101,8 @@ class BrowserTest {
                 "a.Coupons.redeem(Coupons.java:2)",
                 true,
                 0,
+                List.of(),
+                null,
                 List.of()));
     Failure failure =
         new Failure(

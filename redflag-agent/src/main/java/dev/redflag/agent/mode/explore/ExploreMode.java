@@ -27,6 +27,7 @@ import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
+import dev.redflag.runtime.mode.explore.schedule.Values;
 import dev.redflag.runtime.mode.explore.schedule.Watchdog;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
@@ -65,6 +66,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     }
     RuntimeClasses.initialize(RuntimeClasses.EXPLORE, RuntimeClasses.EXPLORE_HOOKS);
     SiteName.omitIndices();
+    Values.enable(options.values());
     return new Installed(
         full.suppressions(),
         full.recording(),

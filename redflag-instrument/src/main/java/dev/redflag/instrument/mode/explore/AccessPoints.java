@@ -148,6 +148,9 @@ final class AccessPoints {
   private void weaveElement(int index, Operation operation, String type) {
     if (!isInitializer() && !ExploreHooks.isComparison(code.method)) {
       insert(index, "access", operation, type);
+      if (operation == Operation.READ && sites.isProject()) {
+        ValueReports.afterElement(code, code.original[index], sites.point(index, operation, type));
+      }
     }
   }
 
@@ -161,11 +164,17 @@ final class AccessPoints {
     if (isVolatile
         || ((access & Opcodes.ACC_FINAL) == 0 && !ExploreHooks.isComparison(code.method))) {
       boolean reads = insn.getOpcode() == Opcodes.GETFIELD || insn.getOpcode() == Opcodes.GETSTATIC;
+      String subject =
+          (field == null ? insn.owner : field.owner()).replace('/', '.') + '.' + insn.name;
       insert(
           index,
           isVolatile ? "point" : "access",
           reads ? Operation.READ : Operation.WRITE,
-          (field == null ? insn.owner : field.owner()).replace('/', '.') + '.' + insn.name);
+          subject);
+      if (reads && sites.isProject()) {
+        ValueReports.after(
+            code, insn, Type.getType(insn.desc), sites.point(index, Operation.READ, subject));
+      }
     }
   }
 

@@ -70,6 +70,7 @@ final class ProjectCalls {
             call,
             new VarInsnNode(Opcodes.ALOAD, outerCall),
             ExploreHooks.call("returned", "(" + OBJECT + ")V"));
+        ValueReports.afterCall(code, call);
       }
     }
   }

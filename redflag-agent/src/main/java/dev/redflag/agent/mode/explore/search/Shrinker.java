@@ -75,6 +75,47 @@ final class Shrinker {
     return best;
   }
 
+  /**
+   * Returns the index of a step whose switch the failure depends on, or -1 if none is found. The
+   * schedule passes if it is followed up to that switch and then runs without preemptions, and
+   * fails if it is followed through it.
+   */
+  int decisiveStep(Outcome failed) {
+    Trace trace = failed.trace();
+    List<Turn> turns = turnsOf(trace, Set.of());
+    int passes = 0;
+    int fails = turns.size();
+    boolean anyPassed = false;
+    while (fails - passes > 1) {
+      int middle = (passes + fails) / 2;
+      Outcome outcome =
+          runner.apply(new Guided(turns.subList(0, middle), notifiedIn(trace), earlyIn(trace)));
+      if (outcome == null) {
+        return -1;
+      } else if (failsAlike.test(outcome)) {
+        fails = middle;
+      } else {
+        passes = middle;
+        anyPassed = true;
+      }
+    }
+    return anyPassed ? startOf(fails - 1, trace.steps()) : -1;
+  }
+
+  private static int startOf(int turn, List<Step> steps) {
+    String running = "";
+    for (int i = 0, turns = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      if (step.operation() != Operation.NOTIFIED && !step.thread().equals(running)) {
+        running = step.thread();
+        if (turns++ == turn) {
+          return i;
+        }
+      }
+    }
+    return -1;
+  }
+
   /** Runs some turns, and returns the outcome if it is the same failure. */
   private @Nullable Outcome tryFail(
       List<Turn> turns, Outcome model, Map<String, WakeUp.Kind> early) {

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.explore.search;
 import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
 import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.agent.mode.explore.story.Failures;
+import dev.redflag.agent.mode.explore.story.Story;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
@@ -117,9 +118,12 @@ final class Verifier {
             strategy -> run(simple, strategy, RUN_MILLIS), other -> failsAlike(other, diagnosis));
     Outcome shown = shrinker.shrink(simplest.outcome);
     List<FailedSchedule> schedules = new ArrayList<>(first.schedules());
+    int decisive = Story.needsDecisiveStep(shown.trace()) ? shrinker.decisiveStep(shown) : -1;
     if (failsAlike(replay(simple, shown), diagnosis)) {
       schedules.add(
-          0, scheduleOf(simple, shown, Failures.describe(subject.name(), shown, subject.output())));
+          0,
+          scheduleOf(
+              simple, shown, Failures.describe(subject.name(), shown, subject.output(), decisive)));
     }
     Set<String> harmful =
         shrinker.harmfulRaces(shown, plan.racy(), Diagnosis.of(subject.name(), shown).threadId());

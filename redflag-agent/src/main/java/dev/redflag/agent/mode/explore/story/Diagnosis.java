@@ -54,7 +54,7 @@ public record Diagnosis(
       if (depth > 0) {
         details.add("Caused by: " + summary(error));
       }
-      List<String> frames = framesOf(error);
+      List<String> frames = framesOf(List.of(error.getStackTrace()));
       shownOf(frames).forEach(frame -> details.add("    at " + frame));
       for (String frame : frames) {
         location = (location.isEmpty() && !Frames.isFramework(frame)) ? frame : location;
@@ -89,10 +89,10 @@ public record Diagnosis(
   }
 
   /** Returns the frames down to the last one of the program, without those of test frameworks. */
-  private static List<String> framesOf(Throwable error) {
+  static List<String> framesOf(List<StackTraceElement> stack) {
     List<String> frames = new ArrayList<>();
     int kept = 0;
-    for (StackTraceElement e : error.getStackTrace()) {
+    for (StackTraceElement e : stack) {
       String line = e.getLineNumber() < 0 ? "" : ":" + e.getLineNumber();
       String file = e.getFileName() == null ? "Unknown Source" : e.getFileName();
       String frame = e.getClassName() + '.' + e.getMethodName() + '(' + file + line + ')';

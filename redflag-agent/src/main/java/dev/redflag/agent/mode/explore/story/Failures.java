@@ -22,6 +22,16 @@ public final class Failures {
 
   /** Describes a schedule. The failure has no schedule file yet. */
   public static Failure describe(String subject, Outcome outcome, List<String> output) {
+    return describe(subject, outcome, output, -1);
+  }
+
+  /**
+   * Describes a schedule on which experiments were made.
+   *
+   * @param decisiveStep the index of a step whose switch the failure depends on, or -1
+   */
+  public static Failure describe(
+      String subject, Outcome outcome, List<String> output, int decisiveStep) {
     Diagnosis diagnosis = Diagnosis.of(subject, outcome);
     Map<Need, String> needs = needsOf(outcome);
     String method = ExploredTest.methodOf(subject);
@@ -34,7 +44,7 @@ public final class Failures {
         diagnosis.details(),
         null,
         false,
-        Story.of(outcome),
+        Story.of(outcome, decisiveStep),
         output,
         null,
         needs.keySet().stream().map(Need::key).toList(),

@@ -4,6 +4,7 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.runtime.mode.explore.model.LockSites;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
@@ -14,11 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts a hang into words, and gives it an id that depends on where its threads are stuck. */
 final class HangText {
   private static final int MAX_THREADS = 12;
+
+  private static final int MAX_LIBRARY_FRAMES = 6;
+  private static final int MAX_PROJECT_FRAMES = 8;
 
   private HangText() {}
 
@@ -26,12 +31,14 @@ final class HangText {
     List<Stuck> threads = hang.threads();
     List<String> details = new ArrayList<>();
     String location = "";
+    int shown = 0;
     for (Stuck thread : threads) {
       String at = thread.step().location();
       location = (location.isEmpty() || !(thread.awaited() instanceof Thread)) ? at : location;
-      if (details.size() < 2 * MAX_THREADS) {
+      if (shown++ < MAX_THREADS) {
         details.add(names.quoted(thread.step().thread()) + " " + stateOf(thread, names));
-        details.add("    at " + (at.isEmpty() ? "a location in the JDK" : at));
+        framesOf(thread).forEach(frame -> details.add("    at " + frame));
+        thread.locks().forEach(held -> details.add("    " + describe(held)));
       }
     }
     if (threads.size() > MAX_THREADS) {
@@ -43,6 +50,33 @@ final class HangText {
     }
     String id = FindingId.hash(subject, "hang", fingerprintOf(hang));
     return new Diagnosis(id, Failure.Kind.HANG, "", messageOf(hang), location, details);
+  }
+
+  /**
+   * Returns the library frames in which a thread waits, and the project's frames that lead there.
+   */
+  private static List<String> framesOf(Stuck thread) {
+    List<String> frames =
+        Diagnosis.framesOf(thread.stack()).stream().filter(frame -> !Frames.isJdk(frame)).toList();
+    List<String> shown =
+        Stream.concat(
+                frames.stream()
+                    .takeWhile(frame -> !ProjectCode.containsFrame(frame))
+                    .limit(MAX_LIBRARY_FRAMES),
+                frames.stream().filter(ProjectCode::containsFrame).limit(MAX_PROJECT_FRAMES))
+            .toList();
+    String at = thread.step().location();
+    return shown.isEmpty() ? List.of(at.isEmpty() ? "a location in the JDK" : at) : shown;
+  }
+
+  private static String describe(LockSites.Held held) {
+    boolean inLibrary = !held.point().project && held.call().project;
+    return "holds "
+        + (held.isMonitor() ? "the monitor of " : "")
+        + typeOf(held.lock())
+        + ", taken at "
+        + held.point().location
+        + (inLibrary ? " for " + held.call().location : "");
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the steps that explain a failure, and puts them into words. */
 public final class Story {
@@ -31,20 +32,45 @@ public final class Story {
   private static final int MAX_RELATED = 3;
   private static final int LIBRARY_LINES = 20;
 
+  /** How many episodes that are left out a report keeps for expansion, around each gap. */
+  private static final int OMITTED_LINES = 200;
+
   private final Trace trace;
   private final List<Episode> episodes;
   private final BitSet shown = new BitSet();
+
+  /** The episodes whose switches the failure depends on. */
+  private final BitSet critical = new BitSet();
 
   private Story(Trace trace) {
     this.trace = trace;
     this.episodes = Episodes.of(trace);
   }
 
-  /** Returns the steps that a report shows. */
-  public static List<Failure.Step> of(Outcome outcome) {
+  /** Returns true if the preemptions of a shrunk schedule do not show which switches matter. */
+  public static boolean needsDecisiveStep(Trace trace) {
+    return trace.preemptions() == 0 || trace.preemptions() > MAX_CRITICAL;
+  }
+
+  /**
+   * Returns the steps that a report shows.
+   *
+   * @param decisiveStep the index of a step whose switch the failure depends on, or -1
+   */
+  public static List<Failure.Step> of(Outcome outcome, int decisiveStep) {
     Story story = new Story(outcome.trace());
+    story.mark(decisiveStep);
     story.select(outcome.ending());
     return story.describe(new ThreadNames(outcome.threads()));
+  }
+
+  private void mark(int decisiveStep) {
+    boolean few = trace.preemptions() <= MAX_CRITICAL;
+    for (int i = 1; i < episodes.size(); i++) {
+      boolean decisive =
+          episodes.get(i - 1).first() < decisiveStep && decisiveStep <= episodes.get(i).first();
+      critical.set(i, decisive || (few && episodes.get(i).preempts()));
+    }
   }
 
   private void select(Ending ending) {
@@ -60,6 +86,7 @@ public final class Story {
     } else {
       selectLastOf(episodes.get(size - 1).thread());
     }
+    critical.stream().forEach(this::selectAround);
     for (int i = size - 1; i > 0 && shown.cardinality() < ENOUGH; i--) {
       if (episodes.get(i).preempts()) {
         selectAround(i);
@@ -71,6 +98,7 @@ public final class Story {
     if (shown.isEmpty()) {
       shown.set(size - FEWEST, size);
     }
+    new Dependences(trace, episodes).addTo(shown);
   }
 
   private void selectLastOf(String thread) {
@@ -109,7 +137,11 @@ public final class Story {
       shown.set(
           i, i == intervening.get(0) || shown.get(i) || relevance(episodes.get(i), neighbours) > 0);
     }
-    if (intervening.isEmpty()) {
+    // The mark of a switch needs a step of the thread that takes over.
+    int next = shown.nextSetBit(switched);
+    boolean hidden =
+        next < 0 || !episodes.get(next).thread().equals(episodes.get(switched).thread());
+    if (intervening.isEmpty() || (critical.get(switched) && hidden)) {
       shown.set(switched);
     }
   }
@@ -133,36 +165,58 @@ public final class Story {
   }
 
   private List<Failure.Step> describe(ThreadNames names) {
-    boolean marks = trace.preemptions() <= MAX_CRITICAL;
     List<Failure.Step> steps = new ArrayList<>();
-    boolean critical = false;
-    for (int i = 0; i < episodes.size(); i++) {
+    for (int i = shown.nextSetBit(0), gap = 0; i >= 0; gap = i + 1, i = shown.nextSetBit(gap)) {
       Episode episode = episodes.get(i);
-      critical |= marks && episode.preempts();
-      if (shown.get(i)) {
-        Step step = episode.step();
-        List<Step> inner =
-            trace.steps().subList(episode.first(), episode.end()).stream()
-                .filter(
-                    other ->
-                        other.isAtPoint()
-                            && !other.isInProject()
-                            && !other.point().subject.equals(other.call().subject))
-                .toList();
-        String location = episode.isInProject() ? step.site().location : libraryLocation(step);
-        steps.add(
-            new Failure.Step(
-                i + 1,
-                names.of(step.thread()),
-                action(step),
-                location,
-                critical,
-                inner.size(),
-                linesOf(inner)));
-        critical = false;
-      }
+      List<Step> inner =
+          trace.steps().subList(episode.first(), episode.end()).stream()
+              .filter(
+                  other ->
+                      other.isAtPoint()
+                          && !other.isInProject()
+                          && !other.point().subject.equals(other.call().subject))
+              .toList();
+      steps.add(
+          new Failure.Step(
+              i + 1,
+              names.of(episode.thread()),
+              action(episode.step()),
+              locationOf(episode),
+              !critical.get(gap, i + 1).isEmpty(),
+              inner.size(),
+              linesOf(inner),
+              valueOf(episode),
+              omitted(gap, i, names)));
     }
     return steps;
+  }
+
+  private static String locationOf(Episode episode) {
+    return episode.isInProject() ? episode.step().site().location : libraryLocation(episode.step());
+  }
+
+  private @Nullable String valueOf(Episode episode) {
+    return episode.isInProject() ? trace.value(episode.end() - 1) : null;
+  }
+
+  /** Returns one line for each episode of a gap, or for its first and last ones. */
+  private List<String> omitted(int from, int to, ThreadNames names) {
+    List<String> lines = new ArrayList<>();
+    for (int i = from; i < to; i++) {
+      Episode episode = episodes.get(i);
+      if (i - from < OMITTED_LINES / 2 || to - i <= OMITTED_LINES / 2) {
+        lines.add(
+            (i + 1)
+                + ". "
+                + names.of(episode.thread())
+                + ": "
+                + FailureText.stepOf(
+                    locationOf(episode), action(episode.step()), valueOf(episode)));
+      } else if (i - from == OMITTED_LINES / 2) {
+        lines.add("...");
+      }
+    }
+    return lines;
   }
 
   private static String libraryLocation(Step step) {

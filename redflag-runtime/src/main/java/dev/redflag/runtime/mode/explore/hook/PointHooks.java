@@ -128,6 +128,7 @@ public final class PointHooks {
       Changes.onUse(receiver, point.increments);
       Changes.onStore(Receivers.permitsOf(receiver));
     }
+    me.lockSites.onCall(me, receiver, point);
     Receivers.Kind kind = Receivers.kindOf(receiver.getClass());
     if (kind != Receivers.Kind.PLAIN || point.racy) {
       boolean locks = Receivers.takesMonitor(kind, point.subject);
@@ -224,7 +225,9 @@ public final class PointHooks {
     }
     if (controlled && text != null) {
       IdentityHashes.assign(monitor); // The detector is about to hash it.
-      step(me, Points.of(text), monitor, monitor);
+      Point point = Points.of(text);
+      me.lockSites.onMonitorEnter(me, monitor, point);
+      step(me, point, monitor, monitor);
     } else if (controlled && isHeldByOther(me, monitor)) {
       Turns.step(me, Operation.LOCK, monitor, monitor);
       Turns.checkExit(me, true);

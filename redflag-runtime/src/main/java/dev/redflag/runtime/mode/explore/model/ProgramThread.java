@@ -57,6 +57,9 @@ public final class ProgramThread {
   /** Written by the thread itself. */
   public final HeldMonitors held = new HeldMonitors();
 
+  /** Written by the thread itself. */
+  public final LockSites lockSites = new LockSites();
+
   public final Repetitions repetitions = new Repetitions();
 
   /** Read without the lock. */

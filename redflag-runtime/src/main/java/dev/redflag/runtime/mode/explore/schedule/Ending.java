@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
+import dev.redflag.runtime.mode.explore.model.LockSites;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Step;
 import java.util.List;
@@ -51,9 +52,26 @@ public sealed interface Ending {
    *     Wait.Resource}
    * @param owner the thread that holds the awaited lock
    * @param ownerEnded whether that thread has ended
+   * @param stack the frames of a blocked thread; may be empty
+   * @param locks the locks that a blocked thread holds
    */
   record Stuck(
-      Step step, Kind kind, @Nullable Object awaited, @Nullable Thread owner, boolean ownerEnded) {
+      Step step,
+      Kind kind,
+      @Nullable Object awaited,
+      @Nullable Thread owner,
+      boolean ownerEnded,
+      List<StackTraceElement> stack,
+      List<LockSites.Held> locks) {
+    Stuck(
+        Step step,
+        Kind kind,
+        @Nullable Object awaited,
+        @Nullable Thread owner,
+        boolean ownerEnded) {
+      this(step, kind, awaited, owner, ownerEnded, List.of(), List.of());
+    }
+
     /** What a thread does instead of finishing. */
     public enum Kind {
       MONITOR,

@@ -8,6 +8,8 @@ import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +21,9 @@ final class Hangs {
   private static final String LOCKS = "java.util.concurrent.locks.";
   private static final Class<?> OWNABLE = Memory.jdkClass(LOCKS + "AbstractOwnableSynchronizer");
   private static final long OWNER = Memory.offset(OWNABLE, "exclusiveOwnerThread");
+
+  /** A report shows no more threads than this. */
+  private static final int MAX_STACKS = 12;
 
   private Hangs() {}
 
@@ -38,7 +43,7 @@ final class Hangs {
     List<Stuck> stuck = new ArrayList<>();
     for (ProgramThread thread : threads) {
       if (cycle.contains(thread)) {
-        stuck.add(describe(thread, threads));
+        stuck.add(withFrames(describe(thread, threads), thread, stuck.size()));
       }
     }
     return new Ending.Hang(Cause.CYCLE, stuck);
@@ -78,7 +83,10 @@ final class Hangs {
       boolean bystander = thread.older && thread.steps == 0 && state.owner() == null;
       if (!thread.isIdleWorker() && !periodic && !bystander) {
         boolean loops = thread.lastStep > runningSince;
-        stuck.add(loops ? new Stuck(state.step(), Stuck.Kind.LOOP, null, null, false) : state);
+        stuck.add(
+            loops
+                ? new Stuck(state.step(), Stuck.Kind.LOOP, null, null, false)
+                : withFrames(state, thread, stuck.size()));
       }
     }
     return new Ending.Hang(cause, stuck);
@@ -95,10 +103,31 @@ final class Hangs {
       }
       Stuck state = describe(thread, threads);
       if (state.step().site().project && mustEnd.contains(Rules.keyOf(thread.id, thread.thread))) {
-        stuck.add(state);
+        stuck.add(withFrames(state, thread, stuck.size()));
       }
     }
     return stuck.isEmpty() ? null : new Ending.Hang(Cause.LEFT_BEHIND, stuck);
+  }
+
+  /** Adds what is lost when the thread is aborted. */
+  private static Stuck withFrames(Stuck state, ProgramThread thread, int index) {
+    if (index >= MAX_STACKS) {
+      return state;
+    }
+    ThreadState me = Threads.current();
+    boolean outer = me.enterRuntime();
+    try {
+      return new Stuck(
+          state.step(),
+          state.kind(),
+          state.awaited(),
+          state.owner(),
+          state.ownerEnded(),
+          List.of(thread.thread.getStackTrace()),
+          thread.lockSites.heldBy(thread));
+    } finally {
+      me.inRuntime = outer;
+    }
   }
 
   private static Stuck describe(ProgramThread thread, List<ProgramThread> threads) {

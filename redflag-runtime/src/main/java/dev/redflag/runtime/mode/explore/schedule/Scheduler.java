@@ -320,6 +320,10 @@ public final class Scheduler {
     return chosen;
   }
 
+  Trace trace() {
+    return trace;
+  }
+
   private void record(Step step, @Nullable Object target, boolean decided, boolean preempts) {
     if (!settings.isSetUp()) {
       trace.add(step, target, decided, preempts);

@@ -8,8 +8,10 @@ import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,11 @@ public final class Trace {
   private final Set<Long> orders = new HashSet<>();
   private long hash;
   private final BitSet decisions = new BitSet();
+  private final Map<Integer, Object> values = new HashMap<>();
+
+  /** The latest step, until it has a value. The running thread reads it without the lock. */
+  private @Nullable Step awaitingValue;
+
   private long longestRepetition;
   private boolean truncated;
   private boolean closed;
@@ -57,6 +64,7 @@ public final class Trace {
     hash = Dice.mix(hash + 31L * step.thread().hashCode() + step.point().text.hashCode());
 
     truncated |= steps.size() == MAX_STEPS;
+    awaitingValue = truncated ? null : step;
     if (!truncated) {
       preempting.set(steps.size(), preempts);
       decisions.set(steps.size(), decided);
@@ -70,6 +78,24 @@ public final class Trace {
   private WeakReference<?> referenceTo(Object target) {
     WeakReference<?> known = recentTargets.find(target);
     return known == null ? recentTargets.add(target) : known;
+  }
+
+  @Nullable Step awaitingValue() {
+    return awaitingValue;
+  }
+
+  /** Notes what the latest step has read or returned; null stands for what cannot be shown. */
+  void addValue(@Nullable Object value) {
+    if (awaitingValue != null && value != null) {
+      values.put(steps.size() - 1, value);
+    }
+    awaitingValue = null;
+  }
+
+  /** Returns what a step has read or returned, as a report shows it, if that is known. */
+  public @Nullable String value(int step) {
+    Object value = values.get(step);
+    return value == null ? null : value.toString();
   }
 
   /** Notes that the next step ends a wait early. */
@@ -90,6 +116,7 @@ public final class Trace {
       return;
     }
     closed = true;
+    awaitingValue = null;
     longestRepetition = repetition;
     if (length < steps.size()) {
       truncated = false;
