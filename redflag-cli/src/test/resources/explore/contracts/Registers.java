@@ -6,7 +6,7 @@ import javax.management.ObjectName;
 
 /**
  * Does something that fails the second time, and then counts in two threads. Usage: {@code
- * Registers bean|factory|port|file atomic|racy|fixed}.
+ * Registers bean|factory|port|file|copy atomic|racy|fixed}.
  */
 public class Registers {
   public interface StockMBean {}
@@ -24,6 +24,11 @@ public class Registers {
               .registerMBean(new Stock(), new ObjectName("shop:type=Stock"));
       case "factory" -> URL.setURLStreamHandlerFactory(protocol -> null);
       case "port" -> listenOnTheSamePort();
+      case "copy" -> {
+        if (ClassLoader.getSystemClassLoader().loadClass("Registers$Stock") != Stock.class) {
+          throw new AssertionError("a second copy");
+        }
+      }
       default -> Files.createFile(Path.of("created"));
     }
     Runnable add =

@@ -144,7 +144,7 @@ class ContractsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bean", "port"})
+  @ValueSource(strings = {"bean", "port", "copy"})
   void aCorrectProgramThatRegistersSomethingPasses(String what) throws IOException {
     assertPasses(user(), "--schedules 3", "Registers " + what + " fixed");
     assertThat(user().tests())

@@ -44,7 +44,7 @@ final class FreshJvms {
   /**
    * Starts a search again from its first schedule.
    *
-   * @param first the result of the search in this JVM, whose first schedule has passed
+   * @param first the result of the search in this JVM
    */
   SearchResult search(Limits limits, SearchResult first) throws IOException {
     raceSchedules.putAll(first.raceSchedules());
@@ -58,7 +58,7 @@ final class FreshJvms {
         result = worker.searchProgram(limits.inFreshJvm(schedules, left, lessons));
       }
       Suspect suspect = result.suspect();
-      if (total == null && suspect != null) {
+      if (total == null && suspect != null && first.test().schedules() > 1) {
         String message = suspect.schedules().get(0).failure().message();
         return SearchResult.notExplored(
             first.test().test(), "it cannot be repeated, even in a new JVM (" + message + ")");

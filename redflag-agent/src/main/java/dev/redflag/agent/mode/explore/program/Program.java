@@ -18,8 +18,10 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a main class as the JVM's launcher would, in a new thread and a new class loader. */
+/** Runs a main class as the JVM's launcher would, in a new thread. If it may run again, each schedule gets a new class loader. */
 final class Program implements Subject {
+  private final Class<?> original;
+  private final boolean once;
   private final String name;
   private final String[] arguments;
   private final ScheduleLoader.ClassPath classPath;
@@ -32,7 +34,14 @@ final class Program implements Subject {
   private final ThreadGroup group =
       new ThreadGroup(Thread.currentThread().getThreadGroup().getParent(), "main");
 
-  Program(Class<?> mainClass, String[] arguments, ProgramInput input) {
+  /**
+   * Creates the subject.
+   *
+   * @param once whether this JVM runs only one schedule
+   */
+  Program(Class<?> mainClass, String[] arguments, ProgramInput input, boolean once) {
+    this.original = mainClass;
+    this.once = once;
     this.input = input;
     this.name = mainClass.getName();
     this.arguments = arguments;
@@ -69,15 +78,22 @@ final class Program implements Subject {
   }
 
   @Override
+  public boolean hasSecondCopy() {
+    return !once && (ScheduleLoader.wasBypassed() || !Memory.U.shouldBeInitialized(original));
+  }
+
+  @Override
   public List<String> output() {
     return output.lastLines();
   }
 
   @Override
   public Outcome run(Settings settings, Strategy strategy) {
-    ScheduleLoader loader = new ScheduleLoader(classPath);
+    ClassLoader loader = once ? original.getClassLoader() : new ScheduleLoader(classPath);
     Thread main = new Thread(group, () -> launch(loader), "main");
-    main.setContextClassLoader(loader);
+    if (!once) {
+      main.setContextClassLoader(loader);
+    }
     System.setIn(input.open());
     output.clear();
     if (hasRun) {

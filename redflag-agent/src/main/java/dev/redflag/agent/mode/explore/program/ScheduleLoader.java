@@ -82,6 +82,11 @@ public final class ScheduleLoader extends ClassLoader {
     }
   }
 
+  /** The loader from which the classes come, once a schedule has begun. */
+  private static volatile @Nullable ClassLoader copied;
+
+  private static volatile boolean bypassed;
+
   private final ClassPath classPath;
 
   /** The program may lack the permission for {@link #getParent}. */
@@ -91,6 +96,19 @@ public final class ScheduleLoader extends ClassLoader {
     super(classPath.mainClass.getClassLoader());
     this.classPath = classPath;
     this.parent = getParent();
+    copied = parent;
+  }
+
+  /** Notes that another loader defines a class outside the JDK. */
+  public static void onDefinition(ClassLoader loader) {
+    if (loader == copied) {
+      bypassed = true;
+    }
+  }
+
+  /** Returns true if a schedule has loaded a class of the program without its own loader. */
+  static boolean wasBypassed() {
+    return bypassed;
   }
 
   /** Returns the loader from which the classes come. */

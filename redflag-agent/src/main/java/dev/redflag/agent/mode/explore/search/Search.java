@@ -254,7 +254,8 @@ final class Search {
     Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
     Failure failure = Failures.describe(subject.name(), outcome, subject.output());
     doubtful.remove(failure.id());
-    boolean contaminated = !subject.isProgram() && (damaged || explorer.hasRunOthers(subject));
+    boolean contaminated =
+        subject.isProgram() ? subject.hasSecondCopy() : (damaged || explorer.hasRunOthers(subject));
     damaged = true;
     boolean known =
         limits.known().contains(failure.id())
@@ -264,7 +265,7 @@ final class Search {
     if (hasOwnJvm() && suppression == null) {
       suspect = verifier.firstEvidence(plan, outcome, failure, earlier.passes(), false);
       return entry(Stopped.FAILURE, null);
-    } else if (subject.isProgram() && verifier.isCausedByRepetition(diagnosis)) {
+    } else if (subject.isProgram() && needsOwnJvms(diagnosis)) {
       lessons = Lessons.NONE;
       return entry(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM");
     } else if (!known
@@ -292,6 +293,12 @@ final class Search {
     }
     unfinished = !verifier.mayGoOn();
     return unfinished ? entry(Stopped.TIME, "a failure has damaged its state") : null;
+  }
+
+  private boolean needsOwnJvms(Diagnosis diagnosis) {
+    return experience.passes() == 0
+        ? subject.hasSecondCopy()
+        : verifier.isCausedByRepetition(diagnosis);
   }
 
   private void saveNewRaces(Plan plan, Outcome outcome) {

@@ -25,6 +25,14 @@ public interface Subject {
     return List.of();
   }
 
+  /**
+   * Returns true if code has reached a second copy of the program's classes, as the JDK does through
+   * the system class loader. A failure may then be caused by that copy.
+   */
+  default boolean hasSecondCopy() {
+    return false;
+  }
+
   /** Returns true if the subject has skipped itself, for example by a failed assumption. */
   default boolean isSkipped() {
     return false;
