@@ -161,6 +161,12 @@ class ContractsIT {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"OPEN", "CLOSE"})
+  void theHashOrderOfEnumsVariesAndReplays(String first) throws IOException {
+    assertFails("EnumOrder " + first, "another order");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"direct", "inherited"})
   void anInterfaceWithADefaultMethodIsInitializedWithItsClass(String name) throws IOException {
     assertFails("Interfaces " + name, "waits for the initialization of");

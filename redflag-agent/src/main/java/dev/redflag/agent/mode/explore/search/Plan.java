@@ -37,11 +37,9 @@ record Plan(
     Set<String> leaks,
     long clientMillis) {
 
-  private static final long NANOS_ORIGIN = 1_000_000_000_000L;
-
   static Plan of(
       Subject subject, long seed, Rules rules, Set<String> racy, long patience, Set<String> leaks) {
-    long nanos = NANOS_ORIGIN + (Dice.mix(seed) >>> 34);
+    long nanos = Settings.NANOS_ORIGIN + (Dice.mix(seed) >>> 24);
     return new Plan(
         subject, seed, nanos, System.currentTimeMillis(), rules, racy, patience, leaks, 0);
   }

@@ -4,6 +4,8 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
+import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,18 +49,26 @@ public final class IdentityHashes {
     }
   }
 
-  /** Constants outlive a schedule, so their codes depend on their names alone. */
+  /** The codes of constants do not depend on the thread that happens to hash them first. */
   private static long keyOf(Object object, ProgramThread me) {
     if (object instanceof Class<?> type) {
-      return nameOf(type);
+      return nameOf(type) + saltOf(type);
     }
     int name = nameOf(object.getClass());
     if (object instanceof Enum<?> constant) {
-      return 31L * name + constant.name().hashCode();
+      return 31L * name + constant.name().hashCode() + saltOf(constant.getClass());
     }
     int[] counts = me.hashedObjects == null ? new int[COUNTERS] : me.hashedObjects;
     me.hashedObjects = counts;
     return me.seed + Dice.mix(name) + ++counts[name & (COUNTERS - 1)] * Dice.GAMMA;
+  }
+
+  /** The constants of the JDK outlive a schedule, so their codes depend on their names alone. */
+  private static long saltOf(Class<?> type) {
+    Scheduler scheduler = Turns.active();
+    return (scheduler == null || type.getModule().isNamed())
+        ? 0
+        : scheduler.settings().constantSalt() * Dice.GAMMA;
   }
 
   private static int nameOf(Class<?> type) {

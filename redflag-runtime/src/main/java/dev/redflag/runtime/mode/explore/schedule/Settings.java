@@ -28,6 +28,9 @@ public record Settings(
   /** The time for which a schedule waits for a client that may well come. */
   public static final long CLIENT_MILLIS = 10_000;
 
+  /** The earliest start of a program's clock. */
+  public static final long NANOS_ORIGIN = 1_000_000_000_000L;
+
   /** What a schedule runs. */
   public enum Kind {
     /** A whole program. Its threads end with the schedule. */
@@ -57,6 +60,15 @@ public record Settings(
   /** Returns true if time must not outrun working threads, or threads outside control. */
   public boolean patient() {
     return patience > 0;
+  }
+
+  /**
+   * Returns what varies the hash codes of a program's enum constants and classes. It derives from
+   * the start of the clock, because schedule files store that. It is 0 for a test, whose constants
+   * outlive the schedule, and for the files of releases that did not vary these codes.
+   */
+  public long constantSalt() {
+    return isProgram() ? (startNanos - NANOS_ORIGIN) >>> 30 : 0;
   }
 
   public boolean isProgram() {
