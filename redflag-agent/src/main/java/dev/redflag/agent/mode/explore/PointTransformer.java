@@ -94,7 +94,7 @@ final class PointTransformer implements ClassFileTransformer {
   private byte @Nullable [] weaveOrReuse(
       ClassLoader loader, String name, @Nullable ProtectionDomain domain, byte[] bytes) {
     if (!(loader instanceof ScheduleLoader again)) {
-      ScheduleLoader.onDefinition(loader);
+      ScheduleLoader.onDefinition(loader, name.replace('/', '.'));
       return weave(loader, name, domain, bytes);
     }
     Woven woven = reloaded.get(name);

@@ -18,7 +18,10 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a main class as the JVM's launcher would, in a new thread. If it may run again, each schedule gets a new class loader. */
+/**
+ * Runs a main class as the JVM's launcher would, in a new thread. If it may run again, each
+ * schedule gets a new class loader.
+ */
 final class Program implements Subject {
   private final Class<?> original;
   private final boolean once;
@@ -79,7 +82,7 @@ final class Program implements Subject {
 
   @Override
   public boolean hasSecondCopy() {
-    return !once && (ScheduleLoader.wasBypassed() || !Memory.U.shouldBeInitialized(original));
+    return !once && classPath.wasBypassed();
   }
 
   @Override

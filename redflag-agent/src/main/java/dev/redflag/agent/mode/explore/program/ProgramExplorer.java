@@ -88,7 +88,8 @@ public final class ProgramExplorer implements SearchListener {
                 ? System.in
                 : ControlledJvm.unobserved(
                     () -> new FileInputStream(channel.directory().input().toFile())));
-    Program program = new Program(claimed, arguments, input, channel != null || jvm.replay() != null);
+    Program program =
+        new Program(claimed, arguments, input, channel != null || jvm.replay() != null);
     System.exit(ControlledJvm.unobserved(() -> run(program, List.of(arguments), input)));
   }
 

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.program;
 
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;
@@ -12,8 +13,10 @@ import java.security.CodeSource;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,25 @@ public final class ScheduleLoader extends ClassLoader {
         files.put(name, known);
       }
       return known.orElse(null);
+    }
+
+    /** Returns true if a schedule has used a class of the program from its original loader. */
+    boolean wasBypassed() {
+      for (String name : List.copyOf(LOADED_EARLY)) {
+        if (files.getOrDefault(name, Optional.empty()).isPresent() && isInitialized(name)) {
+          return true;
+        }
+      }
+      return bypassed;
+    }
+
+    private boolean isInitialized(String name) {
+      try {
+        return !Memory.U.shouldBeInitialized(
+            Class.forName(name, false, mainClass.getClassLoader()));
+      } catch (ClassNotFoundException e) {
+        return false;
+      }
     }
 
     private static boolean isPlatformClass(String name) {
@@ -87,6 +109,9 @@ public final class ScheduleLoader extends ClassLoader {
 
   private static volatile boolean bypassed;
 
+  /** The classes that were loaded before the first schedule, such as the main class. */
+  private static final List<String> LOADED_EARLY = Collections.synchronizedList(new ArrayList<>());
+
   private final ClassPath classPath;
 
   /** The program may lack the permission for {@link #getParent}. */
@@ -100,15 +125,12 @@ public final class ScheduleLoader extends ClassLoader {
   }
 
   /** Notes that another loader defines a class outside the JDK. */
-  public static void onDefinition(ClassLoader loader) {
-    if (loader == copied) {
+  public static void onDefinition(ClassLoader loader, String name) {
+    if (copied == null) {
+      LOADED_EARLY.add(name);
+    } else if (loader == copied) {
       bypassed = true;
     }
-  }
-
-  /** Returns true if a schedule has loaded a class of the program without its own loader. */
-  static boolean wasBypassed() {
-    return bypassed;
   }
 
   /** Returns the loader from which the classes come. */

@@ -26,8 +26,8 @@ public interface Subject {
   }
 
   /**
-   * Returns true if code has reached a second copy of the program's classes, as the JDK does through
-   * the system class loader. A failure may then be caused by that copy.
+   * Returns true if code has reached a second copy of the program's classes, as the JDK does
+   * through the system class loader. A failure may then be caused by that copy.
    */
   default boolean hasSecondCopy() {
     return false;
