@@ -17,7 +17,7 @@
     <!-- Programs of others take hours: mvn verify -P real runs those, and only those; so do
          mvn verify -P soak those that run for long, -P pairs those that prove many pairs, and
          -P caper those that hold Caper against what FastTrack finds in many programs. -->
-    <slow.excluded>real | pruned | soak | pairs | caper | ${full.excluded}</slow.excluded>
+    <slow.excluded>real | pruned | soak | pairs | caper | openjdk | ${full.excluded}</slow.excluded>
     <slow.only>${full.only}</slow.only>
   </properties>
 
@@ -498,6 +498,13 @@
       <id>real</id>
       <properties>
         <slow.only>real</slow.only>
+        <slow.excluded></slow.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <id>openjdk</id>
+      <properties>
+        <slow.only>openjdk</slow.only>
         <slow.excluded></slow.excluded>
       </properties>
     </profile>
