@@ -1,8 +1,6 @@
 package java.redflag;
 
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
-import java.io.FileDescriptor;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
 
 /** What the channels and sockets of the JDK call during exploration. */
@@ -16,28 +14,28 @@ public final class ExploreIoHook {
   }
 
   /** See {@link IoHooks#onListen}. */
-  public static void listening(FileDescriptor descriptor, int backlog) {
+  public static void listening(Object descriptor, int backlog) {
     IoHooks.onListen(descriptor, backlog);
   }
 
   /** Runs after an attempt to accept a connection; see {@link IoHooks#onAccept}. */
-  public static void accepted(int result, FileDescriptor descriptor) {
+  public static void accepted(int result, Object descriptor) {
     if (result > 0) {
       IoHooks.onAccept(descriptor);
     }
   }
 
   /** Filters the result of a write from one buffer; see {@link IoHooks#afterWrite}. */
-  public static int written(int result, long[] total, boolean blocking, ByteBuffer source) {
-    return blocking ? (int) IoHooks.afterWrite(result, total, !source.hasRemaining()) : result;
+  public static int written(int result, long[] total, boolean blocking, Object source) {
+    return blocking ? (int) IoHooks.afterWrite(result, total, !IoHooks.hasRemaining(source)) : result;
   }
 
   /** Filters the result of a gathering write; see {@link IoHooks#afterWrite}. */
   public static long written(
-      long result, long[] total, boolean blocking, ByteBuffer[] sources, int first, int count) {
+      long result, long[] total, boolean blocking, Object[] sources, int first, int count) {
     boolean complete = true;
     for (int i = first; i < first + count; i++) {
-      complete &= sources[i] == null || !sources[i].hasRemaining();
+      complete &= !IoHooks.hasRemaining(sources[i]);
     }
     return blocking ? IoHooks.afterWrite(result, total, complete) : result;
   }

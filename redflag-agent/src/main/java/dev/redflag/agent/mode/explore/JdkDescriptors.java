@@ -5,6 +5,7 @@ import java.io.FileDescriptor;
 import java.lang.reflect.Method;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
+import java.nio.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /** Polls and configures file descriptors with the JDK's internal methods. */
@@ -77,6 +78,16 @@ final class JdkDescriptors implements IoHooks.Descriptors {
   @Override
   public int localPort(Object descriptor) {
     return call(methods().localPort(), descriptor) instanceof Integer port ? port : -1;
+  }
+
+  @Override
+  public boolean isOpen(Object descriptor) {
+    return descriptor instanceof FileDescriptor file && file.valid();
+  }
+
+  @Override
+  public boolean hasRemaining(Object buffer) {
+    return buffer instanceof Buffer bytes && bytes.hasRemaining();
   }
 
   @Override

@@ -86,9 +86,9 @@ final class JdkIo {
         if (call.desc.endsWith("J")) {
           filter.add(new VarInsnNode(Opcodes.ILOAD, 2));
           filter.add(new VarInsnNode(Opcodes.ILOAD, 3));
-          filter.add(hook("written", "(J[JZ[Ljava/nio/ByteBuffer;II)J"));
+          filter.add(hook("written", "(J[JZ[" + OBJECT + "II)J"));
         } else {
-          filter.add(hook("written", "(I[JZLjava/nio/ByteBuffer;)I"));
+          filter.add(hook("written", "(I[JZ" + OBJECT + ")I"));
         }
         code.method.instructions.insert(call, filter);
       }
@@ -119,7 +119,7 @@ final class JdkIo {
     switch (call.owner + '.' + call.name + call.desc) {
       case NIO + "Net.listen(" + DESCRIPTOR + "I)V" -> {
         code.before(call, new InsnNode(Opcodes.DUP2));
-        code.after(call, hook("listening", "(" + DESCRIPTOR + "I)V"));
+        code.after(call, hook("listening", "(" + OBJECT + "I)V"));
       }
       case NIO + "Net.accept(" + DESCRIPTOR + DESCRIPTOR + "[Ljava/net/InetSocketAddress;)I",
           NIO + "UnixDomainSockets.accept(" + DESCRIPTOR + DESCRIPTOR + "[Ljava/lang/String;)I" -> {
@@ -132,7 +132,7 @@ final class JdkIo {
             call,
             new InsnNode(Opcodes.DUP),
             new VarInsnNode(Opcodes.ALOAD, local + 3),
-            hook("accepted", "(I" + DESCRIPTOR + ")V"));
+            hook("accepted", "(I" + OBJECT + ")V"));
       }
       case NIO + "Net.poll(" + DESCRIPTOR + "IJ)I" -> {
         if (!method.startsWith("Net.")) {

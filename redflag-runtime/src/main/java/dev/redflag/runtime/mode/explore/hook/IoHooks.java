@@ -10,7 +10,6 @@ import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import java.io.FileDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +37,12 @@ public final class IoHooks {
 
     /** Returns the port to which a socket is bound, or -1. */
     int localPort(Object descriptor);
+
+    /** Returns true until a descriptor is closed. */
+    boolean isOpen(Object descriptor);
+
+    /** Returns true if a buffer has bytes between its position and its limit. */
+    boolean hasRemaining(Object buffer);
 
     /** Frees the port of a socket. Its owner still closes the descriptor. */
     void stopListening(Object descriptor);
@@ -82,7 +87,7 @@ public final class IoHooks {
   /** Frees the ports of a program that has ended, as the end of its process would. */
   public static void onProgramEnd() {
     Descriptors jdk = descriptors;
-    for (FileDescriptor listener : Peers.forget()) {
+    for (Object listener : Peers.forget()) {
       if (jdk != null) {
         jdk.stopListening(listener);
       }
@@ -123,7 +128,7 @@ public final class IoHooks {
   }
 
   /** Runs after a socket has begun to listen. */
-  public static void onListen(FileDescriptor descriptor, int backlog) {
+  public static void onListen(Object descriptor, int backlog) {
     Peers.onListen(descriptor, portOf(descriptor), backlog);
   }
 
@@ -147,7 +152,7 @@ public final class IoHooks {
   }
 
   /** Runs after a socket has accepted a connection. */
-  public static void onAccept(FileDescriptor descriptor) {
+  public static void onAccept(Object descriptor) {
     int port = portOf(descriptor);
     ProgramThread me = PointHooks.controlled();
     SchedulerLock.lock();
@@ -162,7 +167,18 @@ public final class IoHooks {
     }
   }
 
-  private static int portOf(FileDescriptor descriptor) {
+  static boolean isOpen(Object descriptor) {
+    Descriptors jdk = descriptors;
+    return jdk != null && jdk.isOpen(descriptor);
+  }
+
+  /** Returns true if a channel has yet to write some bytes of a buffer. */
+  public static boolean hasRemaining(@Nullable Object buffer) {
+    Descriptors jdk = descriptors;
+    return jdk != null && buffer != null && jdk.hasRemaining(buffer);
+  }
+
+  private static int portOf(Object descriptor) {
     Descriptors jdk = descriptors;
     ThreadState state = Threads.current();
     boolean outer = state.enterRuntime();

@@ -1,7 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
-import java.io.FileDescriptor;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,20 +28,20 @@ public final class Peers {
   private static final Map<Integer, Port> PORTS = new HashMap<>();
 
   /** The descriptors of the sockets that have listened. Guarded by the scheduler's lock. */
-  private static final List<WeakReference<FileDescriptor>> LISTENERS = new ArrayList<>();
+  private static final List<WeakReference<Object>> LISTENERS = new ArrayList<>();
 
   private static volatile boolean foreign;
 
   private Peers() {}
 
   /** Forgets the peers of a program that has ended, and returns its sockets that still listen. */
-  static List<FileDescriptor> forget() {
+  static List<Object> forget() {
     SchedulerLock.lock();
     try {
-      List<FileDescriptor> open = new ArrayList<>();
-      for (WeakReference<FileDescriptor> reference : LISTENERS) {
-        FileDescriptor listener = reference.get();
-        if (listener != null && listener.valid()) {
+      List<Object> open = new ArrayList<>();
+      for (WeakReference<Object> reference : LISTENERS) {
+        Object listener = reference.get();
+        if (listener != null && IoHooks.isOpen(listener)) {
           open.add(listener);
         }
       }
@@ -59,13 +58,13 @@ public final class Peers {
     return foreign;
   }
 
-  static void onListen(FileDescriptor descriptor, int port, int backlog) {
+  static void onListen(Object descriptor, int port, int backlog) {
     SchedulerLock.lock();
     try {
       PORTS.put(port, new Port(backlog));
       for (int i = LISTENERS.size() - 1; i >= 0; i--) {
-        FileDescriptor listener = LISTENERS.get(i).get();
-        if (listener == null || !listener.valid()) {
+        Object listener = LISTENERS.get(i).get();
+        if (listener == null || !IoHooks.isOpen(listener)) {
           LISTENERS.remove(i);
         }
       }
@@ -109,9 +108,9 @@ public final class Peers {
    */
   static boolean listens(Object awaited) {
     for (int i = 0; i < LISTENERS.size(); i++) {
-      FileDescriptor listener = LISTENERS.get(i).get();
+      Object listener = LISTENERS.get(i).get();
       if (listener != null
-          && listener.valid()
+          && IoHooks.isOpen(listener)
           && (listener == awaited || awaited instanceof Integer)) {
         return true;
       }
