@@ -153,9 +153,11 @@ record OpenJdkRuns(Path directory, Path agent) {
     Path work = workOf(test, run);
     deleteTree(work);
     Files.createDirectories(work);
+    Path classes = work.resolveSibling(run + "-classes"); // Some tests move their class files.
+    copyTree(classesOf(test), classes);
     Path log = work.resolveSibling(run + ".log");
     ProcessBuilder builder =
-        new ProcessBuilder(isolated(commandOf(test, work, flags), flags.isEmpty()));
+        new ProcessBuilder(isolated(commandOf(test, work, classes, flags), flags.isEmpty()));
     builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     builder.directory(work.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     Process process = builder.start();
@@ -164,14 +166,14 @@ record OpenJdkRuns(Path directory, Path agent) {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     int status = process.destroyForcibly().waitFor();
     deleteTree(work);
+    deleteTree(classes);
     if (!ended) {
       return Optional.of("it did not end within " + limit.toSeconds() + " s");
     }
     return status == 0 ? Optional.empty() : Optional.of("it ended with status " + status);
   }
 
-  private List<String> commandOf(JtregTest test, Path work, List<String> flags) {
-    Path classes = classesOf(test);
+  private List<String> commandOf(JtregTest test, Path work, Path classes, List<String> flags) {
     List<String> command = new ArrayList<>(List.of(Jdk.running().java().toString()));
     command.addAll(
         List.of(
@@ -198,6 +200,15 @@ record OpenJdkRuns(Path directory, Path agent) {
     words.add("sh");
     words.addAll(command);
     return words;
+  }
+
+  private static void copyTree(Path from, Path to) throws IOException {
+    deleteTree(to);
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
   }
 
   private static void deleteTree(Path tree) throws IOException {

@@ -50,7 +50,11 @@ final class FreshJvms {
     raceSchedules.putAll(first.raceSchedules());
     boolean limited = limits.exact() || limits.millis() > 0;
     int schedules = limited ? limits.schedules() : Math.min(limits.schedules(), SCHEDULES);
-    SearchResult total = null;
+    boolean hasPassed = first.test().schedules() > 1;
+    ExploredTest before =
+        hasPassed
+            ? new ExploredTest(first.test().test(), 1, 1, 0, 0, Stopped.TIME, null, null)
+            : null;
     for (Lessons lessons = Lessons.NONE; ; ) {
       long left = limits.millis() == 0 ? 0 : Math.max(1, limits.millis() - millis(first));
       SearchResult result;
@@ -58,12 +62,13 @@ final class FreshJvms {
         result = worker.searchProgram(limits.inFreshJvm(schedules, left, lessons));
       }
       Suspect suspect = result.suspect();
-      if (total == null && suspect != null && first.test().schedules() > 1) {
+      if (lessons.schedules() == 0 && suspect != null && hasPassed) {
         String message = suspect.schedules().get(0).failure().message();
         return SearchResult.notExplored(
             first.test().test(), "it cannot be repeated, even in a new JVM (" + message + ")");
       }
-      total = add(total, result, millis(first));
+      SearchResult total = add(before, result, millis(first));
+      before = total.test();
       lessons = result.lessons();
       listener.onProgress(total);
       boolean late = limits.millis() > 0 && millis(first) >= limits.millis();
@@ -78,10 +83,10 @@ final class FreshJvms {
   }
 
   /** A worker counts all schedules so far, unless it has ended without finishing its own. */
-  private SearchResult add(@Nullable SearchResult before, SearchResult result, long millis) {
+  private SearchResult add(@Nullable ExploredTest before, SearchResult result, long millis) {
     ExploredTest last = result.test();
     if (before != null && !last.isExplored()) {
-      last = before.test().stoppedBy(Stopped.TIME, last.reason());
+      last = before.stoppedBy(Stopped.TIME, last.reason());
     }
     result.settled().forEach(failure -> settled.putIfAbsent(failure.id(), failure));
     raceSchedules.putAll(result.raceSchedules());

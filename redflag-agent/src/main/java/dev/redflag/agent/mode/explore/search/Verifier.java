@@ -65,7 +65,10 @@ final class Verifier {
 
   /** Returns true if a schedule that has passed now fails in the same way as another one. */
   boolean isCausedByRepetition(Diagnosis diagnosis) {
-    return passed != null && failsAlike(replay(passed.plan, passed.outcome), diagnosis);
+    Outcome again = passed == null ? null : replay(passed.plan, passed.outcome);
+    // Where a program waits for a lost thread of the JDK depends on the schedule.
+    boolean hangs = again != null && again.ending() instanceof Ending.Hang;
+    return failsAlike(again, diagnosis) || (hangs && diagnosis.kind() == Failure.Kind.HANG);
   }
 
   /** Returns false if a failure has left the subject unable to pass. */
