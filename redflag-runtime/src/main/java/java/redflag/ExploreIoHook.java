@@ -27,7 +27,9 @@ public final class ExploreIoHook {
 
   /** Filters the result of a write from one buffer; see {@link IoHooks#afterWrite}. */
   public static int written(int result, long[] total, boolean blocking, Object source) {
-    return blocking ? (int) IoHooks.afterWrite(result, total, !IoHooks.hasRemaining(source)) : result;
+    return blocking
+        ? (int) IoHooks.afterWrite(result, total, !IoHooks.hasRemaining(source))
+        : result;
   }
 
   /** Filters the result of a gathering write; see {@link IoHooks#afterWrite}. */

@@ -144,7 +144,7 @@ public final class ModelCheck extends ClassLoader {
     Thread other = new Thread(() -> call(site, first));
     other.start();
     while (!called) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     call(site, second);
     other.join();

@@ -78,7 +78,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Objects of the modelled classes, and arguments that change them little or not at all. */
-@SuppressWarnings({"JdkObsolete", "JavaUtilDate", "InsecureCryptoUsage", "ScannerUseDelimiter"})
+@SuppressWarnings({
+  "JdkObsolete",
+  "JavaUtilDate",
+  "InsecureCryptoUsage",
+  "UnnecessaryStringBuilder"
+})
 final class Samples {
   private static final List<List<String>> CONTENTS =
       List.of(List.of(), List.of("a"), List.of("a", "b", "c"));
@@ -183,7 +188,7 @@ final class Samples {
         () -> calendar(calendar -> {}),
         () -> calendar(calendar -> calendar.set(Calendar.MINUTE, 5)),
         () -> new Date(0),
-        () -> new Date(100, 1, 1),
+        () -> new Date(100, Calendar.FEBRUARY, 1),
         () -> new SplittableRandom(1),
         IntSummaryStatistics::new,
         LongSummaryStatistics::new,

@@ -8,7 +8,6 @@ import java.security.Provider;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,7 +25,7 @@ final class Snapshot {
   private record Slot(Object holder, String name, Field field, int index, Object value) {}
 
   private final List<Slot> slots = new ArrayList<>();
-  private final Map<Object, Boolean> seen = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Boolean> seen = new IdentityHashMap<>();
 
   Snapshot(Object root) throws IllegalAccessException {
     visit(root, "");

@@ -92,7 +92,7 @@ final class Program implements Subject {
 
   @Override
   public Outcome run(Settings settings, Strategy strategy) {
-    ClassLoader loader = once ? original.getClassLoader() : new ScheduleLoader(classPath);
+    ClassLoader loader = once ? original.getClassLoader() : ScheduleLoader.forSchedule(classPath);
     Thread main = new Thread(group, () -> launch(loader), "main");
     if (!once) {
       main.setContextClassLoader(loader);

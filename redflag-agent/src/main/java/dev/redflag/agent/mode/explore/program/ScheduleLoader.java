@@ -117,11 +117,16 @@ public final class ScheduleLoader extends ClassLoader {
   /** The program may lack the permission for {@link #getParent}. */
   private final ClassLoader parent;
 
-  ScheduleLoader(ClassPath classPath) {
+  private ScheduleLoader(ClassPath classPath) {
     super(classPath.mainClass.getClassLoader());
     this.classPath = classPath;
     this.parent = getParent();
-    copied = parent;
+  }
+
+  /** Returns the loader of a schedule that is about to begin. */
+  static ScheduleLoader forSchedule(ClassPath classPath) {
+    copied = classPath.mainClass.getClassLoader();
+    return new ScheduleLoader(classPath);
   }
 
   /** Notes that another loader defines a class outside the JDK. */

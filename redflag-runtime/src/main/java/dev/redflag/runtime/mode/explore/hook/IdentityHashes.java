@@ -56,7 +56,7 @@ public final class IdentityHashes {
     }
     int name = nameOf(object.getClass());
     if (object instanceof Enum<?> constant) {
-      return 31L * name + constant.name().hashCode() + saltOf(constant.getClass());
+      return 31L * name + constant.name().hashCode() + saltOf(constant.getDeclaringClass());
     }
     int[] counts = me.hashedObjects == null ? new int[COUNTERS] : me.hashedObjects;
     me.hashedObjects = counts;
