@@ -84,9 +84,12 @@ public class Stories {
   /** The failure needs five preemptions. */
   static void lockstep() throws Exception {
     AtomicInteger n = new AtomicInteger();
-    Thread other = start("other", () -> {
-      for (int i = 1; i <= 3; i++) n.set(i);
-    });
+    Thread other =
+        start(
+            "other",
+            () -> {
+              for (int i = 1; i <= 3; i++) n.set(i);
+            });
     if (n.get() == 0 && n.get() == 1 && n.get() == 2 && n.get() == 3) throw new AssertionError();
     other.join();
   }
