@@ -37,8 +37,8 @@ public final class TestSettings {
         }
       }
     } else if (Reflective.declared(test.source().getClass(), "getTestContext", 0) != null) {
-      Object xml =
-          Reflective.get(Reflective.get(test.source(), "getTestContext"), "getCurrentXmlTest");
+      // Reflection on the test's context would need Guice, which is optional.
+      Object xml = Reflective.get(Reflective.get(test.source(), "getTestClass"), "getXmlTest");
       ((Map<?, ?>) Reflective.get(xml, "getAllParameters"))
           .forEach((key, value) -> found.put(String.valueOf(key), String.valueOf(value)));
     }
