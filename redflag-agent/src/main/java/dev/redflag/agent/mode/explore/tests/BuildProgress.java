@@ -39,7 +39,7 @@ final class BuildProgress implements Supervisor {
    * @param leftMillis what is left of the total time, or 0 without that limit
    */
   synchronized void onStart(String name, long leftMillis) {
-    test = name;
+    test = name.replace('#', '.'); // Only failures and warnings name a test as Class#method.
     limited = leftMillis > 0;
     deadline = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(leftMillis);
   }

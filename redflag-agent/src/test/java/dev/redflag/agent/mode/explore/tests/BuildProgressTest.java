@@ -22,7 +22,7 @@ class BuildProgressTest {
     assertThat(lines)
         .hasSize(3)
         .startsWith(
-            "Redflag: exploring a.T#t; so far 0 tests, 0 schedules, 0 failures; 80 s left.\n");
+            "Redflag: exploring a.T.t; so far 0 tests, 0 schedules, 0 failures; 80 s left.\n");
   }
 
   @Test
