@@ -29,9 +29,6 @@ public final class LoneThread {
 
   private static final long STRETCH_NANOS = 50_000_000;
 
-  /** Looking at the other threads may take one part in this many of the time. */
-  private static final int ASSESSMENT_SHARE = 100;
-
   /** Null if the phase never begins again. */
   private static volatile @Nullable ThreadProbe probe;
 
@@ -146,11 +143,11 @@ public final class LoneThread {
 
   /** Notes that the current thread is about to unpark or interrupt a thread. */
   public static void onWake(ThreadState t, Thread target) {
-    if (probe == null || target == t.thread) {
+    if (probe == null || t.inRuntime || target == t.thread) {
       return;
     }
     ThreadState woken = Threads.peek(target);
-    if (woken != null && woken.activity.role != Role.RUNNER) {
+    if (woken != null && woken.activity.role != Role.RUNNER && woken.activity.role != Role.SYSTEM) {
       woken.activity.wokenAt = System.nanoTime();
       end();
     }
@@ -215,6 +212,8 @@ public final class LoneThread {
       boolean outer = t.enterRuntime();
       try {
         assess(t, others, now, true);
+      } catch (RuntimeException | VirtualMachineError e) {
+        end(); // The access is then checked, and the program sees no error.
       } finally {
         t.inRuntime = outer;
       }
@@ -250,7 +249,8 @@ public final class LoneThread {
     }
     OtherThreads.Assessment found =
         OtherThreads.assess(t, others, new OtherThreads.Times(now, signalledAt, classStartedAt));
-    nextAssessment = now + Math.min((System.nanoTime() - now) * ASSESSMENT_SHARE, STRETCH_NANOS);
+    long took = System.nanoTime() - now; // A pause of the JVM must not put the next look far away.
+    nextAssessment = now + Math.max(Math.min(100 * took, STRETCH_NANOS), 10 * took);
     Skipped allowed = found.skipped();
     if (allowed == Skipped.EVERYTHING && expectsUnstartedThreads) {
       allowed = Skipped.DEPENDENCIES;

@@ -128,7 +128,7 @@ public final class OtherThreads {
   private static boolean counts(ThreadState other, long now) {
     Activity activity = other.activity;
     if (activity.role == Role.STARTED) {
-      activity.role = isStartedByRunner(other) ? Role.RUNNER : Role.PROGRAM;
+      activity.role = !other.virtual && isStartedByRunner(other) ? Role.RUNNER : Role.PROGRAM;
     }
     if (activity.role == Role.SYSTEM) {
       return activity.ranAt != 0 && now - activity.ranAt < WAKE_UP_NANOS;
