@@ -2,42 +2,56 @@ package dev.redflag.agent.mode.full;
 
 import dev.redflag.runtime.lone.ThreadProbe;
 import dev.redflag.runtime.memory.Memory;
-import java.lang.management.ManagementFactory;
+import java.lang.instrument.Instrumentation;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the state of threads through the management interface, which does not stop them. */
 @NullMarked
 final class JvmThreadProbe implements ThreadProbe {
-  /** For a JVM that cannot tell: a thread is then alone only while no other one is alive. */
-  private static final class Blind implements ThreadProbe {
-    @Override
-    public Status status(Thread thread, long id) {
-      return Status.RUNNING;
-    }
+  private static final String PACKAGE = "sun.management";
 
-    @Override
-    public long cpuNanos(Thread thread, long id) {
-      return -1;
+  /** The small frames that must fit on the stack before classes of the JDK are initialized. */
+  private static final int STACK_RESERVE = 2_000;
+
+  /** False if the JVM cannot tell. A thread is then alone only while no other one is alive. */
+  private volatile boolean available;
+
+  /** Null until it is needed, so that most programs never load the interface. */
+  private volatile @Nullable ThreadMXBean bean;
+
+  JvmThreadProbe(Instrumentation instrumentation) {
+    Module management = ModuleLayer.boot().findModule("java.management").orElse(null);
+    if (management != null) {
+      Map<String, Set<Module>> exports = Map.of(PACKAGE, Set.of(JvmThreadProbe.class.getModule()));
+      instrumentation.redefineModule(management, Set.of(), exports, Map.of(), Set.of(), Map.of());
+      available = true;
     }
   }
 
-  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+  /** Avoids {@code ManagementFactory.getThreadMXBean}, which would call the program's loader. */
+  private @Nullable ThreadMXBean bean() {
+    if (bean == null && available) {
+      descend(STACK_RESERVE); // An overflow in an initializer would break the class for good.
+      try {
+        Class.forName("java.lang.management.ManagementFactory", true, null); // loads native code
+        Class<?> helper = Class.forName(PACKAGE + ".ManagementFactoryHelper", true, null);
+        bean = (ThreadMXBean) helper.getMethod("getThreadMXBean").invoke(null);
+      } catch (ReflectiveOperationException | LinkageError | SecurityException e) {
+        available = false;
+      }
+    }
+    return bean;
+  }
 
-  private JvmThreadProbe() {}
-
-  /** Returns a probe that has loaded its classes, because hooks call it. */
-  static ThreadProbe create() {
-    try {
-      ThreadProbe probe = new JvmThreadProbe();
-      Thread current = Thread.currentThread();
-      probe.status(current, current.getId());
-      probe.cpuNanos(current, current.getId());
-      return probe;
-    } catch (LinkageError | RuntimeException unavailable) {
-      return new Blind();
+  private static void descend(int frames) {
+    if (frames > 0) {
+      descend(frames - 1);
     }
   }
 
@@ -47,9 +61,10 @@ final class JvmThreadProbe implements ThreadProbe {
       return statusOf(thread, thread.getState(), false);
     }
     try {
-      ThreadInfo info = threads.getThreadInfo(id);
+      ThreadMXBean threads = bean();
+      ThreadInfo info = threads == null ? null : threads.getThreadInfo(id);
       if (info == null) {
-        return Status.RUNNING; // It is about to start.
+        return Status.RUNNING; // It may be about to start.
       }
       if (info.getThreadState() == Thread.State.RUNNABLE && info.isInNative()) {
         return Status.NATIVE;
@@ -81,7 +96,8 @@ final class JvmThreadProbe implements ThreadProbe {
 
   @Override
   public long cpuNanos(Thread thread, long id) {
-    return Memory.isVirtual(thread) || !threads.isThreadCpuTimeSupported()
+    ThreadMXBean threads = Memory.isVirtual(thread) ? null : bean();
+    return threads == null || !threads.isThreadCpuTimeSupported()
         ? -1
         : threads.getThreadCpuTime(id);
   }

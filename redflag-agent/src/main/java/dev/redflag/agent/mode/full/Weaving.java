@@ -103,7 +103,7 @@ record Weaving(
             cache,
             new ClassOrigins(options.reporting().projectCode()));
     if (startsAlone()) {
-      LoneThread.begin(needsLaterAccesses() ? null : JvmThreadProbe.create());
+      LoneThread.begin(needsLaterAccesses() ? null : new JvmThreadProbe(instrumentation));
     }
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);
