@@ -153,6 +153,11 @@ class ContractsIT {
   }
 
   @Test
+  void aSchedulesClassLoaderIsNeverTheCauseOfAFailure() throws IOException {
+    assertPasses(user(), "--schedules 3", "OwnLoader");
+  }
+
+  @Test
   void aProgramThatFailsInEveryLaterJvmIsNotExplored() throws IOException {
     Outcome outcome = user().explore("--seed 1", "Registers file fixed");
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(69);

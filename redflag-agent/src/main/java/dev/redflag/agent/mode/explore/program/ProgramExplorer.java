@@ -35,6 +35,10 @@ public final class ProgramExplorer implements SearchListener {
   private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ControlledJvm jvm;
+
+  /** The result of the first search. Any further one needs new JVMs. */
+  private @Nullable SearchResult inThisJvm;
+
   private final Results results;
   private final ExploreOptions options;
   private final @Nullable Path shared;
@@ -132,7 +136,11 @@ public final class ProgramExplorer implements SearchListener {
 
   private SearchResult search(Program program, Limits limits, Investigation.Workers workers)
       throws IOException {
+    if (inThisJvm != null) {
+      return new FreshJvms(workers, this).search(limits, inThisJvm);
+    }
     SearchResult result = jvm.explorer().search(program, limits, this);
+    inThisJvm = result;
     return result.lessons() == null ? result : new FreshJvms(workers, this).search(limits, result);
   }
 

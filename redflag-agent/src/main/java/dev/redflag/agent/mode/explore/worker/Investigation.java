@@ -105,15 +105,22 @@ public final class Investigation {
       }
       failures.addAll(result.settled());
       raceSchedules.putAll(result.raceSchedules());
+      Suspect suspect = result.suspect();
+      // A program's first search gives each schedule a class loader, which a later one does not.
+      boolean loaderMayMatter =
+          test == null && searches == 1 && suspect != null && suspect.passes() == 0;
       boolean mayRestart =
-          test != null
+          (test != null || loaderMayMatter)
               && !isOverdue()
               && searches < MAX_SEARCHES
               && limits.after(result.test(), Set.of()) != null;
-      Suspect suspect = result.suspect();
       boolean goesOn = result.unfinished();
       if (suspect != null) {
-        total = judge(suspect, factsOf(suspect, result.test(), mayRestart), total, limits);
+        Set<Fact> facts = factsOf(suspect, result.test(), mayRestart);
+        if (loaderMayMatter) {
+          facts.add(Fact.CONTAMINATED);
+        }
+        total = judge(suspect, facts, total, limits);
         goesOn = total.stopped() == Stopped.TIME;
       }
       Limits next =

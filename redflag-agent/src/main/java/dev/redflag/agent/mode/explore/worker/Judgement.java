@@ -25,7 +25,7 @@ enum Judgement {
     NEVER_PASSED,
     /** The test has passed in the test JVM. */
     PASSED_ORDINARILY,
-    /** Other tests or aborted schedules may have changed the JVM that found the failure. */
+    /** The cause may be other tests, aborted schedules, or the class loader of a schedule. */
     CONTAMINATED,
     /** The limits allow another search. */
     MAY_RESTART,
