@@ -31,7 +31,8 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
 @NullMarked
 public final class AllocationSites {
   /** Calls that advance an iterator, and only read the collection behind it. */
-  private static final Set<String> MOVES = Set.of("next", "previous", "forEachRemaining");
+  private static final Set<String> MOVES =
+      Set.of("next", "previous", "forEachRemaining", "hasNext");
 
   /** Calls that write only to a map that is ordered by access. */
   private static final Set<String> LOOKUPS = Set.of("get", "getOrDefault");
