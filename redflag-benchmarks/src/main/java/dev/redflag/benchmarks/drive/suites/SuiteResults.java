@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 final class SuiteResults {
   static final String PLAIN = "plain";
 
-  private static final String ROW = "%-32s %-28s %8s %8s %8s%n";
   private static final List<ToDoubleFunction<SuiteRun>> COLUMNS =
       List.of(SuiteRun::seconds, SuiteRun::cpuSeconds, SuiteRun::peakKb);
 
@@ -125,7 +124,7 @@ final class SuiteResults {
   }
 
   private static String row(String suite, String setting, String time, String cpu, String memory) {
-    return String.format(ROW, suite, setting, time, cpu, memory);
+    return String.format("%-32s %-28s %8s %8s %8s%n", suite, setting, time, cpu, memory);
   }
 
   private static String format(String pattern, double value) {
