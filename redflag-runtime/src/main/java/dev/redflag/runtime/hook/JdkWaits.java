@@ -88,7 +88,10 @@ public final class JdkWaits {
   /** Before a thread is unparked. */
   public static void unparking(Thread target) {
     if (DETECTOR != null && target != null) {
-      LoneThread.onWake(Threads.current(), target);
+      ThreadState t = Threads.current();
+      if (!t.inRuntime) {
+        LoneThread.onWake(t, target);
+      }
     }
   }
 

@@ -143,7 +143,7 @@ public final class LoneThread {
 
   /** Notes that the current thread is about to unpark or interrupt a thread. */
   public static void onWake(ThreadState t, Thread target) {
-    if (probe == null || t.inRuntime || target == t.thread) {
+    if (probe == null || target == t.thread) {
       return;
     }
     ThreadState woken = Threads.peek(target);
