@@ -111,7 +111,7 @@ class ExploreIT {
   @CsvSource({
     "sockets, 0, no failure",
     "childProcess, 0, outside the scheduler's control",
-    "notRepeatable, 69, cannot be repeated in one JVM",
+    "notRepeatable, 0, no failure",
     "busyWithTimeout, 0, no failure",
     "sleepAsJoin, 0, no failure",
     "threadStates, 0, no failure",
