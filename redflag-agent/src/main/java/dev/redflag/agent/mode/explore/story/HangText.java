@@ -66,6 +66,12 @@ final class HangText {
                 frames.stream().filter(ProjectCode::containsFrame).limit(MAX_PROJECT_FRAMES))
             .toList();
     String at = thread.step().location();
+    // A thread that is not stopped may have left its loop by the time its stack trace is taken.
+    if (thread.kind() == Stuck.Kind.LOOP
+        && !at.isEmpty()
+        && frames.stream().map(Frames::method).noneMatch(Frames.method(at)::equals)) {
+      return Stream.concat(Stream.of(at), shown.stream()).toList();
+    }
     return shown.isEmpty() ? List.of(at.isEmpty() ? "a location in the JDK" : at) : shown;
   }
 
