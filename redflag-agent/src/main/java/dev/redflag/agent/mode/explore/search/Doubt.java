@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Why a schedule that did not end may be correct, so that its hang is only suspected. */
 enum Doubt {
   WORKS(
-      "Its threads still change their data, so this may be long work, and does not fail the run.",
+      "Its threads still change their data, so this may be long work, and is no failure.",
       "it has schedules that may never end",
       2),
   SLEEPS(

@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.runtime.mode.explore.model.LockSites;
+import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
@@ -65,13 +66,10 @@ final class HangText {
                     .limit(MAX_LIBRARY_FRAMES),
                 frames.stream().filter(ProjectCode::containsFrame).limit(MAX_PROJECT_FRAMES))
             .toList();
-    String at = thread.step().location();
-    // A thread that is not stopped may have left its loop by the time its stack trace is taken.
-    if (thread.kind() == Stuck.Kind.LOOP
-        && !at.isEmpty()
-        && frames.stream().map(Frames::method).noneMatch(Frames.method(at)::equals)) {
-      return Stream.concat(Stream.of(at), shown.stream()).toList();
-    }
+    // A running thread is between two points, and its step would name the call around the loop.
+    Point last = thread.step().point();
+    boolean loops = thread.kind() == Stuck.Kind.LOOP && last.project;
+    String at = loops ? last.location : thread.step().location();
     return shown.isEmpty() ? List.of(at.isEmpty() ? "a location in the JDK" : at) : shown;
   }
 
