@@ -40,7 +40,7 @@ class LargeArrayIT {
     return ForkedJvm.of(jdk)
         .option(options)
         .classPath(Path.of("target/test-classes").toAbsolutePath())
-        .agent(ForkedJvm.agentJar(), "json=" + json())
+        .agent(ForkedJvm.agentJar(), "json=" + json(), "prune=no-single-thread")
         .run("programs." + program);
   }
 
