@@ -7,6 +7,7 @@ import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.explore.program.MainCommand;
+import dev.redflag.agent.mode.explore.program.ScheduleLoader;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.story.ProjectCode;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
@@ -26,6 +27,7 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.mode.explore.ExploreWeaver;
 import dev.redflag.runtime.lone.LoneThread;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Values;
 import dev.redflag.runtime.mode.explore.schedule.Watchdog;
@@ -94,6 +96,8 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
         Set.of(),
         Map.of());
     IoHooks.install(new JdkDescriptors());
+    // The transformer uses it, and JDK classes that load inside a transformer are not instrumented.
+    Memory.U.ensureClassInitialized(ScheduleLoader.class);
     Set<Class<?>> loaded = new HashSet<>();
     for (Class<?> type : instrumentation.getAllLoadedClasses()) {
       loaded.add(type);
