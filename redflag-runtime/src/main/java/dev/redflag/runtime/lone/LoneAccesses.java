@@ -25,7 +25,7 @@ public final class LoneAccesses {
     projectIsKnown = true;
   }
 
-  /** Returns true once the project's classes can be told from those of its dependencies. */
+  /** Returns true once the project's classes can be distinguished from its dependencies. */
   public static boolean isProjectKnown() {
     return projectIsKnown;
   }
