@@ -93,7 +93,8 @@ final class RuleClassVisitor extends ClassVisitor {
 
     @Override
     public void visitEnd() {
-      accept(new PointWeaver(SpareLocals.clearing(this, next), isStatic, maxLocals, rules, points));
+      MethodVisitor out = SpareLocals.clearing(this, MonitorRanges.correcting(this, next));
+      accept(new PointWeaver(out, isStatic, maxLocals, rules, points));
     }
   }
 
@@ -124,7 +125,7 @@ final class RuleClassVisitor extends ClassVisitor {
     public void visitEnd() {
       boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
       boolean locks = (access & Opcodes.ACC_SYNCHRONIZED) != 0;
-      MethodVisitor out = SpareLocals.clearing(this, next);
+      MethodVisitor out = SpareLocals.clearing(this, MonitorRanges.correcting(this, next));
       MonitorPoints points = new MonitorPoints(out, isStatic, locks, maxLocals, className, states);
       points.given(name, desc);
       if (locked != null) {
@@ -163,7 +164,7 @@ final class RuleClassVisitor extends ClassVisitor {
     public void visitEnd() {
       woven |= weaveLocked(this, effect, className);
       SpareLocals.clear(this, maxLocals);
-      accept(next);
+      accept(MonitorRanges.correcting(this, next));
     }
   }
 }
