@@ -41,6 +41,11 @@ public final class ExploreHook {
     PointHooks.onCall(receiver, point);
   }
 
+  /** See {@link PointHooks#onFrameworkCall}. */
+  public static void frameworkCall(@Nullable Object receiver, String point) {
+    PointHooks.onFrameworkCall(receiver, point);
+  }
+
   /** See {@link PointHooks#onEnter}. */
   public static @Nullable Object enter(String call) {
     return PointHooks.onEnter(call);

@@ -16,6 +16,7 @@ import dev.redflag.runtime.hook.JdkWaits;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReachabilityHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
+import dev.redflag.runtime.hook.SharingHooks;
 import dev.redflag.runtime.hook.StaticHooks;
 import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.hook.UnmodelledHooks;
@@ -35,6 +36,7 @@ import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 
@@ -1009,6 +1011,35 @@ public final class Hook {
     if (asked) {
       ClassInitHooks.classInitialized(initialized);
     }
+  }
+
+  // ---- sharing of the classes that synchronize --------------------------------------------------
+
+  /** Returns the first user of the object that the current thread constructs. */
+  @Hidden
+  @ForceInline
+  public static int creator() {
+    return Threads.currentId();
+  }
+
+  /** Runs at the start of an instance method, given the last user of its receiver. */
+  @Hidden
+  @ForceInline
+  public static void using(Object instance, int user, int classId) {
+    SharingHooks.onUse(instance, user, classId);
+  }
+
+  /** Runs before the code of another class accesses a field of an instance. */
+  @Hidden
+  public static void using(Object instance, int classId) {
+    SharingHooks.onUse(instance, classId);
+  }
+
+  /** Runs before code uses the static state of a class. */
+  @Hidden
+  @ForceInline
+  public static void usingStatics(int classId) {
+    SharingHooks.onStaticUse(classId);
   }
 
   // ---- finalization and reachability ------------------------------------------------------------

@@ -19,6 +19,7 @@ import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.RunText;
+import dev.redflag.report.text.SharingText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
@@ -154,6 +155,7 @@ public final class BuildResult {
         + text.dependencies()
         + RaceSummary.wrap(text.notices())
         + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())
+        + SharingText.line(run.coverage().sharing())
         + text.summary(Plural.of(jvms, "JVM"))
         + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))
         + "\n";

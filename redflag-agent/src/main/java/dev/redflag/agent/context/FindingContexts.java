@@ -3,6 +3,7 @@ package dev.redflag.agent.context;
 import dev.redflag.agent.context.HolderSearch.Holder;
 import dev.redflag.agent.options.ReportingOptions;
 import dev.redflag.analysis.finding.AccessContext;
+import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
@@ -89,13 +90,9 @@ public final class FindingContexts {
           doubt);
     }
     if (finding.kind().isRace() && misuse.explains(finding, current, earlier)) {
-      return new FindingContext(
-          Origin.PROJECT,
-          jar,
-          module,
-          List.of(),
-          libraryObjectOf(finding, current, earlier),
-          doubt);
+      SharedObject object = libraryObjectOf(finding, current, earlier);
+      return new FindingContext(Origin.PROJECT, jar, module, List.of(), object, doubt)
+          .withFix(Advice.ofLibraryObject(object.type(), misuse.isDeclaredUnsafe(current)));
     }
     return new FindingContext(
         Origin.DEPENDENCY,

@@ -61,6 +61,12 @@ final class LibraryMisuse {
     return false;
   }
 
+  /** Returns true if the class that the project calls says that threads must not share it. */
+  boolean isDeclaredUnsafe(AccessPath path) {
+    List<String> library = path.libraryClasses();
+    return safetyOf(library.get(library.size() - 1)) == ThreadSafety.DECLARED_UNSAFE;
+  }
+
   /** A race on a cached object's fields always follows the race on the reference to that object. */
   private boolean isCaching(Finding finding, String called) {
     if (misused.contains(called)) {

@@ -40,7 +40,7 @@ public record ExploreOptions(
     long millis,
     @Nullable Long seed,
     int jobs,
-    boolean earlyTimeouts,
+    StallOptions stalls,
     @Nullable Path replay,
     Path directory,
     boolean failsTests,
@@ -74,7 +74,7 @@ public record ExploreOptions(
             ? Long.valueOf(ChaseOptions.seed(texts.get(Option.SEED)))
             : null,
         Math.max(1, count(Option.JOBS, texts.get(Option.JOBS))),
-        Options.flag(Option.EARLY_TIMEOUTS, texts),
+        StallOptions.of(texts),
         replay == null ? null : ScheduleCopies.locate(replay, cache),
         Path.of(texts.getOrDefault(Option.SCHEDULE_DIR, Option.SCHEDULE_DIR.byDefault())),
         !texts.containsKey(Option.FAIL_TESTS) || Options.flag(Option.FAIL_TESTS, texts),

@@ -13,7 +13,7 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "precise",
-      "The mode precise keeps checking every site, and omits only what --prune removes. The mode fast stops checking hot sites and re-arms them within the budget; it costs less and can miss races (docs/detectors.md)."),
+      "The mode precise keeps checking every site, and omits only what --prune removes. The mode fast stops checking hot sites and re-arms them within the budget; it costs less and can miss races."),
   RETIRE_AFTER(
       "retire-after",
       Type.NUMBER,
@@ -25,7 +25,7 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "Also report the races that another schedule of this run would show (docs/schedules.md)."),
+      "Also report the races that another schedule of this run would show."),
   DEADLOCKS(
       "deadlocks",
       Type.FLAG,
@@ -43,7 +43,7 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "Run each test that uses a second thread under many schedules (docs/exploration.md)."),
+      "Run each test that uses a second thread under many schedules."),
   SCHEDULES(
       "schedules",
       Type.NUMBER,
@@ -56,6 +56,12 @@ public enum Option {
       Place.BOTH,
       "off",
       "For exploration: let sleeps and timeouts end although other threads could still run."),
+  MAX_STALL(
+      "max-stall",
+      Type.DURATION,
+      Place.BOTH,
+      "none",
+      "For exploration: fail the run if a test fails when one thread is at most this late, such as 100ms. It also bounds early-timeouts."),
   TOTAL(
       "total",
       Type.DURATION,
@@ -133,7 +139,7 @@ public enum Option {
       Type.FILES,
       Place.BOTH,
       "none",
-      "File of custom rules for synchronization that Redflag cannot see (docs/own-rules.md)."),
+      "File of custom rules for synchronization that Redflag cannot see."),
   BASELINE(
       "baseline",
       Type.FILE,
@@ -206,13 +212,13 @@ public enum Option {
       Type.PAIR,
       Place.BOTH,
       "none",
-      "For racechaser, litehb and fullhb: the two accesses to test, from the Pair: line of a finding. racechaser takes several, separated by ; (docs/production.md)."),
+      "For racechaser, litehb and fullhb: the two accesses to test, from the Pair: line of a finding. racechaser takes several, separated by ;."),
   PAIRS(
       "pairs",
       Type.FILE,
       Place.BOTH,
       "none",
-      "The file that redflag pairs wrote. Only its lines are checked, and caper adds what it observes to FILE.seen (docs/caper.md)."),
+      "The file that redflag pairs wrote. Only its lines are checked, and caper adds what it observes to FILE.seen."),
   BUDGET(
       "budget",
       Type.SHARE,
@@ -254,7 +260,7 @@ public enum Option {
       Type.NUMBER,
       Place.BOTH,
       "128",
-      "Stack traces kept per thread, from 1 to 4096. More of them find more earlier stack traces and cost more time (docs/findings.md)."),
+      "Stack traces kept per thread, from 1 to 4096. More of them find more earlier stack traces and cost more time."),
   AIM(
       "aim",
       Type.FILES,
@@ -272,13 +278,13 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "Publish the findings over JMX, as dev.redflag:type=Redflag (docs/findings.md)."),
+      "Publish the findings over JMX, as dev.redflag:type=Redflag."),
   STORE(
       "store",
       Type.FILE,
       Place.COMMAND,
       "none",
-      "Let a fleet store choose what this run checks, and save the result there: a file, or jdbc:postgresql://HOST/DATABASE (docs/fleet.md)."),
+      "Let a fleet store choose what this run checks, and save the result there: a file, or jdbc:postgresql://HOST/DATABASE."),
   PROGRAM(
       "program",
       Type.NAME,

@@ -165,6 +165,7 @@ public record Options(
       case SITES -> CollideOptions.sites(text);
       case FOR -> CollideOptions.millis(text);
       case TOTAL -> ExploreOptions.totalMillis(text);
+      case MAX_STALL -> StallOptions.millis(text);
       default -> {
         if (option.type() == Option.Type.FLAG) {
           flag(option, Map.of(option, text));

@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.FastCoverage;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.suppress.Suppression;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
@@ -25,12 +26,25 @@ public final class CoverageReport {
   private static final int HIDDEN = 100;
 
   private static volatile Supplier<FastCoverage> fastMode;
+  private static volatile Supplier<Sharing> sharing;
 
   private CoverageReport() {}
 
   /** Adds the counters of fast mode to all later reports. */
   public static void includeFastMode(Supplier<FastCoverage> counters) {
     fastMode = counters;
+  }
+
+  /** Adds what several threads have used to all later reports. */
+  public static void includeSharing(Supplier<Sharing> source) {
+    sharing = source;
+  }
+
+  /** Returns what several threads have used. This may read the project's class files. */
+  static Sharing sharing() {
+    return sharing == null
+        ? new Sharing(0, 0, List.of(), "only the default detector records it")
+        : sharing.get();
   }
 
   /**
@@ -84,7 +98,8 @@ public final class CoverageReport {
         untouched,
         unmodelled(),
         Sites.dropped() + Threads.forcedReuse(),
-        fastMode == null ? null : fastMode.get());
+        fastMode == null ? null : fastMode.get(),
+        null);
   }
 
   /** What goes unchecked where the heap is short. */

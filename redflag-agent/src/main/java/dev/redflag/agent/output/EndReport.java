@@ -4,6 +4,7 @@ import dev.redflag.agent.context.FindingContexts;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
@@ -19,6 +20,7 @@ import dev.redflag.runtime.race.Faults;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The report of this JVM: the summary line, the JSON file, the counters. Made once, at the JVM's
@@ -185,11 +187,14 @@ public final class EndReport implements Runnable {
   }
 
   private Run run(boolean whole) {
+    List<Finding> all = findings.all();
+    Sharing sharing = whole ? CoverageReport.sharing().withRaces(all) : null;
     return explorations.addTo(
         new Run(
             tool(),
-            findings.all(),
-            CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null),
+            all,
+            CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null)
+                .withSharing(sharing),
             RunHealth.notices(options, coverage)));
   }
 

@@ -16,9 +16,12 @@ public final class TestFrameworks implements ClassFileTransformer {
 
   /** Starts to follow the tests of this JVM. */
   public static void follow(
-      Instrumentation instrumentation, TestFailures failures, Runnable atTestStart) {
+      Instrumentation instrumentation,
+      TestFailures failures,
+      TestCounts counts,
+      Runnable atTestStart) {
     TestControls controls = failures.controls();
-    TestHook.install(new TestTracker(failures, controls, atTestStart), controls);
+    TestHook.install(new TestTracker(failures, controls, counts, atTestStart), controls);
     TestFrameworks transformer = new TestFrameworks();
     // Loads what every later call needs: a transformer must not load classes for each class.
     transformer.transform(null, "", null, null, new byte[0]);

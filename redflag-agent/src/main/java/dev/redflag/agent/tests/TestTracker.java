@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestTracker implements TestListener {
   /** The source is the framework's object for the test. */
-  private record Running(TestCase test, Object source, @Nullable Work before) {}
+  private record Running(TestCase test, Object source, @Nullable Work before, long forks) {}
 
   interface Step<T> {
     @Nullable T run(ThreadState t) throws ReflectiveOperationException;
@@ -30,13 +30,16 @@ final class TestTracker implements TestListener {
   private final TestFailures failures;
   private final TestControls controls;
   private final Runnable atTestStart;
+  private final TestCounts counts;
 
   /** By descriptor on the JUnit Platform, and by thread in the other frameworks. */
   private final Map<Object, Running> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
   private volatile boolean onPlatform;
 
-  TestTracker(TestFailures failures, TestControls controls, Runnable atTestStart) {
+  TestTracker(
+      TestFailures failures, TestControls controls, TestCounts counts, Runnable atTestStart) {
+    this.counts = counts;
     this.controls = controls;
     this.atTestStart = atTestStart;
     this.failures = failures;
@@ -149,7 +152,8 @@ final class TestTracker implements TestListener {
       atTestStart.run();
       LoneThread.onTestStart(t);
     }
-    running.put(key, new Running(test, source, before));
+    counts.onStart(name);
+    running.put(key, new Running(test, source, before, Threads.forks()));
     failures.extension().onStart(source, test);
     return true;
   }
@@ -164,6 +168,9 @@ final class TestTracker implements TestListener {
     Running finished = running.remove(key);
     if (finished == null) {
       return null;
+    }
+    if (result != null && finished.test().isRunningTest()) {
+      counts.onFinish(t, finished.test(), finished.forks());
     }
     RunningTests.finish(t, finished.test(), finished.before());
     Races.drain();

@@ -39,6 +39,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final ClassDump dump;
   private final ClassCache cache;
   private final BiPredicate<String, ProtectionDomain> isDependency;
+  private final ProjectPass projectPass;
 
   /**
    * @param instrumenter weaves the classes outside the JDK
@@ -51,6 +52,7 @@ public final class HookTransformer implements ClassFileTransformer {
    * @param dump folder into which woven classes are written, or null
    * @param cache the cache for JDK classes, or null
    * @param isDependency recognizes the classes of dependencies
+   * @param projectPass follows for the other classes; null if nothing does
    */
   public HookTransformer(
       Instrumenter instrumenter,
@@ -61,7 +63,9 @@ public final class HookTransformer implements ClassFileTransformer {
       Coverage coverage,
       Path dump,
       ClassCache cache,
-      BiPredicate<String, ProtectionDomain> isDependency) {
+      BiPredicate<String, ProtectionDomain> isDependency,
+      ProjectPass projectPass) {
+    this.projectPass = projectPass;
     this.isDependency = isDependency;
     this.cache = cache;
     this.instrumenter = instrumenter;
@@ -135,11 +139,13 @@ public final class HookTransformer implements ClassFileTransformer {
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
     jarRules.of(domain);
     Instrumenter chosen = ownRules.concerns(name, bytes) ? unpruned : instrumenter;
-    byte[] woven =
-        chosen.instrument(
-            loader, name, redefined, redefined == null, isDependency.test(name, domain), bytes);
+    boolean dependency = isDependency.test(name, domain);
+    byte[] woven = chosen.instrument(loader, name, redefined, redefined == null, dependency, bytes);
     byte[] ruled = ownRules.weave(name, woven == null ? bytes : woven);
-    return ruled == null ? woven : ruled;
+    woven = ruled == null ? woven : ruled;
+    return (dependency || projectPass == null || loader == null || domain == null)
+        ? woven
+        : projectPass.apply(loader, name, redefined, domain, bytes, woven);
   }
 
   /** Whether something is woven into a class of the JDK. */

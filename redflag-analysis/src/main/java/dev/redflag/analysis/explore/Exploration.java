@@ -1,6 +1,7 @@
 package dev.redflag.analysis.explore;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,25 @@ public record Exploration(
         .mapFailures(failure -> failure.withDisplayName(name));
   }
 
+  /** Returns the failures that need a stall and are not suppressed, the shortest margin first. */
+  public List<Failure> byMargin() {
+    return failures.stream()
+        .filter(failure -> failure.margin() != null && !failure.suppressed())
+        .sorted(Comparator.comparingLong(Exploration::marginOf))
+        .toList();
+  }
+
+  private static long marginOf(Failure failure) {
+    return failure.margin() == null ? 0 : failure.margin().millis();
+  }
+
+  private static Failure better(Failure kept, Failure next) {
+    if (kept.suspected() == next.suspected() && marginOf(kept) != marginOf(next)) {
+      return marginOf(kept) < marginOf(next) ? kept : next;
+    }
+    return (!kept.suspected() && (kept.replayable() || next.suspected())) ? kept : next;
+  }
+
   /** Adds up two explorations. */
   public static @Nullable Exploration merge(
       @Nullable Exploration one, @Nullable Exploration other) {
@@ -83,11 +103,7 @@ public record Exploration(
     Map<String, ExploredTest> tests = new LinkedHashMap<>();
     for (Exploration part : parts) {
       for (Failure failure : part.failures) {
-        failures.merge(
-            failure.id(),
-            failure,
-            (kept, next) ->
-                (!kept.suspected() && (kept.replayable() || next.suspected())) ? kept : next);
+        failures.merge(failure.id(), failure, Exploration::better);
       }
       part.raceSchedules.forEach(raceSchedules::putIfAbsent);
       for (ExploredTest test : part.tests) {

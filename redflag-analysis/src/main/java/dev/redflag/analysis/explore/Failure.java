@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes sentences that explain those needs, and why a failure is only suspected
  * @param suspected whether the failure is too uncertain to fail the run
  * @param names the other names of the failure and of what failed
+ * @param margin the shortest stall with which the failure was seen, if it needs one
  */
 public record Failure(
     String id,
@@ -38,7 +39,16 @@ public record Failure(
     List<String> needs,
     List<String> notes,
     boolean suspected,
-    Names names) {
+    Names names,
+    @Nullable Margin margin) {
+  /**
+   * How late one thread must be for a failure.
+   *
+   * @param thread the name of that thread
+   * @param location the stack frame at which it stalls; may be empty
+   */
+  public record Margin(long millis, String thread, String location) {}
+
   /**
    * The other names of a failure and of what failed.
    *
@@ -136,7 +146,8 @@ public record Failure(
         needs,
         notes,
         suspected,
-        other);
+        other,
+        margin);
   }
 
   /** Returns this failure with the name that its test's framework shows. */
@@ -146,6 +157,11 @@ public record Failure(
 
   public boolean suppressed() {
     return suppression != null;
+  }
+
+  /** Returns true if this failure needs a stall that is too long to fail the run. */
+  public boolean isOnlyLate() {
+    return margin != null && suspected;
   }
 
   /** Returns true if this failure fails the run. */
@@ -170,7 +186,8 @@ public record Failure(
         needs,
         notes,
         suspected,
-        names);
+        names,
+        margin);
   }
 
   /** Returns this failure with its schedule file. */
@@ -191,7 +208,8 @@ public record Failure(
         needs,
         notes,
         suspected,
-        names);
+        names,
+        margin);
   }
 
   /** Returns this failure as one that does not fail the run, with a sentence that says why. */
@@ -212,6 +230,7 @@ public record Failure(
         needs,
         more,
         true,
-        names);
+        names,
+        margin);
   }
 }

@@ -108,8 +108,8 @@ final class ScheduleParser {
       case "points" -> {
         String[] parts = fields(value, 2);
         require(
-            parts[0].equals("fine") || parts[0].equals("coarse"),
-            "the points must be fine or coarse");
+            Set.of("deep", "fine", "coarse").contains(parts[0]),
+            "the points must be fine or coarse, or deep");
         granularity = Rules.Granularity.valueOf(parts[0].toUpperCase(Locale.ROOT));
         endlessAfter = Long.parseLong(parts[1]);
       }

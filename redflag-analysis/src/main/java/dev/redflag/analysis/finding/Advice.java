@@ -78,6 +78,22 @@ public final class Advice {
 
   private Advice() {}
 
+  /**
+   * Returns the fix for a race inside the state of a library's object that the project shares.
+   *
+   * @param declaredUnsafe whether its class says that it is not thread-safe
+   */
+  public static String ofLibraryObject(String type, boolean declaredUnsafe) {
+    String remedy = "give each thread its own instance, or guard every use with one lock";
+    return declaredUnsafe
+        ? "this " + type + " is declared as not thread-safe; " + remedy
+        : "this "
+            + type
+            + " does not synchronize. If it is not meant to be shared, "
+            + remedy
+            + ". If its documentation says that it is, the race is the library's: upgrade it, or report the race to its authors";
+  }
+
   /** Returns the fix as a clause, without a capital letter or a full stop. */
   public static String of(Finding finding) {
     FindingContext context = finding.context();

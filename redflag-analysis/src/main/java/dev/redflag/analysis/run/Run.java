@@ -92,6 +92,7 @@ public record Run(
     int classes = 0;
     long dropped = 0;
     FastCoverage fast = null;
+    Sharing sharing = null;
     Exploration exploration = null;
     for (Run run : runs) {
       exploration = Exploration.merge(exploration, run.exploration);
@@ -99,6 +100,7 @@ public record Run(
       classes += run.coverage.classes();
       dropped += run.coverage.dropped();
       fast = FastCoverage.merge(fast, run.coverage.fast());
+      sharing = Sharing.merge(sharing, run.coverage.sharing());
       untouched.addAll(run.coverage.untouched());
       for (Unmodelled u : run.coverage.unmodelled()) {
         unmodelled.merge(new Unmodelled(u.method(), u.site(), 0), u.calls(), Long::sum);
@@ -109,7 +111,7 @@ public record Run(
     return new Run(
         runs.isEmpty() ? ofNone : runs.get(0).tool,
         Findings.merge(findings),
-        new Coverage(classes, List.copyOf(untouched), calls, dropped, fast),
+        new Coverage(classes, List.copyOf(untouched), calls, dropped, fast, sharing),
         Notice.merge(runs.stream().map(Run::notices).toList()),
         exploration);
   }

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
     name = "attach",
     header = "Samples the accesses of a running JVM and reports the races that it observes.",
     description = {
-      "The detector is datacollider, or racechaser for one pair of accesses"
-          + " (docs/production.md). The JVM needs no preparation and keeps running. When the time"
+      "The detector is datacollider, or racechaser for one pair of accesses."
+          + " The JVM needs no preparation and keeps running. When the time"
           + " is up, all instrumentation is removed. An interrupt ends it early. The JVM must run"
           + " Java 17 or newer and belong to the same user. It warns on the program's standard"
           + " error that class sharing is now limited. JDK 21 and newer also warn that an agent"

@@ -54,6 +54,7 @@ final class ExploreCommand implements Callable<Integer> {
           Option.NOT_EXPLORED,
           Option.SEED,
           Option.JOBS,
+          Option.MAX_STALL,
           Option.EARLY_TIMEOUTS,
           Option.REPLAY,
           Option.SCHEDULE_DIR,

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     name = "fleet",
     header = "Inspects and maintains the store of a fleet.",
     description = {
-      "A run with --store gets its task from the store and saves its result there (docs/fleet.md).",
+      "A run with --store gets its task from the store and saves its result there.",
       ""
     },
     synopsisSubcommandLabel = "COMMAND",

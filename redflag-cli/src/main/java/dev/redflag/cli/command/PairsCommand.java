@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     header = "Finds all pairs of accesses in a program's code that may race.",
     description = {
       "The program is not run. Most of the pairs never race; they limit what later runs need"
-          + " to check (docs/caper.md lists the assumptions under which no race is missing).",
+          + " to check (Redflag's manual lists the assumptions under which no race is missing).",
       ""
     },
     exitCodeList = {" 0:the pairs were written", "64:usage error"})

@@ -90,6 +90,7 @@ final class RunHelp {
         EnumSet.of(
             Option.EXPLORE,
             Option.SCHEDULES,
+            Option.MAX_STALL,
             Option.EARLY_TIMEOUTS,
             Option.REPLAY,
             Option.SCHEDULE_DIR));

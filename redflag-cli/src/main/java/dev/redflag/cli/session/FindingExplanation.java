@@ -86,7 +86,9 @@ public final class FindingExplanation {
       out.append("Harm:    often none; the page below says when it is harmful.\n");
     }
     out.append("Fix:     ").append(f == null ? c.repair() : Advice.of(f)).append(".\n");
-    out.append("Page:    docs/patterns/").append(c.key()).append(".md\n");
+    out.append("Page:    docs/patterns/")
+        .append(c.key())
+        .append(".md, in Redflag's archive or repository\n");
     return out.toString();
   }
 }

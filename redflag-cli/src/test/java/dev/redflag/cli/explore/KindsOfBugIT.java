@@ -71,7 +71,7 @@ class KindsOfBugIT {
           Indirect pipe                  | announced too early                      | ''
           FileCheck                      | calls Files.exists                       | ''
           HttpCoupon                     | calls Set.contains                       | ''
-          Polls                          | thread "job" to stall for 20 ms at Polls | stall
+          Polls                          | thread "job" is 20 ms late at Polls      | stall
           HashOrder                      | unlucky order                            | ''
           ManyThreads                    | half a write                             | ''
           """)

@@ -54,6 +54,9 @@ final class SessionFormat {
   /** The results of exploration: a number of texts, which together are a JSON object. */
   static final int EXPLORATION = 17;
 
+  /** What several threads used, in the same form. It follows the coverage. */
+  static final int SHARING = 18;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

@@ -16,8 +16,10 @@ import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;
 import dev.redflag.runtime.format.ContainerFormat;
@@ -136,12 +138,21 @@ public final class SessionReader {
           String fix = text();
           context = context == null ? null : context.withFix(fix);
         }
+        case SessionFormat.SHARING -> coverage = coverage.withSharing(sharing());
         case SessionFormat.EXPLORATION -> exploration = exploration();
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);
       }
     }
+  }
+
+  private Sharing sharing() throws ContainerException {
+    Sharing read = SharingJson.ofText(String.join("\n", ContextRecords.list(in, this::text)));
+    if (read == null) {
+      throw in.wrong("the record of sharing is damaged");
+    }
+    return read;
   }
 
   private Exploration exploration() throws ContainerException {

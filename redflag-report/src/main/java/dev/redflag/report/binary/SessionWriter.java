@@ -9,6 +9,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.format.BlockWriter;
 import dev.redflag.runtime.format.ContainerFormat;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,14 +98,26 @@ public final class SessionWriter {
       out.begin(SessionFormat.FAST_MODE);
       out.longNumber(coverage.fast().retiredSites()).longNumber(coverage.fast().rearmings());
     }
+    if (coverage.sharing() != null) {
+      json(SessionFormat.SHARING, SharingJson.toText(coverage.sharing()));
+    }
+  }
+
+  private void json(int record, String text) {
+    List<Integer> lines = new ArrayList<>();
+    for (String line : text.split("\n", -1)) {
+      lines.add(text(line));
+    }
+    out.begin(record).number(lines.size());
+    for (int line : lines) {
+      out.number(line);
+    }
   }
 
   /** Adds the results of exploration, if a run has any. */
   public void exploration(Run run) {
     if (run.exploration() != null) {
-      List<Integer> lines = ExplorationJson.toText(run).lines().map(this::text).toList();
-      out.begin(SessionFormat.EXPLORATION).number(lines.size());
-      lines.forEach(out::number);
+      json(SessionFormat.EXPLORATION, ExplorationJson.toText(run));
     }
   }
 

@@ -27,20 +27,13 @@ final class ExploredTestsTable {
     String summary = FailureText.ofTests(tests);
     html.markup("<details class=\"explored\"" + (tests.size() <= OPEN_ROWS ? " open>" : ">"));
     html.element("summary", summary.isEmpty() ? "What was explored" : "Redflag " + summary);
-    html.markup("<table>\n<tr>");
-    for (String column : COLUMNS) {
-      html.markup("<th scope=\"col\">").text(column).markup("</th>");
-    }
-    html.markup("</tr>\n");
+    Table table = new Table(html, COLUMNS);
     for (ExploredTest test :
         tests.stream().sorted(Comparator.comparing(ExploredTest::stopped)).toList()) {
-      html.markup("<tr>");
-      for (String cell : cellsOf(test)) {
-        html.element("td", cell);
-      }
-      html.markup("</tr>\n");
+      table.row(cellsOf(test));
     }
-    html.markup("</table></details>\n");
+    table.end();
+    html.markup("</details>\n");
   }
 
   private static List<String> cellsOf(ExploredTest test) {

@@ -11,6 +11,7 @@ import dev.redflag.report.text.FailureText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Draws each failed schedule as a table with one lane per thread. Time runs downwards. */
@@ -20,24 +21,59 @@ final class FailureSection {
 
   static void writeAll(Run run, SourceRoots sources, Html html) throws IOException {
     Exploration exploration = run.exploration();
+    html.markup("<h2 id=\"schedules\">Schedules</h2>\n");
     if (exploration == null) {
+      html.element(
+          "p",
+          "This run has seen one order of the threads. The option explore tries others, and finds the tests that depend on time.");
       return;
     }
     html.element("p", "Redflag " + FailureText.summary(exploration));
     for (Failure failure : run.failures()) {
-      write(failure, sources, html);
+      if (!failure.isOnlyLate()) {
+        write(failure, sources, html);
+      }
+    }
+    writeMargins(exploration.byMargin(), html);
+    for (Failure failure : run.failures()) {
+      if (failure.isOnlyLate()) {
+        write(failure, sources, html);
+      }
     }
     ExploredTestsTable.write(exploration.tests(), html);
   }
 
+  private static void writeMargins(List<Failure> late, Html html) throws IOException {
+    if (late.isEmpty()) {
+      return;
+    }
+    html.element("h3", "Tests that depend on time");
+    Table table = new Table(html, List.of("Test", "Margin", "Late thread"));
+    for (Failure failure : late) {
+      Failure.Margin margin = Objects.requireNonNull(failure.margin());
+      String test =
+          failure.test() == null
+              ? String.valueOf(failure.names().program())
+              : FailureText.testOf(failure);
+      table.row(
+          List.of(
+              test, margin.millis() + " ms", margin.thread() + FailureText.at(margin.location())),
+          failure.id());
+    }
+    table.end();
+  }
+
   private static void write(Failure failure, SourceRoots sources, Html html) throws IOException {
-    html.markup("<section class=\"failure\" id=\"").text(failure.id()).markup("\">\n");
+    html.markup("<details class=\"failure\" id=\"")
+        .text(failure.id())
+        .markup(failure.fails() ? "\" open>\n" : "\">\n");
     String title = failure.suspected() ? "Suspected failure " : "Failure ";
     html.element(
-        "h2",
+        "summary",
         (failure.suppressed() ? "Suppressed failure " : title)
             + failure.id()
             + (failure.test() == null ? "" : " in " + FailureText.testOf(failure)));
+    html.markup("<div class=\"body\">\n");
     writeLanes(failure.steps(), sources, html);
     html.markup("<p class=\"outcome\">").text("Then " + failure.message()).markup("</p>\n");
     for (String note : failure.notes()) {
@@ -48,7 +84,7 @@ final class FailureSection {
         html.element("pre", String.join("\n", lines));
       }
     }
-    html.element("p", FailureText.replay(failure)).markup("</section>\n");
+    html.element("p", FailureText.replay(failure)).markup("</div></details>\n");
   }
 
   private static void writeLanes(List<Step> steps, SourceRoots sources, Html html)
@@ -93,7 +129,8 @@ final class FailureSection {
   }
 
   private static void writeStep(Step step, SourceRoots sources, Html html) throws IOException {
-    html.markup("<td class=\"step\" title=\"").text(step.location()).markup("\">");
+    html.markup("<td class=\"step\" title=\"").text(step.location());
+    html.markup("\" data-thread=\"").text(step.thread()).markup("\">");
     html.text(FailureText.stepOf(step.location(), step.action(), step.value()));
     Excerpt source =
         step.location().isEmpty() ? null : sources.excerpt(Frame.of(step.location()), 0);

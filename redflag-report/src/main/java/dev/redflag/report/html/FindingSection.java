@@ -251,7 +251,7 @@ final class FindingSection {
     }
   }
 
-  private void source(Excerpt excerpt) throws IOException {
+  void source(Excerpt excerpt) throws IOException {
     html.markup("<figure class=\"source\">\n");
     html.element("figcaption", excerpt.path());
     html.markup("<pre>");

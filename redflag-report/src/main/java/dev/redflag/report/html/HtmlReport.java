@@ -87,8 +87,8 @@ public final class HtmlReport {
         "Redflag: "
             + (failed == 0 ? "" : Plural.of(failed, "failed schedule") + ", ")
             + RaceSummary.count(open));
-    html.markup("<p>").text(Plural.of(run.open(), "finding") + ", grouped by variable or object. ");
-    html.text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
+    html.markup("<p>")
+        .text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
     html.text(", JVM " + run.tool().jdk() + ".").markup("</p>\n");
     if (shown() < groups.size()) {
       html.element(
@@ -98,6 +98,9 @@ public final class HtmlReport {
               + " most important of "
               + groups.size()
               + " races; redflag.json has all.");
+    }
+    if (page == 0) {
+      Totals.write(run, open, html);
     }
     navigation(page, html);
     html.markup("</header>\n<main>\n");
@@ -112,12 +115,15 @@ public final class HtmlReport {
     for (Notice notice : run.notices()) {
       html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
     }
-    if (page == 0) {
+    boolean schedulesFirst = page == 0 && failed > 0;
+    if (schedulesFirst) {
       FailureSection.writeAll(run, sources, html);
     }
+    html.markup("<h2 id=\"races\">Data races</h2>\n");
     if (groups.isEmpty()) {
       html.element("p", "No data race was found in the code that ran and was checked.");
     } else {
+      html.element("p", Plural.of(run.open(), "finding") + ", grouped by variable or object.");
       if (page == 0) {
         overview.write(html, this::link);
       }
@@ -127,7 +133,13 @@ public final class HtmlReport {
     for (int i = 0; i < here.size(); i++) {
       section.write(here.get(i), first + i + 1, overview.keysOf(here.get(i)));
     }
-    html.markup("</main>\n").end(!groups.isEmpty());
+    if (page == 0 && !schedulesFirst) {
+      FailureSection.writeAll(run, sources, html);
+    }
+    if (page == 0) {
+      new SharingSection(sources, html).write(run.coverage().sharing());
+    }
+    html.markup("</main>\n").end(!groups.isEmpty() || !run.failures().isEmpty());
   }
 
   private String link(RaceGroup group) {

@@ -1,6 +1,12 @@
 package dev.redflag.report.json;
 
-import com.google.gson.JsonElement;
+import static dev.redflag.report.json.JsonMembers.isSet;
+import static dev.redflag.report.json.JsonMembers.objects;
+import static dev.redflag.report.json.JsonMembers.optional;
+import static dev.redflag.report.json.JsonMembers.optionalStrings;
+import static dev.redflag.report.json.JsonMembers.required;
+import static dev.redflag.report.json.JsonMembers.strings;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -18,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +109,11 @@ public final class ExplorationJson {
     }
     out.name("suspected").value(failure.suspected());
     write(out.name("needs"), failure.needs());
+    Failure.Margin margin = failure.margin();
+    if (margin != null) {
+      out.name("stallMillis").value(margin.millis()).name("stalledThread").value(margin.thread());
+      out.name("stalledAt").value(margin.location());
+    }
     write(out.name("notes"), failure.notes());
     out.name("steps").beginArray();
     for (Failure.Step step : failure.steps()) {
@@ -209,37 +221,14 @@ public final class ExplorationJson {
         new Failure.Names(
             o.has("program") ? optional(o, "program") : onlyProgram,
             optional(o, "displayName"),
-            optional(o, "sharedId")));
+            optional(o, "sharedId")),
+        o.has("stallMillis") ? margin(o) : null);
   }
 
-  private static boolean isSet(JsonObject o, String key) {
-    return o.has(key) && o.get(key).getAsBoolean();
-  }
-
-  private static List<String> optionalStrings(JsonObject o, String key) {
-    return o.has(key) ? strings(o, key) : List.of();
-  }
-
-  private static JsonElement required(JsonObject o, String key) {
-    if (!o.has(key)) {
-      throw new IllegalArgumentException("the key " + key + " is missing");
-    }
-    return o.get(key);
-  }
-
-  private static @Nullable String optional(JsonObject o, String key) {
-    return (o.has(key) && !o.get(key).isJsonNull()) ? o.get(key).getAsString() : null;
-  }
-
-  private static List<JsonObject> objects(JsonObject o, String key) {
-    return required(o, key).getAsJsonArray().asList().stream()
-        .map(JsonElement::getAsJsonObject)
-        .toList();
-  }
-
-  private static List<String> strings(JsonObject o, String key) {
-    return required(o, key).getAsJsonArray().asList().stream()
-        .map(JsonElement::getAsString)
-        .toList();
+  private static Failure.Margin margin(JsonObject o) {
+    return new Failure.Margin(
+        required(o, "stallMillis").getAsLong(),
+        Objects.requireNonNullElse(optional(o, "stalledThread"), ""),
+        Objects.requireNonNullElse(optional(o, "stalledAt"), ""));
   }
 }

@@ -61,7 +61,7 @@ public final class JsonInput {
     return new Run(
         new Tool(text(tool, "version"), text(tool, "detector"), text(tool, "jdk")),
         findings,
-        coverage(root.getAsJsonObject("coverage")),
+        coverage(root.getAsJsonObject("coverage")).withSharing(SharingJson.read(root)),
         ContextJson.notices(root),
         ExplorationJson.read(root));
   }
@@ -126,7 +126,8 @@ public final class JsonInput {
         o.get("dropped").getAsLong(),
         o.has("retiredSites")
             ? new FastCoverage(o.get("retiredSites").getAsLong(), o.get("rearmings").getAsLong())
-            : null);
+            : null,
+        null);
   }
 
   static List<String> strings(JsonObject o, String name) {

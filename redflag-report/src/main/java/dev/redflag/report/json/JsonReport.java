@@ -65,6 +65,7 @@ public final class JsonReport {
     }
     ExplorationJson.write(out, run.exploration());
     coverage(out.name("coverage"), run.coverage());
+    SharingJson.write(out, run.coverage().sharing());
     ContextJson.write(out, run.notices());
     out.endObject();
     out.flush();

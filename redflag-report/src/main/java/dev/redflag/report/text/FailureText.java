@@ -10,6 +10,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class FailureText {
   /** The words that mark a critical step. */
   public static final String CRITICAL = "the failure depends on this switch";
+
+  /** Of the tests that only depend on time, the console shows the stories of this many. */
+  private static final int LATE_STORIES = 3;
 
   private FailureText() {}
 
@@ -41,20 +45,60 @@ public final class FailureText {
       return "";
     }
     StringBuilder out = new StringBuilder();
+    List<Failure> late = exploration.byMargin();
+    List<Failure> onlyListed =
+        late.stream().filter(Failure::isOnlyLate).skip(LATE_STORIES).toList();
     for (Failure failure : exploration.failures()) {
       String brief = "Redflag: failure " + failure.id() + " in " + testOf(failure);
       if (failure.fails() && failure.test() != null) {
         out.append(join(List.of(brief, replay(failure, commands))));
-      } else if (!failure.suppressed()) {
+      } else if (!failure.suppressed() && !onlyListed.contains(failure)) {
         out.append(of(failure, commands)).append('\n');
       }
     }
     String tests = ofTests(exploration.tests());
     return out
+        + listOf(late)
         + (tests.isEmpty() ? "" : "Redflag: " + tests + "\n")
         + "Redflag: "
         + summary(exploration)
         + "\n";
+  }
+
+  private static String listOf(List<Failure> late) {
+    List<String> lines = new ArrayList<>();
+    for (Failure failure : late) {
+      Failure.Margin margin = failure.margin();
+      if (margin != null && failure.test() != null) {
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%7d ms  %s: thread \"%s\"%s",
+                margin.millis(),
+                testOf(failure),
+                margin.thread(),
+                at(margin.location())));
+      }
+    }
+    return lines.isEmpty()
+        ? ""
+        : "Redflag: tests that depend on time, and fail if one thread is this late:\n"
+            + join(lines);
+  }
+
+  /** Returns the clause that states a margin. It follows the name of what fails. */
+  public static String ofMargin(Failure.Margin margin) {
+    return "fails if thread \""
+        + margin.thread()
+        + "\" is "
+        + margin.millis()
+        + " ms late"
+        + at(margin.location());
+  }
+
+  /** Returns the words that name the place of a stack frame, or nothing if the frame is empty. */
+  public static String at(String location) {
+    return location.isEmpty() ? "" : " at " + placeOf(location);
   }
 
   /** Returns the sentence that says how many tests were explored, or nothing for a program. */

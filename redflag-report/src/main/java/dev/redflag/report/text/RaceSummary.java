@@ -26,7 +26,10 @@ public final class RaceSummary {
             .flatMap(f -> f.context().tests().stream())
             .distinct()
             .count();
-    return ScheduleFindings.count(leads) + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
+    int findings = groups.stream().mapToInt(group -> group.findings().size()).sum();
+    return ScheduleFindings.count(leads)
+        + (findings == leads.size() ? "" : " (" + findings + " findings)")
+        + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
   }
 
   /** Returns the count, and two lines for each race that is not folded into a cluster. */

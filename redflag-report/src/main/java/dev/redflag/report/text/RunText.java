@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.FailurePolicy;
@@ -182,6 +183,11 @@ public record RunText(Run run, FailurePolicy policy) {
     }
     long skipped = run.notices().stream().filter(n -> n.kind() == Notice.Kind.SKIPPED_TEST).count();
     FastCoverage fast = run.coverage().fast();
+    List<Finding> open =
+        RaceGroup.of(run.findings()).stream()
+            .map(RaceGroup::lead)
+            .filter(f -> !f.suppressed())
+            .toList();
     String verb =
         inDependencies + inTests + suspected == 1
             ? " does not fail the run"
@@ -192,6 +198,7 @@ public record RunText(Run run, FailurePolicy policy) {
         + run.suppressed()
         + " suppressed) in "
         + place
+        + (open.size() == run.open() ? "" : ", counted as " + ScheduleFindings.count(open))
         + (skipped == 0 ? "" : "; " + Plural.of(skipped, "test") + " skipped")
         + (fast == null ? "" : "; " + fast.phrase())
         + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
@@ -220,7 +227,11 @@ public record RunText(Run run, FailurePolicy policy) {
 
   /** Returns the remarks without those about exploration. */
   public String otherRemarks() {
-    return clusters() + dependencies() + unmodelledCalls() + notices();
+    return clusters()
+        + dependencies()
+        + unmodelledCalls()
+        + notices()
+        + SharingText.line(run.coverage().sharing());
   }
 
   /** Returns the remarks and the summary line. */

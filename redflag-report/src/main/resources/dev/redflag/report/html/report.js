@@ -1,4 +1,10 @@
 "use strict";
+document.addEventListener("click", function (event) {
+  var link = event.target.closest(".rows a");
+  if (link) {
+    document.getElementById(link.getAttribute("href").substring(1)).open = true;
+  }
+});
 (function () {
   var findings = Array.prototype.slice.call(document.querySelectorAll("details.finding"));
   var form = document.getElementById("filter");

@@ -120,7 +120,8 @@ class BrowserTest {
             List.of(),
             List.of(),
             false,
-            Failure.Names.NONE);
+            Failure.Names.NONE,
+            null);
     ExploredTest test =
         new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null);
     HtmlReport.write(

@@ -210,7 +210,10 @@ public final class FieldHooks {
     long slot = SiteBindings.slot(site);
     if (slot <= 0) {
       checkUnbound(t, target, site, Moment.READ);
-    } else if (DETECTOR.read(t, target, slot, target, site)) {
+      return;
+    }
+    FieldUses.onAccess(t, target, slot, target, site, false);
+    if (DETECTOR.read(t, target, slot, target, site)) {
       Races.field(t, target, site, Moment.READ);
     }
   }
@@ -219,7 +222,10 @@ public final class FieldHooks {
     long slot = SiteBindings.slot(site);
     if (slot <= 0) {
       checkUnbound(t, target, site, moment);
-    } else if (DETECTOR.write(t, target, slot, target, site)) {
+      return;
+    }
+    FieldUses.onAccess(t, target, slot, target, site, true);
+    if (DETECTOR.write(t, target, slot, target, site)) {
       Races.field(t, target, site, moment);
     }
   }
@@ -256,7 +262,10 @@ public final class FieldHooks {
 
   private static boolean checkUnlessSkipped(
       ThreadState t, Object base, long slot, Object target, int site, Moment moment) {
-    return !AccessChecks.trySkip(t, base, slot, site)
-        && check(t, base, slot, target, site, moment.writes());
+    if (AccessChecks.trySkip(t, base, slot, site)) {
+      return false;
+    }
+    FieldUses.onAccess(t, base, slot, target, site, moment.writes());
+    return check(t, base, slot, target, site, moment.writes());
   }
 }

@@ -164,7 +164,13 @@ public final class StaticHooks {
 
   private static boolean races(
       ThreadState t, TableShadow statics, int location, int site, Moment moment) {
-    return !AccessChecks.trySkipStatic(t, statics, location, site)
-        && check(t, statics, location, site, moment.writes());
+    if (AccessChecks.trySkipStatic(t, statics, location, site)) {
+      return false;
+    }
+    long[] words = WORDS ? statics.words(location) : null;
+    if (words != null) {
+      FieldUses.onAccess(t, words, TableShadow.slot(location), null, site, moment.writes());
+    }
+    return check(t, statics, location, site, moment.writes());
   }
 }

@@ -54,7 +54,9 @@ public final class VolatileHooks {
       }
       Binding b = SiteBindings.binding(site, target);
       if (b != null && b.slot == Slot.VOLATILE) {
-        acquire(t, find(target, b));
+        SyncObject sync = find(target, b);
+        acquire(t, sync);
+        FieldUses.onVolatileAccess(t, b, sync);
         if (VolatileChecks.isChecked(b)) {
           VolatileChecks.check(t, b, target, site, false);
         }
@@ -150,7 +152,9 @@ public final class VolatileHooks {
         if (VolatileChecks.isChecked(b)) {
           VolatileChecks.check(t, b, target, site, true); // as what it releases
         }
-        DETECTOR.release(t, get(target, b), EdgeKind.VOLATILE);
+        SyncObject sync = get(target, b);
+        DETECTOR.release(t, sync, EdgeKind.VOLATILE);
+        FieldUses.onVolatileAccess(t, b, sync);
       } else {
         FieldHooks.writeField(target, site);
       }
@@ -177,6 +181,7 @@ public final class VolatileHooks {
           VolatileChecks.check(t, b, null, site, true);
         }
         DETECTOR.release(t, b.staticSync, EdgeKind.VOLATILE);
+        FieldUses.onVolatileAccess(t, b, b.staticSync);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
@@ -211,6 +216,7 @@ public final class VolatileHooks {
         }
       } else if (b.staticSync != null && !write) {
         acquire(t, b.staticSync);
+        FieldUses.onVolatileAccess(t, b, b.staticSync);
         if (VolatileChecks.isChecked(b)) {
           VolatileChecks.check(t, b, null, site, false);
         }

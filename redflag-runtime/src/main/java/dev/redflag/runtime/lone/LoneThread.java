@@ -52,6 +52,7 @@ public final class LoneThread {
   private static int stretchReviews;
   private static long nextAssessment = signalledAt;
   private static long skippedByEndedThreads;
+  private static boolean begun;
 
   private LoneThread() {}
 
@@ -65,6 +66,7 @@ public final class LoneThread {
     t.activity.role = Role.PROGRAM;
     probe = others;
     signalled = false;
+    begun = true;
     candidate = t.activity;
     enter(t, Skipped.EVERYTHING, true);
   }
@@ -73,6 +75,11 @@ public final class LoneThread {
   @ForceInline
   public static boolean isCurrent() {
     return skipsEverything == Thread.currentThread();
+  }
+
+  /** Returns true if any thread may have skipped an access. */
+  public static boolean hasBegun() {
+    return begun;
   }
 
   /** Returns true if the phase can begin again after it has ended. */

@@ -87,6 +87,18 @@ public final class ClassRecord {
   /** Whether the class comes from a dependency of the project. Set before its code runs. */
   public boolean dependency;
 
+  /**
+   * How threads share the class, if it is the project's and that is recorded. Set before its code
+   * runs.
+   */
+  public ClassUse use;
+
+  /**
+   * By field number, the strongest use that {@link #use} has. Threads race on it, and may repeat a
+   * record.
+   */
+  public byte[] fieldUses;
+
   /** Which fields have a handle; null where none has. Replaced under FieldResolver's monitor. */
   private volatile boolean[] withHandle;
 

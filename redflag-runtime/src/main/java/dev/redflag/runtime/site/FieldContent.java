@@ -32,4 +32,22 @@ public final class FieldContent {
       default -> Double.toString(Memory.U.getDouble(base, offset));
     };
   }
+
+  /**
+   * Returns true if a field has a value other than its default. The holder of a static one is its
+   * class.
+   */
+  public static boolean isSet(FieldRecord field, Class<?> declaring, Object holder) {
+    long offset =
+        field.isStatic()
+            ? StaticOffsets.of(declaring, field.name())
+            : Memory.offset(declaring, field.name());
+    return switch (field.descriptor().charAt(0)) {
+      case 'Z', 'B' -> Memory.U.getByte(holder, offset) != 0;
+      case 'C', 'S' -> Memory.U.getShort(holder, offset) != 0;
+      case 'I', 'F' -> Memory.U.getInt(holder, offset) != 0;
+      case 'J', 'D' -> Memory.U.getLong(holder, offset) != 0;
+      default -> Memory.U.getReference(holder, offset) != null;
+    };
+  }
 }

@@ -32,6 +32,9 @@ public final class Activity {
   /** True if no other thread of the program was alive when this one began to skip. */
   public boolean sole;
 
+  /** True once the thread has been allowed to skip accesses. */
+  public boolean hasSkipped;
+
   /** The slow paths that the thread may take before it reviews the phase. */
   public int untilReview;
 

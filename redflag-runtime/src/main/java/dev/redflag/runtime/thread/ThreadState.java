@@ -258,6 +258,7 @@ public final class ThreadState {
   /** Sets in which code the thread skips the locations that have no history. */
   public void skip(Skipped skipped) {
     activity.skipped = skipped;
+    activity.hasSkipped |= skipped != Skipped.NOTHING;
     company = skipped == Skipped.EVERYTHING ? 0 : 1;
   }
 
@@ -346,6 +347,13 @@ public final class ThreadState {
   private boolean isFree(long readWord, int at) {
     long holder = ReaderMark.holder(readWord, at);
     return holder == Epoch.NONE || knows(holder);
+  }
+
+  /** Returns true if a word is of another thread, which may have had this thread's id before. */
+  public boolean isOfOther(long word) {
+    return Epoch.clock(word) != 0
+        && word != Epoch.LOCKED
+        && (Epoch.thread(word) != number || Epoch.clock(word) < history.firstClock);
   }
 
   /** Whether the access of {@code word} happened before this thread's present. */

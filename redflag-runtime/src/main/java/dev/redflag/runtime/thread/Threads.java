@@ -90,6 +90,12 @@ public final class Threads {
     return s.thread == thread ? s : currentSlow(thread);
   }
 
+  /** Returns a positive number for the current thread, without looking up its state. */
+  @ForceInline
+  public static int currentId() {
+    return (int) Memory.U.getLong(Thread.currentThread(), THREAD_ID) & Integer.MAX_VALUE;
+  }
+
   @DontInline
   private static ThreadState currentSlow(Thread thread) {
     long id = Memory.U.getLong(thread, THREAD_ID);

@@ -17,7 +17,21 @@ public final class RunningTests {
    */
   private static boolean seen;
 
+  /** Counts the starts of tests. A stale value only attributes sharing to fewer tests. */
+  private static int started;
+
   private RunningTests() {}
+
+  /** Returns a number that changes whenever a test starts. */
+  public static int started() {
+    return started;
+  }
+
+  /** Returns the test that is running, if there is exactly one. */
+  public static @Nullable TestCase sole() {
+    TestCase[] tests = running;
+    return tests.length == 1 ? tests[0] : null;
+  }
 
   /** Returns true once a test has started. Until then, tasks are not tracked. */
   public static boolean haveStarted() {
@@ -72,6 +86,7 @@ public final class RunningTests {
   private static synchronized void add(TestCase test) {
     TestCase[] longer = Arrays.copyOf(running, running.length + 1);
     longer[longer.length - 1] = test;
+    started++;
     running = longer;
   }
 

@@ -62,7 +62,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
   public Installed install(Suppressions suppressions, Instrumentation instrumentation)
       throws IOException, OptionException {
     ScheduleFile replay = options.explore().readReplay();
-    Installed full = new FullMode(options).install(suppressions, instrumentation);
+    Installed full = new FullMode(options, true).install(suppressions, instrumentation);
     if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       CompilerDirectives.excludeC2(instrumentation); // Each schedule loads its classes again.
     }

@@ -35,7 +35,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Instruments all synchronization, and the accesses of all classes in scope. */
 @NullMarked
-public record FullMode(Options options) implements AgentMode {
+public record FullMode(Options options, boolean scheduled) implements AgentMode {
+  /** Creates the mode for a JVM that runs no schedules of an exploration. */
+  public FullMode(Options options) {
+    this(options, false);
+  }
+
   @Override
   public Installed install(Suppressions read, Instrumentation instrumentation)
       throws IOException, OptionException {
@@ -84,7 +89,8 @@ public record FullMode(Options options) implements AgentMode {
             detector.layout(),
             pair,
             candidates,
-            analyses);
+            analyses,
+            scheduled);
     return new Installed(
         suppressions,
         recording,

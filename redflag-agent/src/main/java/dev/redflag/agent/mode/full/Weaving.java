@@ -6,8 +6,12 @@ import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.CoverageReport;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
+import dev.redflag.agent.sharing.LoadedProjectClasses;
+import dev.redflag.agent.sharing.SharingReport;
+import dev.redflag.agent.tests.TestCounts;
 import dev.redflag.agent.tests.TestFrameworks;
 import dev.redflag.agent.transform.ClassCaches;
 import dev.redflag.agent.transform.HookTransformer;
@@ -15,6 +19,7 @@ import dev.redflag.agent.transform.JdkLibraries;
 import dev.redflag.agent.transform.LoadedClasses;
 import dev.redflag.agent.transform.ReferenceTransformer;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.UnmodelledMethods;
 import dev.redflag.instrument.Instrumenter;
@@ -47,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param pair the only pair of sites to check, if there is one
  * @param candidates the only lines to check, if a pairs file is given
  * @param analyses the analyses that look beyond the observed schedule, if any is selected
+ * @param scheduled whether the JVM runs schedules of an exploration
  */
 @NullMarked
 record Weaving(
@@ -58,7 +64,8 @@ record Weaving(
     ShadowLayout layout,
     @Nullable PairSelection pair,
     @Nullable CandidateLines candidates,
-    @Nullable ScheduleAnalyses analyses) {
+    @Nullable ScheduleAnalyses analyses,
+    boolean scheduled) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(RunContext context, Instrumentation instrumentation, Runnable beforeTest) {
@@ -91,6 +98,11 @@ record Weaving(
                 context.coverage(),
                 warnings,
                 (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
+    String noSharing = whySharingIsUnknown();
+    LoadedProjectClasses project =
+        noSharing == null ? new LoadedProjectClasses(options.reporting().layout(), scope) : null;
+    TestCounts counts = new TestCounts();
+    CoverageReport.includeSharing(new SharingReport(counts, project, noSharing, options.launch()));
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
@@ -101,7 +113,8 @@ record Weaving(
             context.coverage(),
             options.classDump(),
             cache,
-            new ClassOrigins(options.reporting().projectCode()));
+            new ClassOrigins(options.reporting().projectCode()),
+            project);
     if (startsAlone()) {
       LoneThread.begin(needsLaterAccesses() ? null : new JvmThreadProbe(instrumentation));
     }
@@ -115,6 +128,7 @@ record Weaving(
     TestFrameworks.follow(
         instrumentation,
         context.tests(),
+        counts,
         () -> {
           beforeTest.run();
           rearm.run();
@@ -132,6 +146,19 @@ record Weaving(
                   "class cache: " + cache.hits() + " found, " + cache.misses() + " not found."));
     }
     UnusedPatterns.reportAtEnd(scope, instrumentation);
+  }
+
+  private @Nullable String whySharingIsUnknown() {
+    if (scheduled) {
+      return "the code ran only under the scheduler";
+    } else if (options.fast() != null) {
+      return "fast mode does not record it";
+    } else if (analyses != null || pair != null || candidates != null) {
+      return "it is not recorded together with pairs or the schedule analyses";
+    }
+    return options.detector().equals(DetectorCatalog.DEFAULT)
+        ? null
+        : "only the default detector records it";
   }
 
   /** Returns true if accesses need no record until the program starts a thread. */

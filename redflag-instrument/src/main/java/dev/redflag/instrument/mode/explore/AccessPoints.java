@@ -141,6 +141,24 @@ final class AccessPoints {
     }
   }
 
+  /** Inserts the points of a framework, which are its calls on concurrent objects. */
+  static void weaveFramework(MethodCode code, Sites sites) {
+    for (int i = 0; i < code.original.length; i++) {
+      if (code.original[i] instanceof MethodInsnNode call
+          && call.getOpcode() != Opcodes.INVOKESTATIC
+          && (call.owner.startsWith("java/util/concurrent/") || call.owner.equals("java/util/Map"))
+          && !UNSHARED.match(call.owner)
+          && !LOCAL_METHODS.contains(call.name)) {
+        code.below(
+            call,
+            Type.getArgumentTypes(call.desc),
+            new InsnNode(Opcodes.DUP),
+            sites.newPoint(i, Operation.CALL, ExploreHooks.subjectOf(call.owner, call.name)),
+            ExploreHooks.call("frameworkCall", "(" + OBJECT + STRING + ")V"));
+      }
+    }
+  }
+
   private boolean isInitializer() {
     return code.method.name.equals("<clinit>");
   }

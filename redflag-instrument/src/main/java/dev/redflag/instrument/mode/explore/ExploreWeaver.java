@@ -20,7 +20,9 @@ public final class ExploreWeaver {
     TEST,
     /** Threads stop at its scheduling points. */
     LIBRARY,
-    /** Threads stop in it where they block, and at the first monitor of a call. */
+    /**
+     * Threads stop in it where they block, at the first monitor of a call, and in deep schedules.
+     */
     FRAMEWORK,
     /**
      * Threads stop in it where they block. It may be loaded already, and must keep its modifiers.
@@ -123,6 +125,7 @@ public final class ExploreWeaver {
     }
     weaveWaits(code, sites, role, declarations);
     if (role == Role.FRAMEWORK) {
+      AccessPoints.weaveFramework(code, sites);
       TestRunners.weave(code);
     }
     markRun(code);

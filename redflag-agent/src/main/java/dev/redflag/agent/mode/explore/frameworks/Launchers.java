@@ -129,11 +129,18 @@ public final class Launchers {
     Reflective.call(suite, "setParameters", new HashMap<>(parameters));
     Reflective.call(test, "setXmlClasses", new ArrayList<>(List.of(xmlClass)));
     Reflective.call(testNg, "setXmlSuites", new ArrayList<>(List.of(suite)));
-    Method addListener =
-        testNg.getClass().getMethod("addListener", load("org.testng.ITestNGListener"));
+    Method addListener = listenerMethodOf(testNg.getClass());
     addListener.invoke(testNg, results);
     addListener.invoke(testNg, softDependencies());
     Reflective.call(testNg, "run");
+  }
+
+  private static Method listenerMethodOf(Class<?> testNg) throws ReflectiveOperationException {
+    try {
+      return testNg.getMethod("addListener", load("org.testng.ITestNGListener"));
+    } catch (NoSuchMethodException e) {
+      return testNg.getMethod("addListener", Object.class); // early versions of TestNG 6
+    }
   }
 
   /**

@@ -125,7 +125,7 @@ public final class ProgramExplorer implements SearchListener {
             options.programMillis(),
             seed,
             false,
-            Set.of(),
+            Limits.Earlier.NONE,
             Set.of()),
         limits -> search(program, limits, () -> startWorker(program, arguments, input, true)),
         () -> startWorker(program, arguments, input, false));

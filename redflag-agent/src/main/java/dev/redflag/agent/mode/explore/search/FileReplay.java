@@ -33,11 +33,12 @@ public record FileReplay(Subject subject, ScheduleFile file) {
    *
    * @param mayRunTwice whether a second run may follow one that has passed. The recorded run found
    *     initialized what the first run of a test initializes lazily.
+   * @param reportsRaces false if the replay only confirms a failure
    */
-  public Result run(boolean mayRunTwice, long limitMillis) {
+  public Result run(boolean mayRunTwice, boolean reportsRaces, long limitMillis) {
     long start = System.nanoTime();
     List<Step> steps = Plan.stepsOf(file);
-    Plan plan = Plan.of(subject, file);
+    Plan plan = Plan.of(subject, file).reportingRaces(reportsRaces);
     boolean version1 = file.rules().equals(ScheduleFile.VERSION_1);
     Replay replay = new Replay(steps, version1);
     Outcome outcome = plan.run(replay, limitMillis);

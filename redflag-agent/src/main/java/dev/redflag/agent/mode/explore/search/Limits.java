@@ -1,8 +1,11 @@
 package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.runtime.mode.explore.model.Dice;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param extraSchedules the further schedules for as long as they show new orders of operations
  * @param millis the time for the search, or 0 for no limit
  * @param inSuite whether the subject is a test that nobody has marked, and that has just passed
- * @param known the ids of the failures that need not be reported again
+ * @param earlier what the subject's searches in other JVMs have found
  * @param stillAlive the stems of the names of the threads that the test's ordinary run left behind
  * @param lessons the state of the search, if this JVM is to run only its next schedule
  */
@@ -24,7 +27,7 @@ public record Limits(
     long millis,
     long seed,
     boolean inSuite,
-    Set<String> known,
+    Earlier earlier,
     Set<String> stillAlive,
     @Nullable Lessons lessons) {
 
@@ -34,6 +37,17 @@ public record Limits(
   /** The time for which a search checks and shrinks its failures, besides its own. */
   public static final long ANALYSIS_MILLIS = 30_000;
 
+  /**
+   * What the earlier searches of one subject have found.
+   *
+   * @param searches their number
+   * @param failures the ids of the failures that need not be reported again
+   * @param hasMargin whether they have shown that the subject depends on time
+   */
+  public record Earlier(int searches, Set<String> failures, boolean hasMargin) {
+    public static final Earlier NONE = new Earlier(0, Set.of(), false);
+  }
+
   /** Creates the limits of a search that runs all its schedules in one JVM. */
   public Limits(
       int schedules,
@@ -42,24 +56,32 @@ public record Limits(
       long millis,
       long seed,
       boolean inSuite,
-      Set<String> known,
+      Earlier earlier,
       Set<String> stillAlive) {
-    this(schedules, exact, extraSchedules, millis, seed, inSuite, known, stillAlive, null);
+    this(schedules, exact, extraSchedules, millis, seed, inSuite, earlier, stillAlive, null);
   }
 
   /** Returns the limits for a JVM that runs only the next schedule of a search. */
   public Limits inFreshJvm(int total, long millisLeft, Lessons soFar) {
-    return new Limits(total, exact, 0, millisLeft, seed, inSuite, known, stillAlive, soFar);
+    return new Limits(total, exact, 0, millisLeft, seed, inSuite, earlier, stillAlive, soFar);
   }
 
   /** Returns the limits of the search that continues an earlier one, or null if nothing is left. */
-  public @Nullable Limits after(ExploredTest done, Set<String> failures) {
+  public @Nullable Limits after(ExploredTest done, List<Failure> failures) {
     long left = schedules - done.schedules();
     if (left <= 0 || (millis > 0 && done.millis() >= millis)) {
       return null;
     }
     long time = millis == 0 ? 0 : millis - done.millis();
+    // An ordinary failure may have the id of one that needs a stall.
+    Set<String> ids =
+        failures.stream()
+            .filter(failure -> !failure.isOnlyLate())
+            .map(Failure::id)
+            .collect(Collectors.toSet());
+    Earlier found =
+        new Earlier(earlier.searches + 1, ids, failures.stream().anyMatch(Failure::isOnlyLate));
     return new Limits(
-        (int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, failures, stillAlive);
+        (int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, found, stillAlive);
   }
 }

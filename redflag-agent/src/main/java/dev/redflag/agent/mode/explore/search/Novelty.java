@@ -38,6 +38,11 @@ final class Novelty {
     sinceNewOrder = orders.addAll(outcome.trace().orders()) ? 0 : sinceNewOrder + 1;
   }
 
+  /** Counts a schedule with a stall, which does not show whether others are left. */
+  void addStall(Outcome outcome) {
+    schedules.add(outcome.trace().hash());
+  }
+
   int distinct() {
     return schedules.size();
   }

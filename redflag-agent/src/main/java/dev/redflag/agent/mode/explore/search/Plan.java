@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.agent.mode.explore.story.ProjectCode;
 import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Points;
@@ -12,6 +13,7 @@ import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.schedule.VirtualClock;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.Set;
  * @param patience see {@link Settings#patience}
  * @param leaks the ids of the threads that a test leaves behind in every schedule
  * @param clientMillis see {@link Settings#clientMillis}
+ * @param reportsRaces false if the schedule's races may need a stall, and must not fail the run
  */
 record Plan(
     Subject subject,
@@ -35,36 +38,73 @@ record Plan(
     Set<String> racy,
     long patience,
     Set<String> leaks,
-    long clientMillis) {
+    long clientMillis,
+    boolean reportsRaces) {
 
   static Plan of(
       Subject subject, long seed, Rules rules, Set<String> racy, long patience, Set<String> leaks) {
-    long nanos = Settings.NANOS_ORIGIN + (Dice.mix(seed) >>> 24);
     return new Plan(
-        subject, seed, nanos, System.currentTimeMillis(), rules, racy, patience, leaks, 0);
+        subject,
+        seed,
+        startOf(seed),
+        System.currentTimeMillis(),
+        rules,
+        racy,
+        patience,
+        leaks,
+        0,
+        true);
   }
 
   static Plan of(Subject subject, ScheduleFile file) {
-    Set<String> racy = Set.copyOf(file.racy());
     return new Plan(
         subject,
         file.seed(),
         file.startNanos(),
         file.startMillis(),
         file.rules(),
-        racy,
+        Set.copyOf(file.racy()),
         0,
         Set.of(),
-        Settings.CLIENT_MILLIS);
+        Settings.CLIENT_MILLIS,
+        true);
+  }
+
+  private static long startOf(long seed) {
+    return Settings.NANOS_ORIGIN + (Dice.mix(seed) >>> 24);
   }
 
   Plan withPatience(long steps) {
     return new Plan(
-        subject, seed, startNanos, startMillis, rules, racy, steps, leaks, clientMillis);
+        subject,
+        seed,
+        startNanos,
+        startMillis,
+        rules,
+        racy,
+        steps,
+        leaks,
+        clientMillis,
+        reportsRaces);
   }
 
   Plan awaitingClients(long millis) {
-    return new Plan(subject, seed, startNanos, startMillis, rules, racy, patience, leaks, millis);
+    return new Plan(
+        subject, seed, startNanos, startMillis, rules, racy, patience, leaks, millis, reportsRaces);
+  }
+
+  Plan reportingRaces(boolean reports) {
+    return new Plan(
+        subject,
+        seed,
+        startNanos,
+        startMillis,
+        rules,
+        racy,
+        patience,
+        leaks,
+        clientMillis,
+        reports);
   }
 
   Plan coarse() {
@@ -72,12 +112,44 @@ record Plan(
         new Rules(
             Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
     return new Plan(
-        subject, seed, startNanos, startMillis, other, racy, patience, leaks, clientMillis);
+        subject,
+        seed,
+        startNanos,
+        startMillis,
+        other,
+        racy,
+        patience,
+        leaks,
+        clientMillis,
+        reportsRaces);
   }
 
   Plan withSeed(long other) {
+    return with(other, startNanos);
+  }
+
+  /** Returns this plan with another seed, which also gives enum constants other hash codes. */
+  Plan reseeded(long other) {
+    return with(other, startOf(other));
+  }
+
+  /** Returns this plan with the hash codes that the names of enum constants give them. */
+  Plan withFixedConstants() {
+    return with(seed, Settings.NANOS_ORIGIN);
+  }
+
+  private Plan with(long newSeed, long nanos) {
     return new Plan(
-        subject, other, startNanos, startMillis, rules, racy, patience, leaks, clientMillis);
+        subject,
+        newSeed,
+        nanos,
+        startMillis,
+        rules,
+        racy,
+        patience,
+        leaks,
+        clientMillis,
+        reportsRaces);
   }
 
   /**
@@ -100,6 +172,10 @@ record Plan(
             limitMillis,
             leaks,
             clientMillis);
+    if (!program) {
+      ConstantHashes.reset(Settings.constantSalt(startNanos));
+    }
+    Races.pause(!reportsRaces);
     ThreadState state = Threads.current();
     state.inRuntime = false;
     try {

@@ -29,6 +29,12 @@ import java.util.TreeMap;
 final class Rotation {
   private static final int MAX_DEPTH = 3;
 
+  /** The number of threads at one place from which holding just one of them rarely helps. */
+  private static final int CROWD = 6;
+
+  /** The number of schedules in which each strategy has one turn per granularity. */
+  private static final int ROUND = 8;
+
   /**
    * One schedule in this many has spurious wake-ups. It shares no factor with the other periods.
    */
@@ -40,6 +46,11 @@ final class Rotation {
   private final Dice dice;
   private final Aims fine = new Aims();
   private final Aims coarse = new Aims();
+  private final Aims deep = new Aims();
+
+  /** Whether threads use concurrent objects inside a framework, where only deep schedules stop. */
+  private boolean needsDeep;
+
   private int count;
 
   Rotation(long seed, Lessons lessons) {
@@ -84,7 +95,23 @@ final class Rotation {
   private final class Aims {
     private final Deck<Place> places = new Deck<>();
     private final Deck<String> threads = new Deck<>();
+
+    /** The places that many threads reach, with the most arrivals of one thread. */
+    private final Deck<Place> crowds = new Deck<>();
+
+    private int crowdsHeld;
     private int decisions = 1;
+
+    /** Returns true if the next hold should be that of a crowd. Each crowd is held once early. */
+    boolean prefersCrowd() {
+      return crowdsHeld < crowds.items.size() || (!crowds.items.isEmpty() && dice.nextInt(3) == 0);
+    }
+
+    PriorityStrategy holdCrowd(long seed) {
+      Place place = crowds.deal();
+      crowdsHeld++;
+      return Postponing.ofCrowd(seed, place, crowds.occurrence(place));
+    }
 
     PriorityStrategy holdPlace(long seed) {
       if (places.items.isEmpty()) {
@@ -126,12 +153,18 @@ final class Rotation {
       Map<Place, Integer> arrivals = new LinkedHashMap<>();
       Map<String, Integer> lengths = new LinkedHashMap<>();
       Set<Place> shared = new HashSet<>();
+      Map<Place, Map<String, Integer>> visitors = new LinkedHashMap<>();
       for (int i = 0; i < trace.steps().size(); i++) {
         Step step = trace.steps().get(i);
         lengths.merge(step.thread(), 1, Integer::sum);
         if (step.operation() != Operation.START && step.operation() != Operation.END) {
           Place place = new Place(step.point(), step.call());
           arrivals.merge(place, 1, Integer::sum);
+          if (step.isDecisive()) {
+            visitors
+                .computeIfAbsent(place, key -> new HashMap<>())
+                .merge(step.thread(), 1, Integer::sum);
+          }
           // Holding the first thread changes nothing while no other one can run.
           if (trace.isDecision(i) || !step.thread().equals(Roster.ROOT)) {
             shared.add(place);
@@ -141,6 +174,12 @@ final class Rotation {
       arrivals.keySet().retainAll(shared);
       places.addAll(arrivals);
       threads.addAll(lengths);
+      visitors.forEach(
+          (place, byThread) -> {
+            if (byThread.size() >= CROWD) {
+              crowds.addAll(Map.of(place, Collections.max(byThread.values())));
+            }
+          });
     }
   }
 
@@ -154,16 +193,29 @@ final class Rotation {
   }
 
   Lessons.Profile profile(Rules.Granularity granularity) {
-    return (granularity == Rules.Granularity.COARSE ? coarse : fine).profile();
+    return aimsOf(granularity).profile();
+  }
+
+  private Aims aimsOf(Rules.Granularity granularity) {
+    return switch (granularity) {
+      case COARSE -> coarse;
+      case DEEP -> deep;
+      case FINE, VERSION_1 -> fine;
+    };
   }
 
   /** Returns the kind of the next schedule. Every second one is coarse. */
   Choice next(long seed, boolean spurious) {
     boolean isCoarse = count % 2 == 0;
-    Aims aims = isCoarse ? coarse : fine;
+    Rules.Granularity finer =
+        (needsDeep && count / ROUND % 2 == 1) ? Rules.Granularity.DEEP : Rules.Granularity.FINE;
+    Rules.Granularity granularity = isCoarse ? Rules.Granularity.COARSE : finer;
+    Aims aims = aimsOf(granularity);
     int turn = count / 2 % 4;
     PriorityStrategy strategy;
-    if (turn == 1 || (turn == 3 && isCoarse)) {
+    if (turn % 2 == 1 && aims.prefersCrowd()) {
+      strategy = aims.holdCrowd(seed);
+    } else if (turn == 1 || (turn == 3 && isCoarse)) {
       strategy = aims.holdPlace(seed);
     } else if (turn == 3 || (turn == 2 && isCoarse && dice.nextInt(2) == 0)) {
       strategy = aims.holdThread(seed);
@@ -173,10 +225,11 @@ final class Rotation {
     if (++count % SPURIOUS_PERIOD == 0 && spurious) {
       strategy.allowSpuriousWakeUps();
     }
-    return new Choice(isCoarse ? Rules.Granularity.COARSE : Rules.Granularity.FINE, strategy);
+    return new Choice(granularity, strategy);
   }
 
   void learn(Rules.Granularity granularity, Trace trace) {
-    (granularity == Rules.Granularity.COARSE ? coarse : fine).learn(trace);
+    needsDeep |= trace.hasUntriedOrders();
+    aimsOf(granularity).learn(trace);
   }
 }

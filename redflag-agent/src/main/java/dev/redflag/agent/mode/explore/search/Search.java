@@ -2,19 +2,22 @@ package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.agent.mode.explore.story.Failures;
+import dev.redflag.agent.options.StallOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
+import dev.redflag.runtime.mode.explore.strategy.Stalling;
+import dev.redflag.runtime.mode.explore.strategy.Stalling.Moment;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +39,9 @@ final class Search {
 
   private static final int MAX_ABANDONED = 3;
 
+  private static final String LATE =
+      "This does not fail the run, unless the option max-stall is at least this margin.";
+
   /** With more threads that earlier schedules have left, a test continues in a new JVM. */
   private static final int MAX_OLDER_THREADS = 200;
 
@@ -49,6 +55,7 @@ final class Search {
   private final Novelty novelty;
   private final Lessons earlier;
   private final Verifier verifier;
+  private final Stalls stalls;
   private final long start = System.nanoTime();
   private final List<Failure> settled = new ArrayList<>();
 
@@ -64,10 +71,18 @@ final class Search {
   private int doubts;
   private @Nullable String outside;
   private @Nullable Suspect suspect;
+
+  /** The suspected failure with the shortest margin. */
+  private @Nullable Failure late;
+
   private @Nullable Lessons lessons;
   private boolean patient;
   private boolean spurious = true;
   private boolean damaged;
+
+  /** Whether a stall has made the subject fail. Unlike damage, that needs no new JVM. */
+  private boolean hasFailed;
+
   private boolean unfinished;
 
   Search(Explorer explorer, Subject subject, Limits limits, SearchListener listener) {
@@ -81,6 +96,11 @@ final class Search {
     this.novelty = new Novelty(earlier);
     this.experience = new Experience(subject, limits);
     this.verifier = new Verifier(subject);
+    boolean mayStall = !hasOwnJvm() && !limits.earlier().hasMargin();
+    this.stalls =
+        new Stalls(
+            ~limits.seed() + subject.name().hashCode(),
+            mayStall ? explorer.options.stalls().searchedMillis() : 0);
     this.patient = hasOwnJvm(); // No second run could show that a failure needs virtual time.
     for (; schedules < earlier.schedules(); schedules++) {
       seeds.nextLong();
@@ -92,7 +112,7 @@ final class Search {
     explorer.takeNewFindings(); // They occurred outside of a schedule.
     ExploredTest end = null;
     while (end == null) {
-      end = runSchedule();
+      end = stalls.isDue() ? runStall() : runSchedule();
       end = end == null ? checkLimits() : end;
       if (end == null && hasOwnJvm()) {
         lessons = learned();
@@ -123,7 +143,7 @@ final class Search {
         schedules < limits.schedules() + limits.extraSchedules() && novelty.showsNewOrders();
     if (schedules >= limits.schedules() && !extended) {
       return entry(Stopped.SCHEDULES, null);
-    } else if (!limits.exact() && novelty.isExhausted()) {
+    } else if (!limits.exact() && novelty.isExhausted() && !stalls.remain()) {
       return entry(Stopped.NOTHING_NEW, null);
     }
     ExploredTest now = entry(Stopped.TIME, null);
@@ -142,19 +162,8 @@ final class Search {
       granularity = choice.granularity();
       strategy = configure(choice.strategy());
     }
-    Rules rules = experience.rules(granularity);
-    Plan plan =
-        Plan.of(
-                subject,
-                seed,
-                rules,
-                explorer.racy.triggers(),
-                patient ? experience.patience() : 0,
-                experience.leaks())
-            .awaitingClients(experience.clientMillis());
-    long limit =
-        limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
-    Outcome outcome = plan.run(strategy, limit);
+    Plan plan = planOf(seed, granularity);
+    Outcome outcome = run(plan, strategy);
     saveNewRaces(plan, outcome);
     if (subject.isSkipped()) {
       return ExploredTest.notExplored(subject.name(), "it skips itself");
@@ -172,9 +181,102 @@ final class Search {
     return outcome.ending().isFailure() ? onFailed(plan, outcome) : onPassed(plan, outcome);
   }
 
+  /** A test's enum constants vary only in its first JVM, whose failures another one checks. */
+  private Plan planOf(long seed, Granularity granularity) {
+    Plan plan =
+        Plan.of(
+                subject,
+                seed,
+                experience.rules(granularity),
+                explorer.racy.triggers(),
+                patient ? experience.patience() : 0,
+                experience.leaks())
+            .awaitingClients(experience.clientMillis());
+    boolean varies =
+        subject.isProgram() || (schedules >= PLAIN_RUNS && limits.earlier().searches() == 0);
+    return varies ? plan : plan.withFixedConstants();
+  }
+
+  private Outcome run(Plan plan, Strategy strategy) {
+    long limit =
+        limits.millis() == 0 ? Limits.SCHEDULE_MILLIS : limits.millis() - millis() + GRACE_MILLIS;
+    return plan.run(strategy, limit);
+  }
+
+  /**
+   * Runs one schedule in which a thread is late. Such a schedule is not normal even if it passes,
+   * so the search learns nothing from it, and its data races do not count.
+   */
+  private @Nullable ExploredTest runStall() {
+    Moment moment = stalls.next();
+    Plan plan = planOf(stalls.nextSeed(), Granularity.COARSE).reportingRaces(false);
+    Outcome outcome =
+        run(
+            plan,
+            moment == null
+                ? Guided.withoutPreemptions()
+                : new Stalling(moment, stalls.limitMillis()));
+    if (subject.isSkipped()) {
+      return entry(Stopped.TIME, "it skips itself if a thread is late");
+    } else if (outcome.ending() instanceof Ending.Abandoned given) {
+      return onAbandoned(given.reason(), outcome);
+    }
+    count(outcome.outsideCause());
+    novelty.addStall(outcome);
+    if (Doubt.of(outcome.ending(), false) != null) {
+      damaged = true;
+      stalls.limitTo(0);
+      return afterFailure();
+    } else if (outcome.ending().isFailure()) {
+      return (moment == null || Verifier.marginOf(outcome) == 0)
+          ? onFailed(plan.reportingRaces(Verifier.marginOf(outcome) == 0), outcome)
+          : onLate(plan, moment, outcome);
+    } else if (moment == null) {
+      stalls.survey(outcome.trace());
+    } else {
+      stalls.onTried(outcome.trace());
+    }
+    return null;
+  }
+
+  /** Finds the margin of a failure with a stall. The search then tries only shorter stalls. */
+  private @Nullable ExploredTest onLate(Plan plan, Moment moment, Outcome outcome) {
+    Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
+    boolean contaminated = isContaminated();
+    hasFailed = true;
+    damaged |= !(outcome.ending() instanceof Ending.Thrown);
+    listener.onProgress(resultOf(entry(Stopped.TIME, null), true));
+    Outcome ordinary = verifier.withoutStall(plan, moment, diagnosis);
+    if (ordinary != null && verifier.mayGoOn()) {
+      return onFailed(plan.reportingRaces(Verifier.marginOf(ordinary) == 0), ordinary);
+    }
+    // If the failure has damaged the subject, every further run fails, and shows nothing.
+    Outcome shown =
+        ordinary == null ? verifier.shortenStall(plan, moment, outcome, diagnosis) : outcome;
+    Failure failure = Failures.describe(subject.name(), shown, List.of());
+    long margin = Verifier.marginOf(shown);
+    String suppression = explorer.suppressions.coveringId(failure, subject.name());
+    if (isKnown(failure) || suppression != null) {
+      if (!isKnown(failure) && late == null) {
+        late = suspected(Verifier.scheduleOf(plan, shown, failure), LATE);
+      }
+    } else if (margin <= explorer.options.stalls().failingMillis()) {
+      Suspect first =
+          verifier.firstEvidence(plan, shown, failure, experience.passes(), contaminated);
+      suspect = verifier.check(plan, shown, diagnosis, first);
+      late = null;
+      return entry(Stopped.FAILURE, null);
+    } else {
+      late = suspected(Verifier.scheduleOf(plan, shown, failure), LATE);
+      stalls.limitTo(margin - 1);
+    }
+    return afterFailure();
+  }
+
   private Strategy configure(PriorityStrategy strategy) {
-    if (explorer.options.earlyTimeouts()) {
-      strategy.allowEarlyTimeouts();
+    StallOptions options = explorer.options.stalls();
+    if (options.earlyTimeouts()) {
+      strategy.allowEarlyTimeouts(TimeUnit.MILLISECONDS.toNanos(options.failingMillis()));
     }
     if (patient) {
       strategy.forbidHaste();
@@ -186,6 +288,7 @@ final class Search {
     schedules++;
     if (outsideCause != null) {
       uncontrolled++;
+      stalls.limitTo(0); // Time is real for what is outside control.
       outside = outside == null ? outsideCause : outside;
       RunNotices.add(Notice.Kind.WARNING, "outside the scheduler's control: " + outsideCause + ".");
     }
@@ -216,7 +319,8 @@ final class Search {
     count(outcome.outsideCause());
     experience.onDoubt(doubt);
     Failure failure = Failures.describe(subject.name(), outcome, subject.output());
-    if (!limits.known().contains(failure.id()) && !doubtful.containsKey(failure.id())) {
+    if (!limits.earlier().failures().contains(failure.id())
+        && !doubtful.containsKey(failure.id())) {
       doubtful.put(
           failure.id(), suspected(Verifier.scheduleOf(plan, outcome, failure), doubt.note));
     }
@@ -238,6 +342,7 @@ final class Search {
     }
     experience.onPassed(outcome);
     verifier.onPassed(plan, outcome);
+    stalls.onPassed(outcome.trace());
     damaged |= outcome.leftBusyThreads(); // They would slow down the class's other tests.
     boolean alone =
         outcome.trace().steps().stream().allMatch(step -> step.thread().equals(Roster.ROOT));
@@ -254,12 +359,9 @@ final class Search {
     Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
     Failure failure = Failures.describe(subject.name(), outcome, subject.output());
     doubtful.remove(failure.id());
-    boolean contaminated =
-        subject.isProgram() ? subject.hasSecondCopy() : (damaged || explorer.hasRunOthers(subject));
+    boolean contaminated = isContaminated();
     damaged = true;
-    boolean known =
-        limits.known().contains(failure.id())
-            || settled.stream().anyMatch(f -> f.id().equals(failure.id()));
+    boolean known = isKnown(failure);
     String suppression = explorer.suppressions.coveringId(failure, subject.name());
     listener.onProgress(resultOf(entry(Stopped.TIME, null), true));
     if (hasOwnJvm() && suppression == null) {
@@ -291,6 +393,22 @@ final class Search {
       suspect = null;
       spurious = false;
     }
+    return afterFailure();
+  }
+
+  private boolean isContaminated() {
+    return subject.isProgram()
+        ? subject.hasSecondCopy()
+        : (damaged || hasFailed || explorer.hasRunOthers(subject) || ConstantHashes.hasChanged());
+  }
+
+  private boolean isKnown(Failure failure) {
+    return limits.earlier().failures().contains(failure.id())
+        || settled.stream().anyMatch(other -> other.id().equals(failure.id()));
+  }
+
+  /** Returns the final entry if the search cannot go on after a failure that does not end it. */
+  private @Nullable ExploredTest afterFailure() {
     unfinished = !verifier.mayGoOn();
     return unfinished ? entry(Stopped.TIME, "a failure has damaged its state") : null;
   }
@@ -336,7 +454,9 @@ final class Search {
   private SearchResult resultOf(ExploredTest test, boolean analyzing) {
     return new SearchResult(
         test,
-        Stream.concat(settled.stream(), doubtful.values().stream()).toList(),
+        Stream.of(Stream.ofNullable(late), settled.stream(), doubtful.values().stream())
+            .flatMap(failures -> failures)
+            .toList(),
         suspect,
         Map.copyOf(raceSchedules),
         unfinished,

@@ -3,14 +3,18 @@ package dev.redflag.agent.mode.explore.search;
 import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
 import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.agent.mode.explore.story.Failures;
+import dev.redflag.agent.mode.explore.story.Lateness;
 import dev.redflag.agent.mode.explore.story.Story;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Replay;
+import dev.redflag.runtime.mode.explore.strategy.Stalling;
+import dev.redflag.runtime.mode.explore.strategy.Stalling.Moment;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +31,7 @@ final class Verifier {
   private static final int SCHEDULES_TO_PASS = 20;
   private static final int COARSE_SCHEDULES = 30;
   private static final long COARSE_MILLIS = 2_000;
+  private static final int MAX_DELAY = 1 << 12;
 
   /** A failure with its evidence, and the simplest schedule that shows it. */
   record Analysis(Suspect suspect, Run shown) {}
@@ -93,7 +98,7 @@ final class Verifier {
   Analysis analyze(
       Plan plan, Outcome failed, Diagnosis diagnosis, Suspect first, boolean mustPass) {
     for (int i = 1; mustPass && passed == null && i <= SCHEDULES_TO_PASS; i++) {
-      Plan other = plan.withSeed(plan.seed() + i);
+      Plan other = plan.reseeded(plan.seed() + i);
       Outcome outcome = run(other, new PartialOrderSampling(other.seed()), RUN_MILLIS);
       passed =
           (outcome != null && outcome.ending() instanceof Ending.Passed)
@@ -130,10 +135,15 @@ final class Verifier {
     }
     Set<String> harmful =
         shrinker.harmfulRaces(shown, plan.racy(), Diagnosis.of(subject.name(), shown).threadId());
-    boolean alone =
-        shown.trace().steps().stream().noneMatch(step -> step.thread().startsWith(Roster.OLDER));
+
     return new Analysis(
-        new Suspect(schedules, passes, intact, alone, first.contaminated(), harmful),
+        new Suspect(
+            schedules,
+            passes,
+            intact,
+            isAlone(shown),
+            first.contaminated() || ConstantHashes.hasChanged(),
+            harmful),
         new Run(simple, shown));
   }
 
@@ -159,6 +169,68 @@ final class Verifier {
       }
     }
     return fine;
+  }
+
+  /** Returns a schedule that fails alike although no wait ends early, if the moment has one. */
+  @Nullable Outcome withoutStall(Plan plan, Moment moment, Diagnosis diagnosis) {
+    Outcome outcome = run(plan, new Stalling(moment, -1), RUN_MILLIS);
+    return failsAlike(outcome, diagnosis) ? outcome : null;
+  }
+
+  /**
+   * Moves a stall to the last step at which it causes the same failure, and ends it as soon as
+   * possible. That is the step on which the other threads rely.
+   */
+  Outcome shortenStall(Plan plan, Moment moment, Outcome failed, Diagnosis diagnosis) {
+    Outcome best = failed;
+    int fails = 0;
+    int passes = MAX_DELAY;
+    while (passes - fails > 1) {
+      int delay = passes == MAX_DELAY ? 2 * fails + 1 : (fails + passes) / 2;
+      Outcome outcome = run(plan, new Stalling(moment.later(delay), marginOf(best)), RUN_MILLIS);
+      if (outcome != null && failsAlike(outcome, diagnosis) && marginOf(outcome) > 0) {
+        best = outcome;
+        fails = delay;
+      } else {
+        passes = delay;
+      }
+    }
+    long tooShort = 0;
+    while (marginOf(best) - tooShort > 1 && best.trace().earlyWakeUps().size() > 1) {
+      long limit = (tooShort + marginOf(best)) / 2;
+      Outcome outcome = run(plan, new Stalling(moment.later(fails), limit), RUN_MILLIS);
+      long margin = outcome == null ? 0 : marginOf(outcome);
+      if (outcome != null && failsAlike(outcome, diagnosis) && margin > 0 && margin <= limit) {
+        best = outcome;
+      } else {
+        tooShort = limit;
+      }
+    }
+    return best;
+  }
+
+  /** Returns the length of a schedule's stall in milliseconds, or 0 if it has none. */
+  static long marginOf(Outcome outcome) {
+    Lateness late = Lateness.of(outcome.trace());
+    return late == null ? 0 : late.millis();
+  }
+
+  /** Returns the evidence about a failure whose schedule is already as simple as it can be. */
+  Suspect check(Plan plan, Outcome failed, Diagnosis diagnosis, Suspect first) {
+    boolean intact = passesAgain(plan.seed()) && passesAgain(~plan.seed());
+    boolean repeats = failsAlike(replay(plan, failed), diagnosis);
+    return new Suspect(
+        first.schedules(),
+        first.passes(),
+        intact,
+        repeats && isAlone(failed),
+        first.contaminated(),
+        Set.of());
+  }
+
+  private static boolean isAlone(Outcome outcome) {
+    return outcome.trace().steps().stream()
+        .noneMatch(step -> step.thread().startsWith(Roster.OLDER));
   }
 
   static FailedSchedule scheduleOf(Plan plan, Outcome outcome, Failure failure) {

@@ -5,16 +5,14 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.Failure.Need;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
 import dev.redflag.runtime.mode.explore.strategy.WakeUp;
-import java.util.EnumMap;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 
 /** Turns a failed schedule into the failure that reports show. */
 public final class Failures {
@@ -33,7 +31,20 @@ public final class Failures {
   public static Failure describe(
       String subject, Outcome outcome, List<String> output, int decisiveStep) {
     Diagnosis diagnosis = Diagnosis.of(subject, outcome);
-    Map<Need, String> needs = needsOf(outcome);
+    Trace trace = outcome.trace();
+    ThreadNames names = new ThreadNames(outcome.threads());
+    Lateness late = Lateness.of(trace);
+    List<String> notes = new ArrayList<>(late == null ? List.of() : late.explain(trace, names));
+    trace.steps().stream()
+        .filter(step -> step.operation() == Operation.SPURIOUS)
+        .reduce((first, second) -> second)
+        .ifPresent(
+            woken ->
+                notes.add(
+                    "This needs a spurious wake-up of "
+                        + woken.call().subject
+                        + FailureText.at(woken.location())
+                        + ", which Java allows. Wait in a loop that checks the condition."));
     String method = ExploredTest.methodOf(subject);
     return new Failure(
         diagnosis.id(),
@@ -44,16 +55,17 @@ public final class Failures {
         diagnosis.details(),
         null,
         false,
-        Story.of(outcome, decisiveStep),
+        Story.of(outcome, (decisiveStep < 0 && late != null) ? late.last().step() : decisiveStep),
         output,
         null,
-        needs.keySet().stream().map(Need::key).toList(),
-        List.copyOf(needs.values()),
+        needsOf(trace).stream().map(Need::key).toList(),
+        notes,
         false,
         new Failure.Names(
             subject.contains("#") ? null : subject,
             null,
-            method.equals(subject) ? null : Diagnosis.of(method, outcome).id()));
+            method.equals(subject) ? null : Diagnosis.of(method, outcome).id()),
+        late == null ? null : late.margin(names));
   }
 
   /** Returns true if a wait in test code has returned spuriously. */
@@ -62,43 +74,15 @@ public final class Failures {
         .anyMatch(s -> s.operation() == Operation.SPURIOUS && s.call().test);
   }
 
-  /** Returns one sentence for each kind of need. */
-  private static Map<Need, String> needsOf(Outcome outcome) {
-    ThreadNames names = new ThreadNames(outcome.threads());
-    Map<Need, String> needs = new EnumMap<>(Need.class);
-    Map<Step, Long> stalls = new HashMap<>();
-    for (EarlyWakeUp early : outcome.trace().earlyWakeUps()) {
-      Step woken = outcome.trace().steps().get(early.step());
-      Step stalled = early.stalled();
+  private static Set<Need> needsOf(Trace trace) {
+    Set<Need> needs = EnumSet.noneOf(Need.class);
+    for (EarlyWakeUp early : trace.earlyWakeUps()) {
       if (early.kind() == WakeUp.Kind.SPURIOUS) {
-        needs.put(
-            Need.SPURIOUS_WAKEUP,
-            "This needs a spurious wake-up of "
-                + woken.call().subject
-                + at(woken)
-                + ", which Java allows. Wait in a loop that checks the condition.");
-      } else if (stalled != null && early.nanos() > 0) {
-        long millis =
-            Math.max(
-                1, TimeUnit.NANOSECONDS.toMillis(stalls.merge(stalled, early.nanos(), Long::sum)));
-        needs.put(
-            early.polls() ? Need.STALL : Need.EARLY_TIMEOUT,
-            "This needs "
-                + names.quoted(stalled.thread())
-                + " to stall for "
-                + millis
-                + " ms"
-                + at(stalled)
-                + ", while "
-                + names.quoted(woken.thread())
-                + (early.polls() ? " polls." : " sleeps or times out."));
+        needs.add(Need.SPURIOUS_WAKEUP);
+      } else if (early.stalled() != null && early.nanos() > 0) {
+        needs.add(early.polls() ? Need.STALL : Need.EARLY_TIMEOUT);
       }
     }
     return needs;
-  }
-
-  private static String at(Step step) {
-    String location = step.location();
-    return location.isEmpty() ? "" : " at " + FailureText.placeOf(location);
   }
 }

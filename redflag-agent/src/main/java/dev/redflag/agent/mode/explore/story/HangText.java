@@ -182,7 +182,10 @@ final class HangText {
       return "the class " + type.getName();
     }
     String name = object == null ? "null" : NormalizedNames.className(object.getClass().getName());
-    if (name.startsWith("java.util.concurrent.")) {
+    if (name.startsWith("java.util.concurrent.RedflagMapNode")
+        || name.startsWith("java.util.concurrent.ConcurrentHashMap$")) {
+      return "a bin of a ConcurrentHashMap";
+    } else if (name.startsWith("java.util.concurrent.")) {
       name = name.endsWith("$ConditionObject") ? ".Condition" : name.replaceAll("\\$.*", "");
       name = name.substring(name.lastIndexOf('.') + 1);
     }

@@ -6,6 +6,7 @@ import dev.redflag.analysis.explore.ReplayContext;
 import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
+import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.Collections;
@@ -39,6 +40,7 @@ public final class ProjectCode {
   public ProjectCode(BuildLayout layout, ReplayContext recorded) {
     this.outputs = layout.outputs();
     this.recorded = recorded;
+    ConstantHashes.setProjectClasses(CLASSES);
   }
 
   /** Returns what a replay of these tests, or of the program, must know. */

@@ -60,6 +60,11 @@ final class BuildProgress implements Supervisor {
   }
 
   @Override
+  public synchronized boolean isLimited() {
+    return limited;
+  }
+
+  @Override
   public synchronized void onWait() {
     long now = clock.getAsLong();
     if (now - lastLine >= INTERVAL_NANOS) {

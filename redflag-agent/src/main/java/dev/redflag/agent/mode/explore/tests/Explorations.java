@@ -209,7 +209,7 @@ final class Explorations {
         millis,
         results.seed(),
         inSuite,
-        Set.of(),
+        Limits.Earlier.NONE,
         stillAlive);
   }
 }

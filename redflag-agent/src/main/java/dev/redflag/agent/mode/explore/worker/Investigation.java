@@ -14,6 +14,8 @@ import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.run.Notice;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -103,7 +105,9 @@ public final class Investigation {
             Notice.Kind.WARNING,
             "the search of " + total.test() + " could not continue: " + total.reason() + ".");
       }
-      failures.addAll(result.settled());
+      for (Failure failure : result.settled()) {
+        failures.add((failure.isOnlyLate() && !failure.suppressed()) ? replayed(failure) : failure);
+      }
       raceSchedules.putAll(result.raceSchedules());
       Suspect suspect = result.suspect();
       // A program's first search gives each schedule a class loader, which a later one does not.
@@ -113,7 +117,7 @@ public final class Investigation {
           (test != null || loaderMayMatter)
               && !isOverdue()
               && searches < MAX_SEARCHES
-              && limits.after(result.test(), Set.of()) != null;
+              && limits.after(result.test(), List.of()) != null;
       boolean goesOn = result.unfinished();
       if (suspect != null) {
         Set<Fact> facts = factsOf(suspect, result.test(), mayRestart);
@@ -123,9 +127,7 @@ public final class Investigation {
         total = judge(suspect, facts, total, limits);
         goesOn = total.stopped() == Stopped.TIME;
       }
-      Limits next =
-          limits.after(
-              result.test(), failures.stream().map(Failure::id).collect(Collectors.toSet()));
+      Limits next = limits.after(result.test(), failures);
       if (!goesOn || !mayRestart || isOverdue() || next == null) {
         return Exploration.of(total, seed, failures, raceSchedules);
       }
@@ -221,6 +223,7 @@ public final class Investigation {
     FailedSchedule shown = confirmed == null ? suspect.schedules().get(0) : confirmed;
     Failure failure = store.save(entry.test(), shown, confirmed != null);
     suspect.harmfulRaces().forEach(trigger -> log.addHarm(trigger, failure.message()));
+    failures.removeIf(earlier -> earlier.id().equals(failure.id()));
     failures.add(failure);
     return entry.stoppedBy(Stopped.FAILURE, null);
   }
@@ -235,7 +238,15 @@ public final class Investigation {
     }
     try (Worker worker = workers.start()) {
       Limits once =
-          new Limits(1, true, 0, 0, limits.seed(), limits.inSuite(), Set.of(), limits.stillAlive());
+          new Limits(
+              1,
+              true,
+              0,
+              0,
+              limits.seed(),
+              limits.inSuite(),
+              Limits.Earlier.NONE,
+              limits.stillAlive());
       SearchResult result = worker.search(test.target(), once).search();
       return result.suspect() == null && result.test().isExplored();
     }
@@ -248,19 +259,35 @@ public final class Investigation {
     Set<String> tried = new HashSet<>();
     for (FailedSchedule schedule : suspect.schedules()) {
       String file = schedule.file();
-      if (file != null && !isOverdue() && tried.add(file)) {
-        try (Worker worker = workers.start()) {
-          Failure again =
-              worker.replay(test == null ? null : test.target(), file, test != null && mayRunTwice);
-          Failure first = schedule.failure();
-          if (again != null
-              && again.id().equals(first.id())
-              && (first.kind() == Failure.Kind.HANG || again.location().equals(first.location()))) {
-            return schedule;
-          }
-        }
+      if (file != null && tried.add(file) && failsInNewJvm(schedule.failure(), file, mayRunTwice)) {
+        return schedule;
       }
     }
     return null;
+  }
+
+  /**
+   * Marks a failure that does not fail the run as replayable, if a new JVM repeats it. A total time
+   * is better spent on other tests.
+   */
+  private Failure replayed(Failure failure) throws IOException {
+    String path = failure.schedule();
+    return (path == null || (test != null && test.supervisor().isLimited()))
+        ? failure
+        : failure.withSchedule(path, failsInNewJvm(failure, Files.readString(Path.of(path)), true));
+  }
+
+  private boolean failsInNewJvm(Failure first, String schedule, boolean mayRunTwice)
+      throws IOException {
+    if (isOverdue()) {
+      return false;
+    }
+    try (Worker worker = workers.start()) {
+      Failure again =
+          worker.replay(test == null ? null : test.target(), schedule, test != null && mayRunTwice);
+      return again != null
+          && again.id().equals(first.id())
+          && (first.kind() == Failure.Kind.HANG || again.location().equals(first.location()));
+    }
   }
 }

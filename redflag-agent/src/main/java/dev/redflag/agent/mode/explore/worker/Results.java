@@ -152,7 +152,8 @@ public final class Results {
   /** Replays a schedule file in this JVM, and records the result. */
   public FileReplay.Result replay(Subject subject, ScheduleFile file) {
     FileReplay.Result result =
-        new FileReplay(subject, file).run(!subject.isProgram(), TimeUnit.MINUTES.toMillis(10));
+        new FileReplay(subject, file)
+            .run(!subject.isProgram(), true, TimeUnit.MINUTES.toMillis(10));
     Failure failure = result.failure();
     ExploredTest test = result.test();
     if (failure != null) {

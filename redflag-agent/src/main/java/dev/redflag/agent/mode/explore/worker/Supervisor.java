@@ -10,6 +10,11 @@ public interface Supervisor {
     return false;
   }
 
+  /** Returns true if exploration has a total time, which the tests compete for. */
+  default boolean isLimited() {
+    return false;
+  }
+
   /** Reports, many times per second, that a worker is still busy. */
   default void onWait() {}
 }

@@ -122,7 +122,7 @@ public final class WorkerChannel {
           State.DONE,
           start,
           new FileReplay(subject, file)
-              .run(request.mayRunTwice(), Limits.ANALYSIS_MILLIS / 2)
+              .run(request.mayRunTwice(), false, Limits.ANALYSIS_MILLIS / 2)
               .failure());
     }
   }

@@ -5,6 +5,7 @@ import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
+import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import org.jspecify.annotations.Nullable;
 
@@ -42,21 +43,39 @@ public final class IdentityHashes {
     if (object == null || object instanceof String || object instanceof Number || SHIFT < 0) {
       return;
     }
-    ProgramThread me =
-        isUnhashed(Memory.U.getLong(object, 0L), SHIFT) ? ProgramThreads.current() : null;
-    if (me != null && me.controlled && !me.unstarted && !me.isInRuntime()) {
-      tryWrite(object, SHIFT, Math.max(1, Dice.mix(keyOf(object, me)) & HASH_MASK));
+    boolean unhashed = isUnhashed(Memory.U.getLong(object, 0L), SHIFT);
+    ProgramThread me = (unhashed || object instanceof Enum) ? ProgramThreads.current() : null;
+    Scheduler scheduler = Turns.schedulerOf(me);
+    if (me == null || scheduler == null || me.unstarted || me.isInRuntime()) {
+      return;
+    } else if (unhashed) {
+      long key = keyOf(object, me, scheduler.settings());
+      tryWrite(object, SHIFT, Math.max(1, Dice.mix(key) & HASH_MASK));
+    } else if (object instanceof Enum<?> constant) {
+      ConstantHashes.onUse(constant, me, scheduler.settings());
+    }
+  }
+
+  /** Takes an object's code away, unless the object is locked. */
+  static void clear(Object object) {
+    long header = Memory.U.getLong(object, 0L);
+    if ((header & LOCK_MASK) == UNLOCKED) {
+      Memory.U.compareAndSetLong(object, 0L, header, header & ~(HASH_MASK << SHIFT));
     }
   }
 
   /** The codes of constants do not depend on the thread that happens to hash them first. */
-  private static long keyOf(Object object, ProgramThread me) {
+  private static long keyOf(Object object, ProgramThread me, Settings settings) {
     if (object instanceof Class<?> type) {
-      return nameOf(type) + saltOf(type);
+      return nameOf(type) + saltOf(type, settings) * Dice.GAMMA;
     }
     int name = nameOf(object.getClass());
     if (object instanceof Enum<?> constant) {
-      return 31L * name + constant.name().hashCode() + saltOf(constant.getDeclaringClass());
+      long salt =
+          settings.isProgram()
+              ? saltOf(constant.getDeclaringClass(), settings)
+              : ConstantHashes.saltOf(constant, me, settings);
+      return 31L * name + constant.name().hashCode() + salt * Dice.GAMMA;
     }
     int[] counts = me.hashedObjects == null ? new int[COUNTERS] : me.hashedObjects;
     me.hashedObjects = counts;
@@ -64,11 +83,10 @@ public final class IdentityHashes {
   }
 
   /** The constants of the JDK outlive a schedule, so their codes depend on their names alone. */
-  private static long saltOf(Class<?> type) {
-    Scheduler scheduler = Turns.active();
-    return (scheduler == null || type.getModule().isNamed())
-        ? 0
-        : scheduler.settings().constantSalt() * Dice.GAMMA;
+  private static long saltOf(Class<?> type, Settings settings) {
+    return (settings.isProgram() && !type.getModule().isNamed())
+        ? Settings.constantSalt(settings.startNanos())
+        : 0;
   }
 
   private static int nameOf(Class<?> type) {

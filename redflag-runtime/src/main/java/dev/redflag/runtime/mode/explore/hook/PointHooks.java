@@ -9,6 +9,7 @@ import dev.redflag.runtime.mode.explore.model.SchedulerLock;
 import dev.redflag.runtime.mode.explore.schedule.Changes;
 import dev.redflag.runtime.mode.explore.schedule.Deaths;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
+import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ public final class PointHooks {
       return false;
     }
     return switch (scheduler.settings().rules().granularity()) {
-      case FINE -> true;
+      case DEEP, FINE -> true;
       case COARSE -> point.project || me.freshCall;
       case VERSION_1 -> !point.sinceVersion2;
     };
@@ -140,6 +141,33 @@ public final class PointHooks {
         me.target = receiver;
       }
     }
+  }
+
+  /** Runs before a framework calls an object that may be a synchronizer or a concurrent map. */
+  public static void onFrameworkCall(@Nullable Object receiver, String text) {
+    ProgramThread me = receiver == null ? null : controlled();
+    if (me != null
+        && receiver != null
+        && me.call != Point.NONE
+        && Receivers.kindOf(receiver.getClass()) == Receivers.Kind.CONCURRENT) {
+      stepIfDeep(me, Points.of(text), receiver, null);
+    }
+  }
+
+  /** The step does not count as the first one of its call, which other schedules have too. */
+  private static void stepIfDeep(
+      ProgramThread me, Point point, Object target, @Nullable Object monitor) {
+    Scheduler scheduler = Turns.active();
+    if (scheduler == null || me.held.isPinned()) {
+      return;
+    } else if (scheduler.settings().rules().granularity() != Rules.Granularity.DEEP) {
+      scheduler.referee().onUntriedOrder();
+      return;
+    }
+    boolean fresh = me.freshCall;
+    me.freshCall = false;
+    step(me, point, target, monitor);
+    me.freshCall = fresh;
   }
 
   /** Runs before project code makes a call, and returns the argument for {@link #onReturn}. */
@@ -245,6 +273,8 @@ public final class PointHooks {
     if (me != null && monitor != null && !me.held.contains(monitor)) {
       if (me.freshCall || (stopsIfNested && !me.held.isEmpty())) {
         step(me, INNER_LOCK, monitor, monitor);
+      } else if (me.call != Point.NONE && !stopsIfNested) {
+        stepIfDeep(me, INNER_LOCK, monitor, monitor);
       }
     }
     onMonitorEnter(monitor, null);

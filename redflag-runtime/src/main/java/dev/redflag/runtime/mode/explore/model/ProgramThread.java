@@ -244,6 +244,11 @@ public final class ProgramThread {
     return awaits(Wait.Kind.PERMIT) && awaitedTask != Task.NONE;
   }
 
+  /** Returns true for an idle worker, and for an older thread that has not run in this schedule. */
+  public boolean isBystander() {
+    return isIdleWorker() || (older && steps == 0);
+  }
+
   /** Returns true if the pending operations of two threads do not commute. */
   public boolean conflictsWith(ProgramThread other) {
     return target != null && target == other.target && !(isReading() && other.isReading());

@@ -12,6 +12,11 @@ public record Wait(Kind kind, @Nullable Object object, long deadline) {
   /** The deadline of a wait without a timeout. */
   public static final long NEVER = Long.MAX_VALUE;
 
+  /** Converts a duration to the nearest whole number of milliseconds. */
+  public static long roundToMillis(long nanos) {
+    return (nanos / 500_000 + 1) / 2;
+  }
+
   /** What ends a wait before its deadline. An interrupt ends all kinds but {@link #RESOURCE}. */
   public enum Kind {
     /** A call of {@code notify}. The thread has released the monitor. */

@@ -96,7 +96,7 @@ final class Hangs {
   static Ending.@Nullable Hang leftBehind(List<ProgramThread> threads, Set<String> mustEnd) {
     List<Stuck> stuck = new ArrayList<>();
     for (ProgramThread thread : threads) {
-      if (thread.isIdleWorker() || (thread.older && thread.steps == 0)) {
+      if (thread.isBystander()) {
         continue;
       } else if (thread.deadline() != Wait.NEVER || thread.status == Status.STALLED) {
         return null; // This thread will run again, and may wake the others.

@@ -55,6 +55,13 @@ public final class Referee {
     drewRandomNumbers = true;
   }
 
+  /** Notes that the thread with the turn passes a point of deep schedules. It needs no lock. */
+  public void onUntriedOrder() {
+    if (roster.living.size() > 1) {
+      trace.addUntriedOrder();
+    }
+  }
+
   /** Notes that the thread with the turn creates an exception. It needs no lock. */
   public void onCreated(Throwable error) {
     throwables.add(error, trace.steps().size());

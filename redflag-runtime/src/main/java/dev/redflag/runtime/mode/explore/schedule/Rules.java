@@ -16,7 +16,9 @@ public record Rules(
 
   /** The points at which threads stop. */
   public enum Granularity {
-    /** All points. */
+    /** All points, also those in the test frameworks and tools that project code calls. */
+    DEEP,
+    /** The points in the project and its libraries. */
     FINE,
     /** The points in project code, and the first point of each call that it makes. */
     COARSE,

@@ -8,6 +8,7 @@ import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 import dev.redflag.runtime.mode.explore.strategy.Pollers;
+import dev.redflag.runtime.mode.explore.strategy.Stalling;
 import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import java.util.ArrayList;
@@ -304,6 +305,10 @@ public final class Scheduler {
 
   private ProgramThread run(ProgramThread chosen) {
     boolean preempts = previous != null && previous != chosen && ready.contains(previous);
+    long deadline = Stalling.nextDeadline(waiting);
+    if (deadline != Wait.NEVER) {
+      trace.addDeadline(deadline - clock.now());
+    }
     record(Step.pendingIn(chosen), chosen.target, ready.size() > 1, preempts);
     for (int i = 0; i < ready.size(); i++) {
       if (ready.get(i) != chosen && ready.get(i).conflictsWith(chosen)) {

@@ -63,12 +63,12 @@ public record Settings(
   }
 
   /**
-   * Returns what varies the hash codes of a program's enum constants and classes. It derives from
-   * the start of the clock, because schedule files store that. It is 0 for a test, whose constants
-   * outlive the schedule, and for the files of releases that did not vary these codes.
+   * Returns what varies the hash codes of enum constants and classes. It derives from the start of
+   * the clock that a schedule file stores, and is 0 for the files of releases that did not vary
+   * these codes.
    */
-  public long constantSalt() {
-    return isProgram() ? (startNanos - NANOS_ORIGIN) >>> 30 : 0;
+  public static long constantSalt(long startNanos) {
+    return (startNanos - NANOS_ORIGIN) >>> 30;
   }
 
   public boolean isProgram() {

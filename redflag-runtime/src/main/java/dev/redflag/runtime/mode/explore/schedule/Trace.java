@@ -22,6 +22,8 @@ public final class Trace {
   /** Bounds the references that the collector must visit. */
   private static final int MAX_TARGETS = 1 << 14;
 
+  private static final long NEAR_NANOS = 1_001_000_000;
+
   /**
    * A wait that ended although nothing had woken its thread.
    *
@@ -46,6 +48,9 @@ public final class Trace {
   /** The latest step, until it has a value. The running thread reads it without the lock. */
   private @Nullable Step awaitingValue;
 
+  private final BitSet nearDeadline = new BitSet();
+  private boolean hasDeadlines;
+  private boolean hasUntriedOrders;
   private long longestRepetition;
   private boolean truncated;
   private boolean closed;
@@ -103,6 +108,33 @@ public final class Trace {
     if (!closed && !truncated) {
       earlyWakeUps.add(new EarlyWakeUp(steps.size(), kind, stalled, nanos, polls));
     }
+  }
+
+  /** Notes that another thread's wait ends this long after the next step. */
+  void addDeadline(long nanos) {
+    hasDeadlines = true;
+    if (nanos <= NEAR_NANOS && !closed && !truncated) {
+      nearDeadline.set(steps.size());
+    }
+  }
+
+  /** Returns true if a thread took a step while another one was in a sleep or a timed wait. */
+  public boolean hasDeadlines() {
+    return hasDeadlines;
+  }
+
+  /** Returns true if another thread's sleep or timeout was to end within a second of a step. */
+  public boolean isNearDeadline(int step) {
+    return nearDeadline.get(step);
+  }
+
+  void addUntriedOrder() {
+    hasUntriedOrders = true;
+  }
+
+  /** Returns true if a thread has passed a point at which only a deep schedule stops. */
+  public boolean hasUntriedOrders() {
+    return hasUntriedOrders;
   }
 
   /** Notes that an operation ran before a pending one that conflicts with it. */

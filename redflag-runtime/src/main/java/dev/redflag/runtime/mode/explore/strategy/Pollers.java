@@ -81,8 +81,9 @@ public final class Pollers {
     ProgramThread first = null;
     for (int i = 0; i < waiting.size(); i++) {
       ProgramThread thread = waiting.get(i);
-      boolean bystander = thread.isIdleWorker() || (thread.older && thread.steps == 0);
-      if (!bystander && thread.deadline() < (first == null ? Wait.NEVER : first.deadline())) {
+
+      if (!thread.isBystander()
+          && thread.deadline() < (first == null ? Wait.NEVER : first.deadline())) {
         first = thread;
       }
     }

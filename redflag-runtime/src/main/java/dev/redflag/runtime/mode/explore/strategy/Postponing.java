@@ -3,6 +3,8 @@ package dev.redflag.runtime.mode.explore.strategy;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +25,13 @@ public final class Postponing extends PartialOrderSampling {
   private final int step;
 
   /** The probability that a conflicting operation releases a held thread. */
-  private final double release;
+  private double release;
 
   private int arrivalsToSkip;
   private int holdsLeft;
+
+  /** If a crowd is held, the arrivals at the place by thread. */
+  private @Nullable Map<String, Integer> arrivals;
 
   private Postponing(long seed, @Nullable Place place, String threadId, int step) {
     super(seed);
@@ -44,6 +49,15 @@ public final class Postponing extends PartialOrderSampling {
     return strategy;
   }
 
+  /** Holds every thread that reaches a place, after that thread has passed it a number of times. */
+  public static Postponing ofCrowd(long seed, Place place, int arrivalsToSkip) {
+    Postponing strategy = ofPlace(seed, place, arrivalsToSkip);
+    strategy.release = 0;
+    strategy.holdsLeft = Integer.MAX_VALUE;
+    strategy.arrivals = new HashMap<>();
+    return strategy;
+  }
+
   /** Holds one thread after it has taken a number of steps. */
   public static Postponing ofThread(long seed, String threadId, int step) {
     return new Postponing(seed, null, threadId, step);
@@ -57,7 +71,11 @@ public final class Postponing extends PartialOrderSampling {
             && thread.point == place.point
             && thread.call == place.caller
             && thread.operation != Operation.END;
-    if (atPlace && arrivalsToSkip > 0) {
+    if (atPlace && arrivals != null) {
+      int earlier = arrivals.getOrDefault(thread.id, 0);
+      arrivals.put(thread.id, earlier + 1);
+      thread.priority -= earlier == arrivalsToSkip ? 1 : 0;
+    } else if (atPlace && arrivalsToSkip > 0) {
       arrivalsToSkip--;
     } else if (holdsLeft > 0 && (atPlace || (thread.steps == step && thread.id.equals(threadId)))) {
       holdsLeft--;

@@ -23,16 +23,19 @@ public abstract class PriorityStrategy implements Strategy {
   private final Pollers pollers = new Pollers();
   private int spuriousLeft;
   private boolean hasty = true;
-  private boolean earlyTimeouts;
+
+  /** How far early timeouts may still advance the clock. */
+  private long earlyNanosLeft;
+
   private double lowest = -1;
 
   protected PriorityStrategy(long seed) {
     this.dice = new Dice(seed);
   }
 
-  /** Lets sleeps and timeouts end although other threads could still run. */
-  public final void allowEarlyTimeouts() {
-    earlyTimeouts = true;
+  /** Lets sleeps and timeouts end although other threads could still run, by this long in total. */
+  public final void allowEarlyTimeouts(long nanos) {
+    earlyNanosLeft = nanos;
   }
 
   /** Lets a few of the waits that project code calls return spuriously. */
@@ -81,11 +84,14 @@ public abstract class PriorityStrategy implements Strategy {
       return null;
     }
     ProgramThread next = highest(ready);
-    if (earlyTimeouts && dice.nextInt(TIMER_PERIOD) == 0) {
+    if (earlyNanosLeft > 0 && dice.nextInt(TIMER_PERIOD) == 0) {
       for (ProgramThread thread : waiting) {
-        next = (thread.deadline() != Wait.NEVER && thread.priority > next.priority) ? thread : next;
+        boolean mayEnd =
+            thread.deadline() != Wait.NEVER && thread.deadline() - now <= earlyNanosLeft;
+        next = (mayEnd && thread.priority > next.priority) ? thread : next;
       }
       if (next.isBlocked()) {
+        earlyNanosLeft -= next.deadline() - now;
         return new WakeUp(next, WakeUp.Kind.TIMEOUT);
       }
     }

@@ -1,0 +1,77 @@
+package dev.redflag.agent.tests;
+
+import dev.redflag.runtime.thread.Activity;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the tests of this JVM, and those of them that use a second thread. */
+public final class TestCounts {
+  /** The outermost classes that have tests. Guarded by this object, like the other fields. */
+  private final Set<String> classes = new HashSet<>();
+
+  /** The ids of the threads that the test runner had before its first test or class. */
+  private @Nullable Set<Long> ofRunner;
+
+  private long total;
+  private long concurrent;
+
+  /** Notes the start of a test or a class of tests. */
+  synchronized void onStart(String name) {
+    classes.add(outermostClassOf(name));
+    if (ofRunner == null) {
+      ofRunner = new HashSet<>();
+      for (ThreadState thread : Threads.all()) {
+        ofRunner.add(thread.id);
+      }
+    }
+  }
+
+  /**
+   * Counts a test. It is concurrent if a thread was started, or has synchronized with it.
+   *
+   * @param forks the number of threads that had been started before the test
+   */
+  synchronized void onFinish(ThreadState me, TestCase test, long forks) {
+    boolean usedThread = Threads.forks() != forks;
+    for (ThreadState other : Threads.all()) {
+      usedThread |= other != me && worksForTests(other) && other.knows(test.start());
+    }
+    total++;
+    concurrent += usedThread ? 1 : 0;
+  }
+
+  private boolean worksForTests(ThreadState thread) {
+    Work work = thread.history.work;
+    return ofRunner != null
+        && !ofRunner.contains(thread.id)
+        && thread.activity.role != Activity.Role.RUNNER
+        && thread.activity.role != Activity.Role.SYSTEM
+        && (work == null || work.source() != Work.Source.TEST);
+  }
+
+  public synchronized long total() {
+    return total;
+  }
+
+  public synchronized long concurrent() {
+    return concurrent;
+  }
+
+  /** Returns true if a class has tests, or is nested in one that has. */
+  public synchronized boolean isTestCode(String className) {
+    return classes.contains(outermostClassOf(className));
+  }
+
+  private static String outermostClassOf(String name) {
+    int end = 0;
+    while (end < name.length() && name.charAt(end) != '#' && name.charAt(end) != '$') {
+      end++;
+    }
+    return name.substring(0, end);
+  }
+}

@@ -1,0 +1,207 @@
+package dev.redflag.instrument.sharing;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Builds a {@link ClassSummary}. */
+final class SummaryReader extends ClassVisitor {
+  private final List<String> fields = new ArrayList<>();
+  private final Set<String> staticState = new HashSet<>();
+  private String name = "";
+  private String file = "Unknown Source";
+  private String location = "";
+  private int locationRank;
+  private boolean isInterface;
+  private boolean isNamed;
+  private boolean synchronizes;
+  private boolean usesOthers;
+
+  SummaryReader() {
+    super(Opcodes.ASM9);
+  }
+
+  ClassSummary summary() {
+    return new ClassSummary(
+        name.replace('/', '.'),
+        synchronizes && !isInterface,
+        isNamed,
+        location,
+        List.copyOf(fields),
+        Set.copyOf(staticState),
+        usesOthers);
+  }
+
+  @Override
+  public void visit(
+      int version,
+      int access,
+      String className,
+      @Nullable String signature,
+      @Nullable String superName,
+      String @Nullable [] interfaces) {
+    name = className;
+    isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
+    isNamed = (access & Opcodes.ACC_SYNTHETIC) == 0;
+  }
+
+  @Override
+  public void visitSource(@Nullable String source, @Nullable String debug) {
+    file = source == null ? file : source;
+  }
+
+  @Override
+  public void visitInnerClass(
+      String inner, @Nullable String outer, @Nullable String simpleName, int access) {
+    isNamed &= !(inner.equals(name) && outer == null);
+  }
+
+  @Override
+  public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+    return onAnnotation(descriptor);
+  }
+
+  private @Nullable AnnotationVisitor onAnnotation(String descriptor) {
+    synchronizes |=
+        descriptor.endsWith("/ThreadSafe;")
+            || descriptor.endsWith("/GuardedBy;")
+            || descriptor.equals("LThreadSafe;")
+            || descriptor.equals("LGuardedBy;");
+    return null;
+  }
+
+  @Override
+  public @Nullable FieldVisitor visitField(
+      int access,
+      String field,
+      String descriptor,
+      @Nullable String signature,
+      @Nullable Object value) {
+    if ((access & Opcodes.ACC_SYNTHETIC) != 0) {
+      return null;
+    }
+    boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
+    boolean concurrent = SharedTypes.holdsConcurrent(descriptor);
+    synchronizes |= concurrent || (access & Opcodes.ACC_VOLATILE) != 0;
+    if (!isFinal) {
+      fields.add(field);
+    }
+    if ((access & Opcodes.ACC_STATIC) != 0 && (concurrent || !isFinal)) {
+      staticState.add(field);
+    }
+    return new FieldVisitor(Opcodes.ASM9) {
+      @Override
+      public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
+        return onAnnotation(annotation);
+      }
+    };
+  }
+
+  @Override
+  public @Nullable MethodVisitor visitMethod(
+      int access,
+      String method,
+      String descriptor,
+      @Nullable String signature,
+      String @Nullable [] exceptions) {
+    return method.startsWith("$jacoco") ? null : new Code(access, method);
+  }
+
+  /** Looks for the signs of synchronization in one method. */
+  private final class Code extends MethodVisitor {
+    private final int access;
+    private final String method;
+    private int firstLine = -1;
+    private boolean locks;
+    private boolean usesFields;
+
+    /** Whether a concurrent object was created since the last access to a field or local. */
+    private boolean hasCreated;
+
+    /** The class's static field that was loaded last, unless other values were loaded since. */
+    private @Nullable String loadedStatic;
+
+    Code(int access, String method) {
+      super(Opcodes.ASM9);
+      this.access = access;
+      this.method = method;
+      // An exception that overrides this method only repeats its modifier.
+      this.locks = (access & Opcodes.ACC_SYNCHRONIZED) != 0 && !method.equals("fillInStackTrace");
+    }
+
+    @Override
+    public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+      return onAnnotation(descriptor);
+    }
+
+    @Override
+    public void visitLineNumber(int line, Label start) {
+      firstLine = firstLine < 0 ? line : firstLine;
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+      locks |= opcode == Opcodes.MONITORENTER;
+      if (opcode == Opcodes.MONITORENTER && loadedStatic != null) {
+        staticState.add(loadedStatic);
+      }
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int local) {
+      hasCreated = false;
+      loadedStatic = opcode == Opcodes.ASTORE ? loadedStatic : null;
+    }
+
+    @Override
+    public void visitMethodInsn(
+        int opcode, String owner, String called, String descriptor, boolean itf) {
+      locks |= owner.startsWith("java/util/concurrent/locks/") && called.startsWith("unlock");
+      hasCreated =
+          SharedTypes.creates(owner, called) || (hasCreated && called.equals("newSetFromMap"));
+      loadedStatic = null;
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
+      boolean own = owner.equals(name);
+      boolean stores = opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC;
+      synchronizes |= own && stores && hasCreated;
+      if (own && hasCreated && opcode == Opcodes.PUTSTATIC) {
+        staticState.add(field);
+      }
+      usesFields |= own;
+      usesOthers |= SharedTypes.isStateOfOther(name, opcode, owner, field, descriptor);
+      hasCreated = false;
+      loadedStatic = (own && opcode == Opcodes.GETSTATIC) ? field : null;
+    }
+
+    /** The typical method is one that a test can call, and preferably one that locks. */
+    @Override
+    public void visitEnd() {
+      synchronizes |= locks;
+      boolean callable =
+          !method.startsWith("<") && (access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0;
+      int rank = 1 + (callable ? 4 : 0) + (locks ? 2 : 0) + (usesFields ? 1 : 0);
+      if (rank > locationRank) {
+        locationRank = rank;
+        location =
+            name.replace('/', '.')
+                + '.'
+                + method
+                + '('
+                + file
+                + (firstLine < 0 ? "" : ":" + firstLine)
+                + ')';
+      }
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.redflag.report.html;
+
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The top of the report: one number for each kind of result, with a link to its section. */
+@NullMarked
+final class Totals {
+  private Totals() {}
+
+  /**
+   * Writes the totals.
+   *
+   * @param open the groups of findings that are not suppressed
+   */
+  static void write(Run run, List<RaceGroup> open, Html html) throws IOException {
+    html.markup("<nav class=\"headline\" aria-label=\"totals\">\n");
+    boolean onlyRaces = open.stream().allMatch(group -> group.lead().kind().isRace());
+    String detail = open.size() == run.open() ? "" : " (" + run.open() + " findings)";
+    tile(
+        html,
+        "races",
+        Integer.toString(open.size()),
+        (onlyRaces ? "data races" : "races and other findings") + detail,
+        !open.isEmpty());
+    Exploration exploration = run.exploration();
+    if (exploration == null) {
+      tile(html, "schedules", "–", "schedules were not explored", false);
+    } else {
+      int failed = exploration.openFailures().size();
+      tile(html, "schedules", Integer.toString(failed), "failed schedules", failed > 0);
+      tile(
+          html,
+          "schedules",
+          Integer.toString(exploration.byMargin().size()),
+          "tests depend on time",
+          false);
+    }
+    Sharing sharing = run.coverage().sharing();
+    if (sharing != null && sharing.tests() > 0) {
+      tile(
+          html,
+          "sharing",
+          sharing.concurrentTests() + " of " + sharing.tests(),
+          "tests used a second thread",
+          false);
+    }
+    if (sharing == null || sharing.classes().isEmpty()) {
+      tile(html, "sharing", "–", "sharing is not known", false);
+    } else {
+      long total = sharing.classes().stream().filter(Sharing.ProjectClass::synchronizes).count();
+      tile(
+          html,
+          "sharing",
+          sharing.untested().size() + " of " + total,
+          "classes that synchronize were never shared",
+          false);
+    }
+    html.markup("</nav>\n");
+  }
+
+  private static void tile(Html html, String section, String value, String label, boolean bad)
+      throws IOException {
+    html.markup("<a href=\"#" + section + (bad ? "\" class=\"bad\"><b>" : "\"><b>")).text(value);
+    html.markup("</b> ").text(label).markup("</a>\n");
+  }
+}

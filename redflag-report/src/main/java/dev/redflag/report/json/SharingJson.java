@@ -1,0 +1,107 @@
+package dev.redflag.report.json;
+
+import static dev.redflag.report.json.JsonMembers.objects;
+import static dev.redflag.report.json.JsonMembers.optional;
+import static dev.redflag.report.json.JsonMembers.optionalStrings;
+import static dev.redflag.report.json.JsonMembers.required;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.run.Sharing;
+import dev.redflag.analysis.run.Sharing.ProjectClass;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the key {@code sharing}. */
+@NullMarked
+public final class SharingJson {
+  private SharingJson() {}
+
+  /** Returns a JSON object that has only this key. */
+  public static String toText(Sharing sharing) {
+    StringWriter text = new StringWriter();
+    try (JsonWriter out = new JsonWriter(text)) {
+      out.setIndent(" ");
+      write(out.beginObject(), sharing);
+      out.endObject();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
+  }
+
+  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
+  public static @Nullable Sharing ofText(String text) {
+    try {
+      return read(JsonParser.parseString(text).getAsJsonObject());
+    } catch (JsonParseException
+        | IllegalStateException
+        | IllegalArgumentException
+        | UnsupportedOperationException e) {
+      return null;
+    }
+  }
+
+  static void write(JsonWriter out, @Nullable Sharing sharing) throws IOException {
+    if (sharing == null) {
+      return;
+    }
+    out.name("sharing").beginObject().name("tests").beginObject();
+    out.name("total").value(sharing.tests()).name("concurrent").value(sharing.concurrentTests());
+    out.endObject();
+    if (sharing.unknown() != null) {
+      out.name("unknown").value(sharing.unknown());
+    }
+    out.name("classes").beginArray();
+    for (ProjectClass type : sharing.classes()) {
+      out.beginObject().name("class").value(type.name());
+      out.name("synchronizes").value(type.synchronizes()).name("shared").value(type.shared());
+      out.name("location").value(type.location());
+      JsonReport.strings(out.name("tests"), type.tests());
+      out.name("fields").beginArray();
+      for (Map.Entry<String, Sharing.Use> field : type.fields().entrySet()) {
+        out.beginObject().name("name").value(field.getKey());
+        out.name("use").value(field.getValue().key()).endObject();
+      }
+      out.endArray().endObject();
+    }
+    out.endArray().endObject();
+  }
+
+  static @Nullable Sharing read(JsonObject root) {
+    if (!root.has("sharing")) {
+      return null;
+    }
+    JsonObject sharing = root.get("sharing").getAsJsonObject();
+    JsonObject tests = required(sharing, "tests").getAsJsonObject();
+    return new Sharing(
+        required(tests, "total").getAsLong(),
+        required(tests, "concurrent").getAsLong(),
+        objects(sharing, "classes").stream().map(SharingJson::classOf).toList(),
+        optional(sharing, "unknown"));
+  }
+
+  private static ProjectClass classOf(JsonObject type) {
+    Map<String, Sharing.Use> fields = new LinkedHashMap<>();
+    for (JsonObject field : objects(type, "fields")) {
+      String use = required(field, "use").getAsString().toUpperCase(Locale.ROOT).replace('-', '_');
+      fields.put(required(field, "name").getAsString(), Sharing.Use.valueOf(use));
+    }
+    return new ProjectClass(
+        required(type, "class").getAsString(),
+        required(type, "synchronizes").getAsBoolean(),
+        required(type, "shared").getAsBoolean(),
+        fields,
+        optionalStrings(type, "tests"),
+        Objects.requireNonNullElse(optional(type, "location"), ""));
+  }
+}
