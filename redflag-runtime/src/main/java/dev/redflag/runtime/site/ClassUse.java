@@ -7,12 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How threads have shared one class of the project. It stands for all loaded classes of that name,
  * and outlives them.
  */
+@NullMarked
 public final class ClassUse {
   /** The name of the injected field that holds the last user of an instance. */
   public static final String USER_FIELD = "$redflag$user";
