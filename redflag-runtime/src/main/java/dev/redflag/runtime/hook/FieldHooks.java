@@ -212,9 +212,12 @@ public final class FieldHooks {
       checkUnbound(t, target, site, Moment.READ);
       return;
     }
-    FieldUses.onAccess(t, target, slot, target, site, false);
+    boolean looksAgain = FieldUses.onAccess(t, target, slot, target, site, false);
     if (DETECTOR.read(t, target, slot, target, site)) {
       Races.field(t, target, site, Moment.READ);
+    }
+    if (looksAgain) {
+      FieldUses.onAccess(t, target, slot, target, site, false);
     }
   }
 
@@ -265,7 +268,11 @@ public final class FieldHooks {
     if (AccessChecks.trySkip(t, base, slot, site)) {
       return false;
     }
-    FieldUses.onAccess(t, base, slot, target, site, moment.writes());
-    return check(t, base, slot, target, site, moment.writes());
+    boolean looksAgain = FieldUses.onAccess(t, base, slot, target, site, moment.writes());
+    boolean race = check(t, base, slot, target, site, moment.writes());
+    if (looksAgain) {
+      FieldUses.onAccess(t, base, slot, target, site, false);
+    }
+    return race;
   }
 }

@@ -33,17 +33,19 @@ final class FieldUses {
    *
    * @param base the object or array that holds the shadow words
    * @param target the field's object, or null if it is static
+   * @return true if the caller must call again after the check, because another thread may be
+   *     making its first read at the same time
    */
-  static void onAccess(
+  static boolean onAccess(
       ThreadState t, Object base, long slot, @Nullable Object target, int site, boolean write) {
     Binding binding = SiteBindings.bound(site);
     ClassRecord declaring = binding == null ? null : binding.declaring;
     if (binding == null || declaring == null || declaring.use == null || binding.field == null) {
-      return;
+      return false;
     }
     byte known = declaring.fieldUses[binding.field.ordinal()];
     if (known == ClassUse.WRITTEN && declaring.use.lastTest == RunningTests.started()) {
-      return;
+      return false;
     }
     long written = Memory.U.getLong(base, Slot.writeOffset(slot));
     long read = Memory.U.getLong(base, Slot.readOffset(slot));
@@ -58,6 +60,7 @@ final class FieldUses {
     if (use != 0) {
       record(t, declaring, binding.field, use);
     }
+    return !write && read == Epoch.NONE && known < ClassUse.READ_ONLY;
   }
 
   private static byte useOf(ThreadState t, long written, long read, boolean write) {

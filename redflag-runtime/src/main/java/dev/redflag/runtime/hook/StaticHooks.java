@@ -168,9 +168,13 @@ public final class StaticHooks {
       return false;
     }
     long[] words = WORDS ? statics.words(location) : null;
-    if (words != null) {
-      FieldUses.onAccess(t, words, TableShadow.slot(location), null, site, moment.writes());
+    long slot = TableShadow.slot(location);
+    boolean looksAgain =
+        words != null && FieldUses.onAccess(t, words, slot, null, site, moment.writes());
+    boolean race = check(t, statics, location, site, moment.writes());
+    if (words != null && looksAgain) {
+      FieldUses.onAccess(t, words, slot, null, site, false);
     }
-    return check(t, statics, location, site, moment.writes());
+    return race;
   }
 }
