@@ -100,16 +100,13 @@ class KindsOfBugIT {
     "ParkOnce fixed, 100",
     "AwaitOnce untimed fixed, 100",
     "AwaitOnce timed fixed, 100",
-    "AwaitOnce nanos fixed, 100",
     "AwaitOnce until fixed, 100",
     "InitCycle fixed, 50",
     "InitializerAndLock fixed, 50",
     "InsideTheMap fixed, 100",
     "StreamAndLock fixed, 50",
     "Indirect pipe fixed, 50",
-    "FileCheck fixed, 50",
-    "Polls fixed, 100",
-    "Polls sleep, 100"
+    "FileCheck fixed, 50"
   })
   void aCorrectProgramPassesUnderControl(String program, int schedules) throws IOException {
     Outcome outcome = user().explore("--seed 1 --schedules " + schedules, program);
@@ -118,6 +115,20 @@ class KindsOfBugIT {
     assertThat(user().tests())
         .singleElement()
         .matches(t -> t.schedules() == schedules && t.uncontrolled() == 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AwaitOnce nanos fixed, 1000", "Polls fixed, 1000", "Polls sleep, 20"})
+  void aProgramWithAShortWaitPassesAndGetsItsMargin(String program, long millis)
+      throws IOException {
+    Outcome outcome = user().explore("--seed 1 --schedules 100", program);
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(user().run().failures())
+        .singleElement()
+        .matches(failure -> failure.suspected() && failure.margin().millis() == millis);
+    assertThat(user().tests())
+        .singleElement()
+        .matches(t -> t.schedules() == 100 && t.uncontrolled() == 0);
   }
 
   @ParameterizedTest
