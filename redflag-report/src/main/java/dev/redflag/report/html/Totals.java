@@ -26,19 +26,25 @@ final class Totals {
         html,
         "races",
         Integer.toString(open.size()),
-        (onlyRaces ? "data races" : "races and other findings") + detail,
+        (onlyRaces ? "data race" : "problem") + (open.size() == 1 ? "" : "s") + detail,
         !open.isEmpty());
     Exploration exploration = run.exploration();
     if (exploration == null) {
       tile(html, "schedules", "–", "schedules were not explored", false);
     } else {
       int failed = exploration.openFailures().size();
-      tile(html, "schedules", Integer.toString(failed), "failed schedules", failed > 0);
       tile(
           html,
           "schedules",
-          Integer.toString(exploration.byMargin().size()),
-          "tests depend on time",
+          Integer.toString(failed),
+          failed == 1 ? "failed schedule" : "failed schedules",
+          failed > 0);
+      int late = exploration.byMargin().size();
+      tile(
+          html,
+          "schedules",
+          Integer.toString(late),
+          late == 1 ? "test depends on time" : "tests depend on time",
           false);
     }
     Sharing sharing = run.coverage().sharing();
@@ -58,7 +64,7 @@ final class Totals {
           html,
           "sharing",
           sharing.untested().size() + " of " + total,
-          "classes that synchronize were never shared",
+          "synchronizing classes never shared",
           false);
     }
     html.markup("</nav>\n");

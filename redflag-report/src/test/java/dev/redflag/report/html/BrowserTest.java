@@ -147,6 +147,20 @@ class BrowserTest {
         Files.readString(folder.resolve("index.html")).replace("</body>", probe + "</body>"));
     assertThat(dom("probed.html"))
         .contains("seen|false|true|true|used.add(code);|the failure depends on this switch|a.T#t");
+
+    String onAPhone =
+        """
+        <script>
+        const right = selector => Math.max(...[...document.querySelectorAll(selector)]
+            .map(cell => cell.getBoundingClientRect().right));
+        parent.postMessage(JSON.stringify({
+            steps: right('.lanes .step'),
+            name: document.querySelector('.explored td').getBoundingClientRect().width}), '*');
+        </script>
+        """;
+    JsonObject seen = seenInFrame(400, onAPhone);
+    assertThat(seen.get("steps").getAsDouble()).as("right edge of the steps").isLessThan(400);
+    assertThat(seen.get("name").getAsDouble()).as("room for a test's name").isGreaterThan(300);
   }
 
   private static void isUsedByKeyboard(JsonObject seen) {
@@ -178,9 +192,12 @@ class BrowserTest {
   /** What a script sees that is added to the page, in a frame of that width. */
   private JsonObject seen(int width, String... options) throws Exception {
     HtmlReport.write(Samples.run(), SourceRoots.NONE, folder);
+    return seenInFrame(width, resource("probe.html"), options);
+  }
+
+  private JsonObject seenInFrame(int width, String probe, String... options) throws Exception {
     String page = Files.readString(folder.resolve("index.html"));
-    Files.writeString(
-        folder.resolve("probed.html"), page.replace("</body>", resource("probe.html") + "</body>"));
+    Files.writeString(folder.resolve("probed.html"), page.replace("</body>", probe + "</body>"));
     Files.writeString(
         folder.resolve("frame.html"),
         resource("frame.html").replace("WIDTH", Integer.toString(width)));
