@@ -6,6 +6,7 @@ class MoreTest {
     Shop.Cache cache = new Shop.Cache();
     cache.put("a");
     ShopTest.together(() -> cache.put("b"), new Shop.Mailbox().postman());
-    ShopTest.together(Shop.Ids::next, Shop.Ids::next);
+    Runnable next = () -> Shop.Locking.run(cache, Shop.Ids::next);
+    ShopTest.together(next, next);
   }
 }

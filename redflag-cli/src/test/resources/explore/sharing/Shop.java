@@ -43,6 +43,14 @@ class Shop {
     }
   }
 
+  static class Locking {
+    static void run(Object lock, Runnable task) {
+      synchronized (lock) {
+        task.run();
+      }
+    }
+  }
+
   static class Flag {
     volatile boolean done;
   }

@@ -3,6 +3,7 @@ package dev.redflag.agent.transform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.invisible.BytecodeSpy;
+import dev.redflag.invisible.HotMonitors;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
@@ -89,6 +90,24 @@ class InstalledBytecodeIT {
             "detector=caper,pairs=" + pairs)) {
       verify(ForkedJvm.of(jdk).agent(spy, names.toString()), mode, names);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("jdks")
+  void hotSpotAcceptsTheMonitorsOfInstrumentedMethods(Jdk jdk) {
+    Outcome outcome =
+        ForkedJvm.of(jdk)
+            .agent(ForkedJvm.agentJar(), "cache=off")
+            .option(
+                "-Xbatch",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+PrintCompilation",
+                "-Xlog:monitormismatch=info")
+            .classPath(Path.of("target/test-classes"))
+            .run(HotMonitors.class.getName());
+    assertThat(outcome.stdout())
+        .contains("java.io.BufferedReader::read", "SynchronizedMap::get")
+        .doesNotContain("Monitor mismatch");
   }
 
   /** Runs the spy behind the agent, verifies what it saved, and returns the class names. */

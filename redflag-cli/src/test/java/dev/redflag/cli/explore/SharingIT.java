@@ -59,12 +59,17 @@ class SharingIT {
   void aTestWithTwoThreadsMovesAClassOffTheList() throws IOException {
     assertThat(user().test("--session first.rf", "ShopTest").stderr())
         .contains(
-            "Redflag: 2 of 3 tests used a second thread. 5 of 6 classes that synchronize were never shared.\n");
+            "Redflag: 2 of 3 tests used a second thread. 6 of 7 classes that synchronize were never shared.\n");
     Sharing first = user().run().coverage().sharing();
     assertThat(first.untested())
         .extracting(ProjectClass::name)
         .containsExactly(
-            "Shop$Cache", "Shop$Counter", "Shop$Ids", "Shop$Mailbox", "Shop$NeverLoaded");
+            "Shop$Cache",
+            "Shop$Counter",
+            "Shop$Ids",
+            "Shop$Locking",
+            "Shop$Mailbox",
+            "Shop$NeverLoaded");
     assertThat(classOf(first, "Shop$Order").fields())
         .isEqualTo(
             Map.of(
@@ -104,9 +109,9 @@ class SharingIT {
     assertThat(directory.resolve("out/index.html"))
         .content()
         .contains(
-            "<b>2 of 6</b>",
+            "<b>2 of 7</b>",
             "synchronized void add()",
-            "Shop.Counter shared = new Shop.Counter(",
+            "Shop.Counter shared = ",
             "shared.add(",
             "MoreTest#sharesACache");
   }

@@ -12,6 +12,7 @@ import org.objectweb.asm.ClassReader;
  * @param location a stack frame for the first line of a typical method; may be empty
  * @param fields the names of the fields that are neither final nor synthetic
  * @param staticState the names of the static fields that hold state, as opposed to constants
+ * @param isStateless whether it has neither instance fields nor static state
  * @param usesOthers whether it accesses what may be the shared state of another class
  */
 public record ClassSummary(
@@ -21,6 +22,7 @@ public record ClassSummary(
     String location,
     List<String> fields,
     Set<String> staticState,
+    boolean isStateless,
     boolean usesOthers) {
 
   /** Reads a class file. */

@@ -77,7 +77,9 @@ public final class SharingWeaver extends ClassVisitor {
     public void visitCode() {
       super.visitCode();
       if ((access & Opcodes.ACC_STATIC) != 0) {
-        if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+        // A class without state can only lock what it is given, so running its code shares it.
+        if ((access & Opcodes.ACC_SYNCHRONIZED) != 0
+            || (summary.synchronizes() && summary.isStateless())) {
           call("usingStatics", "(I)V", name);
         }
       } else if (hasUserField && isConstructor) {

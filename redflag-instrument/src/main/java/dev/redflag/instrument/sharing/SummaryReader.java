@@ -24,6 +24,7 @@ final class SummaryReader extends ClassVisitor {
   private boolean isNamed;
   private boolean synchronizes;
   private boolean usesOthers;
+  private boolean hasInstanceFields;
 
   SummaryReader() {
     super(Opcodes.ASM9);
@@ -37,6 +38,7 @@ final class SummaryReader extends ClassVisitor {
         location,
         List.copyOf(fields),
         Set.copyOf(staticState),
+        staticState.isEmpty() && !hasInstanceFields,
         usesOthers);
   }
 
@@ -88,6 +90,7 @@ final class SummaryReader extends ClassVisitor {
     if ((access & Opcodes.ACC_SYNTHETIC) != 0) {
       return null;
     }
+    hasInstanceFields |= (access & Opcodes.ACC_STATIC) == 0;
     boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
     boolean concurrent = SharedTypes.holdsConcurrent(descriptor);
     synchronizes |= concurrent || (access & Opcodes.ACC_VOLATILE) != 0;

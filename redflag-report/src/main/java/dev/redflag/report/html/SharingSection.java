@@ -24,7 +24,7 @@ final class SharingSection {
       """
       @Test
       void twoThreadsShareIt() throws Exception {
-        %1$s shared = new %1$s(...);
+        %1$s shared = ...; // one instance for both threads
         FutureTask<Void> other = new FutureTask<>(() -> shared.%2$s(...), null);
         new Thread(other).start();
         shared.%2$s(...);
@@ -74,7 +74,7 @@ final class SharingSection {
       new FindingSection(html, sources).source(excerpt);
     }
     String method = frame.method() == null ? "<init>" : afterLastDot(frame.method());
-    html.element("p", "A test with two threads looks like this. Fill in the arguments:");
+    html.element("p", "A test with two threads looks like this. Fill in the dots:");
     html.element(
         "pre",
         TEST.formatted(

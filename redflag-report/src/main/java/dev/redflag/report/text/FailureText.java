@@ -57,8 +57,13 @@ public final class FailureText {
       }
     }
     String tests = ofTests(exploration.tests());
+    String more =
+        onlyListed.isEmpty()
+            ? ""
+            : "The HTML and JSON reports have the steps, the fix and the replay line of each.\n";
     return out
         + listOf(late)
+        + more
         + (tests.isEmpty() ? "" : "Redflag: " + tests + "\n")
         + "Redflag: "
         + summary(exploration)

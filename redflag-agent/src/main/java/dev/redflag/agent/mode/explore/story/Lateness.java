@@ -49,6 +49,9 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
     String where = (wait.isEmpty() ? "" : " in " + wait) + FailureText.at(woken.location());
     String meanwhile =
         last.polls() ? " polls" + where + "." : " stops waiting" + where + " too soon.";
+    if (where.isEmpty()) {
+      meanwhile = " runs a scheduled task or a timeout too soon.";
+    }
     return List.of(
         "This " + FailureText.ofMargin(margin(names)) + ".",
         "Meanwhile, " + names.quoted(woken.thread()) + meanwhile,
@@ -61,6 +64,9 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
           + " caller end it, with a latch or a clock of its own";
     } else if (last.polls()) {
       return "poll for the final state of that thread's work, with a timeout of a minute or more";
+    }
+    if (wait.isEmpty()) {
+      return "raise the delay that was scheduled on that thread, as by orTimeout or schedule, to a minute or more";
     }
     return wait.contains(".sleep")
         ? "wait for the event itself, with a latch, a future or a join, instead of sleeping"
