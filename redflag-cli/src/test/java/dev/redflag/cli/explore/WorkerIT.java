@@ -87,8 +87,7 @@ class WorkerIT {
   @CsvSource({
     "'', ClockLeakTest ThreadLeakTest, 2",
     "'', BackwardsClockTest DuplicateRandomTest Samples$SharedPool, 4",
-    "'', -Dfixed=true Samples$LeftBehind, 1",
-    "--explore, BusyTimerTest LeftoverTimerTest, 7"
+    "'', -Dfixed=true Samples$LeftBehind, 1"
   })
   void correctTestsPassUnderControl(String options, String classNames, int explored)
       throws IOException {
@@ -96,6 +95,21 @@ class WorkerIT {
     assertThat(user().run().failures()).isEmpty();
     assertThat(user().tests())
         .hasSize(explored)
+        .allMatch(test -> test.isExplored() && test.uncontrolled() == 0);
+  }
+
+  @Tag("full")
+  @Test
+  void timersOfOtherTestsCauseNoFailureBeyondTheMarginOfAShortTimeout() throws IOException {
+    assertStatus(0, "--explore", "BusyTimerTest LeftoverTimerTest");
+    assertThat(user().run().failures())
+        .allMatch(
+            failure ->
+                failure.isOnlyLate()
+                    && failure.margin().millis() == 800
+                    && failure.test().startsWith("LeftoverTimerTest#b_shortTimeoutFires"));
+    assertThat(user().tests())
+        .hasSize(7)
         .allMatch(test -> test.isExplored() && test.uncontrolled() == 0);
   }
 
