@@ -106,6 +106,12 @@ final class AccessPoints {
           "java/util/random/",
           "java/util/Collections.shuffle");
 
+  /**
+   * Mockito runs these inside Object.equals, and so inside any JDK code, whatever locks it holds.
+   */
+  private static final Prefixes MOCK_LOOKUPS =
+      Prefixes.of("org/mockito/internal/util/concurrent/", "org/mockito/internal/creation/");
+
   private final MethodCode code;
   private final Sites sites;
   private final Declarations declarations;
@@ -143,6 +149,9 @@ final class AccessPoints {
 
   /** Inserts the points of a framework, which are its calls on concurrent objects. */
   static void weaveFramework(MethodCode code, Sites sites) {
+    if (MOCK_LOOKUPS.match(code.owner.name)) {
+      return;
+    }
     for (int i = 0; i < code.original.length; i++) {
       if (code.original[i] instanceof MethodInsnNode call
           && call.getOpcode() != Opcodes.INVOKESTATIC

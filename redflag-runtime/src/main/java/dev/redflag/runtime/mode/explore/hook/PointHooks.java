@@ -145,7 +145,8 @@ public final class PointHooks {
 
   /** Runs before a framework calls an object that may be a synchronizer or a concurrent map. */
   public static void onFrameworkCall(@Nullable Object receiver, String text) {
-    ProgramThread me = receiver == null ? null : controlled();
+    // A mocking library may instrument Object.equals, which the scheduler itself calls.
+    ProgramThread me = (receiver == null || SchedulerLock.isHeld()) ? null : controlled();
     if (me != null
         && receiver != null
         && me.call != Point.NONE
