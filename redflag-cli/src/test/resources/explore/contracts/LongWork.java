@@ -66,6 +66,24 @@ public class LongWork {
         });
   }
 
+  /** Many threads spin for a lock, which each of them takes once. */
+  static void spinnersEndInTurn() throws Exception {
+    Semaphore lock = new Semaphore(0);
+    CountDownLatch ended = new CountDownLatch(40);
+    for (long i = ended.getCount(); i > 0; i--) {
+      new Thread(
+              () -> {
+                while (!lock.tryAcquire()) {}
+                for (int look = 0; look < 4; look++) Thread.yield();
+                lock.release();
+                ended.countDown();
+              })
+          .start();
+    }
+    lock.release();
+    if (!ended.await(10, TimeUnit.SECONDS)) throw new AssertionError("timed out");
+  }
+
   static void permits() throws Exception {
     Semaphore permits = new Semaphore(JOBS);
     twice(() -> permits.tryAcquire());

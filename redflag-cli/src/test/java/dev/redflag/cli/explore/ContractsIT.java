@@ -118,6 +118,11 @@ class ContractsIT {
   }
 
   @Test
+  void spinningThreadsStarveNoOtherThread() throws IOException {
+    assertPasses(user(), "--schedules 2", "LongWork spinnersEndInTurn");
+  }
+
+  @Test
   void longWorkInOnlySomeSchedulesIsNoHang() throws IOException {
     assertPasses(user(), "--schedules 8", "LongWork sometimes");
     assertThat(user().run().exploration().distinct()).isGreaterThan(1);

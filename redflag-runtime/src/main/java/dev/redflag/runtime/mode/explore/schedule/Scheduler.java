@@ -31,6 +31,9 @@ public final class Scheduler {
 
   private static final int DEMOTION_PERIOD = 32;
 
+  /** From then on, a ready thread waits at most about this many steps for its turn. */
+  private static final int STARVED_STEPS = 1_000;
+
   private final Settings settings;
   private final Strategy strategy;
   private final Dice dice;
@@ -241,6 +244,7 @@ public final class Scheduler {
       if (early != null) {
         return run(wakeEarly(early));
       } else if (!ready.isEmpty() && (waiting.isEmpty() || !strategy.waitsForOutside(waiting))) {
+        promoteStarved();
         return run(strategy.choose(ready));
       } else if (!ready.isEmpty() || !tryAdvance()) {
         clock.flowSince(System.nanoTime());
@@ -248,6 +252,15 @@ public final class Scheduler {
       }
     }
     return null;
+  }
+
+  /** Demotion alone is not fair, because threads that conflict keep drawing new priorities. */
+  private void promoteStarved() {
+    for (int i = 0; progress.repeated() > UNFAIR_STEPS && i < ready.size(); i++) {
+      if (steps - ready.get(i).lastStep > STARVED_STEPS) {
+        ready.get(i).priority = 1;
+      }
+    }
   }
 
   private @Nullable Cause causeOfEndlessLoop() {
