@@ -265,6 +265,59 @@ public final class LoneThreads {
     }
   }
 
+  /** The history is ignored only while all of it happens before the lone thread. */
+  static class History {
+    @Test
+    void countsAgainAfterAnUnorderedAccess() throws Exception {
+      List<String> joined = new ArrayList<>();
+      long[] unordered = new long[1];
+      ExecutorService pool = Executors.newSingleThreadExecutor();
+      pool.submit(() -> joined.add("a")).get();
+      pool.shutdown();
+      pool.awaitTermination(1, TimeUnit.HOURS);
+      workUntil(Skipped.EVERYTHING);
+      assertEquals(true, Threads.current().ignoresHistory());
+      joined.add("b");
+
+      outlive(() -> unordered[0] = 1);
+      workUntil(Skipped.EVERYTHING);
+      assertEquals(false, Threads.current().ignoresHistory());
+      unordered[0]++;
+    }
+  }
+
+  /** A finalizer keeps the project checked once its object exists. */
+  @TestMethodOrder(MethodOrderer.MethodName.class)
+  static class Finalizer {
+    static final class Resource {
+      int uses;
+
+      @Override
+      @SuppressWarnings({"deprecation", "removal", "Finalize"})
+      protected void finalize() {
+        sink = uses;
+      }
+    }
+
+    @BeforeAll
+    static void loadTheClass() {
+      sink = Resource.class.getName().length();
+    }
+
+    @Test
+    void a_withoutAnObject() {
+      assertEquals(Skipped.EVERYTHING, skipped());
+      sink = new Resource().uses;
+      assertEquals(Skipped.NOTHING, skipped());
+    }
+
+    @Test
+    void b_withAnObject() {
+      workUntil(Skipped.DEPENDENCIES);
+      assertEquals(Skipped.DEPENDENCIES, skipped());
+    }
+  }
+
   /** The monitor of a JDK object is the only edge, and the lone thread gives it no entry. */
   static class Monitor {
     @Test

@@ -84,6 +84,17 @@ class LoneThreadIT {
   }
 
   @Test
+  void theHistoryIsIgnoredOnlyWhileItCannotRace() {
+    assertThat(racesOf("History", 1)).containsExactly("long[]");
+  }
+
+  @Test
+  @Tag("full")
+  void aFinalizerCountsOnceItsObjectExists() {
+    assertThat(racesOf("Finalizer", 2)).isEmpty();
+  }
+
+  @Test
   @Tag("full")
   void aMonitorWithoutAnEntryStillOrders() {
     assertThat(racesOf("Monitor", 1)).isEmpty();

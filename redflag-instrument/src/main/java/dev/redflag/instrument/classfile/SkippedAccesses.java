@@ -25,7 +25,9 @@ public final class SkippedAccesses {
    */
   public static void restrictFor(
       ClassShape shape, ClassReader reader, boolean checked, boolean dependency) {
-    boolean setsUpThreads = shape.hasFinalizer() || !shape.nativeMethods().isEmpty();
+    // If the phase can begin again, a finalizer counts only once its object exists.
+    boolean setsUpThreads =
+        (shape.hasFinalizer() && !LoneThread.restarts()) || !shape.nativeMethods().isEmpty();
     for (String method : shape.nativeMethods()) {
       NativeIo.declare(shape.className() + '.' + method);
     }

@@ -138,6 +138,7 @@ public final class AccessChecks {
     if (!ON) {
       return false;
     }
+    LoneAccesses.isSkipping(t); // Ends the phase of another thread, which may ignore this array.
     TableShadow shadow = t.arrays.shadowOf(array);
     return index < shadow.length() && checkTable(t, shadow, index, site, write, atomic);
   }

@@ -78,7 +78,9 @@ public final class FieldHooks {
   /** Checks a write of a field whose write word the caller has loaded. */
   @ForceInline
   public static void writeField(Object target, long written, ThreadState t, int site) {
-    if (EPOCHS ? !t.isPresent(written) : ON && !(WORDS && FAST_PATH.isRedundantWrite(t, written))) {
+    if (EPOCHS
+        ? !t.isPresent(written) && !t.skipsWrite(written)
+        : ON && !(WORDS && FAST_PATH.isRedundantWrite(t, written))) {
       firstWrite(target, SiteBindings.slot(site), t, site, Moment.AFTER_WRITE);
     }
   }

@@ -36,16 +36,18 @@ public final class LoneAccesses {
    */
   @ForceInline
   public static boolean trySkip(ThreadState t, Object object, int site) {
-    return isSkipping(t) && Memory.seemsUnhashed(object) && tryCount(t, site);
+    return isSkipping(t)
+        && (t.ignoresHistory() || Memory.seemsUnhashed(object))
+        && tryCount(t, site);
   }
 
   /**
-   * Returns true if the current thread skips everything, and an array or JDK object has no shadow.
-   * This is the form for inlined checks, which count nothing.
+   * Returns true if the current thread skips everything, and an array or JDK object has no history
+   * that matters. This is the form for inlined checks, which count nothing.
    */
   @ForceInline
   public static boolean skips(Object object) {
-    return LoneThread.isCurrent() && Memory.seemsUnhashed(object);
+    return LoneThread.isCurrent() && (LoneThread.skipsAllObjects() || Memory.seemsUnhashed(object));
   }
 
   /** Returns true if an access is skipped, given the shadow words of its location. */

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.lone;
 
+import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.Activity;
 import dev.redflag.runtime.thread.Activity.Role;
@@ -37,6 +38,9 @@ public final class LoneThread {
   /** The lone thread while it skips everything. Not volatile, so that loops can hoist the load. */
   private static @Nullable Thread skipsEverything;
 
+  /** The same thread while it also ignores the history of arrays and JDK objects. */
+  private static @Nullable Thread ignoresHistory;
+
   /** True if a thread may have woken another one since the last review. */
   private static volatile boolean signalled;
 
@@ -45,6 +49,9 @@ public final class LoneThread {
 
   /** True once the program can have threads that it does not start itself. */
   private static volatile boolean expectsUnstartedThreads;
+
+  /** True if the project has created an object with a finalizer during this class of tests. */
+  private static volatile boolean expectsFinalizer;
 
   private static long signalledAt = System.nanoTime();
   private static long classStartedAt = signalledAt;
@@ -77,6 +84,14 @@ public final class LoneThread {
     return skipsEverything == Thread.currentThread();
   }
 
+  /**
+   * Returns true if the current thread skips all arrays and JDK objects, whatever their history.
+   */
+  @ForceInline
+  public static boolean skipsAllObjects() {
+    return ignoresHistory == Thread.currentThread();
+  }
+
   /** Returns true if any thread may have skipped an access. */
   public static boolean hasBegun() {
     return begun;
@@ -104,6 +119,9 @@ public final class LoneThread {
     if (skipsEverything == t.thread) {
       skipsEverything = null;
     }
+    if (ignoresHistory == t.thread) {
+      ignoresHistory = null;
+    }
   }
 
   /** Ends the phase for the rest of the run. */
@@ -114,11 +132,19 @@ public final class LoneThread {
 
   /**
    * Keeps the project's code checked from now on, because the JVM may run it in a thread that
-   * nobody starts or wakes: as a finalizer, cleaner, signal handler, shutdown hook or callback.
+   * nobody starts or wakes: as a cleaner, signal handler, shutdown hook or callback.
    */
   public static void expectUnstartedThreads() {
     if (!expectsUnstartedThreads) {
       expectsUnstartedThreads = true;
+      end();
+    }
+  }
+
+  /** Keeps the project's code checked until the next class of tests, for a finalizer's sake. */
+  public static void expectFinalizer() {
+    if (!expectsFinalizer) {
+      expectsFinalizer = true;
       end();
     }
   }
@@ -133,6 +159,7 @@ public final class LoneThread {
 
   /** Notes that the current thread ends, which wakes the threads that join it. */
   public static void onEnd(ThreadState t) {
+    OtherAccesses.onEnd(t);
     if (t.activity.skippedAccesses != 0) {
       skippedByEndedThreads += t.activity.skippedAccesses;
     }
@@ -178,6 +205,7 @@ public final class LoneThread {
    * must be off.
    */
   public static void onClassStart(ThreadState t) {
+    expectsFinalizer = false;
     ThreadProbe others = probe;
     if (others != null && !t.isAlone()) {
       long now = System.nanoTime();
@@ -203,7 +231,14 @@ public final class LoneThread {
   static void review(ThreadState t) {
     t.activity.untilReview = REVIEW_PERIOD;
     ThreadProbe others = probe;
-    if (t.inRuntime || t.activity.role == Role.RUNNER) {
+    if (t.inRuntime) {
+      return;
+    }
+    if (t.activity.role == Role.RUNNER) {
+      ThreadState alone = lone;
+      if (alone != null) {
+        ignoreHistory(alone, false); // The runner is about to record an access.
+      }
       return;
     }
     if (others == null) {
@@ -251,7 +286,8 @@ public final class LoneThread {
    * @param afterStretch false if the thread may only skip everything or nothing
    */
   private static void assess(ThreadState t, ThreadProbe others, long now, boolean afterStretch) {
-    if ((t == lone && t.activity.sole) || (afterStretch && now - nextAssessment < 0)) {
+    if ((t == lone && t.activity.sole && t.ignoresHistory())
+        || (afterStretch && now - nextAssessment < 0)) {
       return;
     }
     OtherThreads.Assessment found =
@@ -259,7 +295,7 @@ public final class LoneThread {
     long took = System.nanoTime() - now; // A pause of the JVM must not put the next look far away.
     nextAssessment = now + Math.max(Math.min(100 * took, STRETCH_NANOS), 10 * took);
     Skipped allowed = found.skipped();
-    if (allowed == Skipped.EVERYTHING && expectsUnstartedThreads) {
+    if (allowed == Skipped.EVERYTHING && (expectsUnstartedThreads || expectsFinalizer)) {
       allowed = Skipped.DEPENDENCIES;
     }
     if (allowed == Skipped.EVERYTHING || (allowed == Skipped.DEPENDENCIES && afterStretch)) {
@@ -281,11 +317,18 @@ public final class LoneThread {
     lone = t;
     t.skip(skipped);
     skipsEverything = skipped == Skipped.EVERYTHING ? t.thread : null;
+    ignoreHistory(t, skipped == Skipped.EVERYTHING && OtherAccesses.allHappenBefore(t));
     Memory.U.fullFence();
     if (signalled || candidate != t.activity) { // Another thread has come in between.
       end();
       stop(t);
     }
+  }
+
+  private static void ignoreHistory(ThreadState t, boolean ignores) {
+    t.ignoreHistory(ignores);
+    // Only the slow paths count what they skip.
+    ignoresHistory = (ignores && !ClockCounts.isEnabled()) ? t.thread : null;
   }
 
   /** Returns the number of skipped accesses, except those that an inlined check has skipped. */

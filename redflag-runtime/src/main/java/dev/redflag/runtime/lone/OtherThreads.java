@@ -109,7 +109,8 @@ public final class OtherThreads {
     }
     boolean ranLately = now - other.ranAt < HORIZON_NANOS;
     if (status == ThreadProbe.Status.RUNNING) {
-      return Skipped.NOTHING;
+      // The JVM's own threads, such as the one for notifications, seem to run while they wait.
+      return (busy || other.role != Role.SYSTEM) ? Skipped.NOTHING : Skipped.DEPENDENCIES;
     } else if (status == ThreadProbe.Status.NATIVE) {
       boolean expectsInput = times.isRecent(other.ranAt) || times.isRecent(times.signalledAt);
       return busy ? Skipped.NOTHING : unless(expectsInput);

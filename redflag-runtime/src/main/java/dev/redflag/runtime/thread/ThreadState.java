@@ -60,6 +60,9 @@ public final class ThreadState {
   /** Zero while the thread skips {@link Skipped#EVERYTHING}. Another thread may set it. */
   private long company = 1;
 
+  /** Zero while the thread also {@linkplain #ignoresHistory ignores the history} of locations. */
+  private long rivals = 1;
+
   /** The mark of the present epoch in the read word of a read-shared location, see ReaderMark. */
   private long readMark;
 
@@ -260,6 +263,35 @@ public final class ThreadState {
     activity.skipped = skipped;
     activity.hasSkipped |= skipped != Skipped.NOTHING;
     company = skipped == Skipped.EVERYTHING ? 0 : 1;
+    rivals = 1;
+  }
+
+  /** Sets whether a thread that is alone also skips the locations that have a history. */
+  public void ignoreHistory(boolean ignores) {
+    rivals = ignores ? 0 : 1;
+  }
+
+  /** Returns true if the thread is alone, and no recorded access can race with it. */
+  @ForceInline
+  public boolean ignoresHistory() {
+    return rivals == 0;
+  }
+
+  /** Returns true if the thread {@link #ignoresHistory}, and a field has no recorded write. */
+  @ForceInline
+  public boolean skipsWrite(long written) {
+    return (written | rivals) == 0;
+  }
+
+  /** Returns the last epoch in which the thread may have recorded an access. Others may call it. */
+  public long lastUsedEpoch() {
+    boolean used = epochUsed;
+    Memory.U.loadFence(); // A release advances the epoch before it clears the flag.
+    long present = epoch;
+    if (used) {
+      return present;
+    }
+    return Epoch.clock(present) > history.firstClock ? present - 1 : Epoch.NONE;
   }
 
   /** Returns true if the thread skips {@link Skipped#EVERYTHING}. */

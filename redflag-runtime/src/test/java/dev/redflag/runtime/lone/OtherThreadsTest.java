@@ -45,6 +45,7 @@ class OtherThreadsTest {
       long signalledAgo,
       Skipped allowed) {
     Activity other = new ThreadState(null, 1, "other", 1, 1, VectorClock.EMPTY).activity;
+    other.role = Activity.Role.PROGRAM;
     other.observedAt = NOW - 100 * MILLIS;
     other.ranAt = NOW - ranAgo * MILLIS;
     other.wokenAt = wokenAgo == null ? 0 : NOW - wokenAgo * MILLIS;
@@ -53,6 +54,17 @@ class OtherThreadsTest {
     OtherThreads.Times times = new OtherThreads.Times(NOW, NOW - signalledAgo * MILLIS, 0);
 
     assertThat(OtherThreads.allowedBy(other, status, cpu * MILLIS, times)).isEqualTo(allowed);
+  }
+
+  @Test
+  void aThreadOfTheJvmRunsOnlyIfItUsesTheProcessor() {
+    Activity notifier = new ThreadState(null, 1, "notifier", 1, 1, VectorClock.EMPTY).activity;
+    notifier.observedAt = NOW - 100 * MILLIS;
+    OtherThreads.Times times = new OtherThreads.Times(NOW, 0, 0);
+    assertThat(OtherThreads.allowedBy(notifier, ThreadProbe.Status.RUNNING, MILLIS, times))
+        .isEqualTo(Skipped.DEPENDENCIES);
+    assertThat(OtherThreads.allowedBy(notifier, ThreadProbe.Status.RUNNING, 80 * MILLIS, times))
+        .isEqualTo(Skipped.NOTHING);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.arrays;
 import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.CloneHooks;
 import dev.redflag.runtime.hook.RangeHooks;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -60,7 +61,7 @@ public final class BulkCalls {
   /** A lent array takes the long way for its lock's edge, and one of arrays for its elements. */
   private static boolean isSkipped(Object array, int number) {
     return (number & BulkEffects.LENT_BEFORE) == 0
-        && !(array instanceof Object[])
+        && (LoneThread.skipsAllObjects() || !(array instanceof Object[]))
         && RangeHooks.isSkipped(array);
   }
 
@@ -183,7 +184,10 @@ public final class BulkCalls {
       int result,
       int how,
       int site) {
-    if (one == null || other == null || toOne < 0 && one == other) {
+    if (one == null
+        || other == null
+        || toOne < 0 && one == other
+        || RangeHooks.isSkipped(one) && LoneThread.skipsAllObjects()) {
       return;
     }
     try {

@@ -52,8 +52,8 @@ final class ThreadSteps {
     public void run(ThreadState t, CallFrame f) {
       if (f.self == t.thread) {
         Stamps.flush(t);
-        t.epochUsed = true; // Thread.stop may have aborted a hook before it set the flag
         LoneThread.onEnd(t);
+        t.epochUsed = true; // Thread.stop may have aborted a hook before it set the flag
         Threads.end(t);
       }
     }

@@ -49,7 +49,7 @@ public final class CountingCalls {
   @DontInline
   public static void after(
       @Nullable Object receiver, @Nullable Object result, int counter, int number, int site) {
-    if (!StateChecks.ON || receiver == null || site == 0) {
+    if (!StateChecks.ON || LoneCalls.skipsAll() || receiver == null || site == 0) {
       return;
     }
     StateEffect effect = SiteEffects.effect(receiver, number, site);

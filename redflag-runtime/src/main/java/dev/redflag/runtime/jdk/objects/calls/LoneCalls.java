@@ -7,6 +7,7 @@ import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.locations.StateOwners;
 import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
@@ -16,17 +17,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a lone thread skip a whole call on a collection or its iterator. For other receivers, each
- * location is skipped by itself.
+ * location is skipped by itself, unless the thread ignores all history.
  */
 @NullMarked
 final class LoneCalls {
   private LoneCalls() {}
 
+  /** Returns true if the current thread skips every call. It costs one comparison. */
+  @ForceInline
+  static boolean skipsAll() {
+    return StateChecks.EPOCHS && LoneThread.skipsAllObjects();
+  }
+
   /** Returns true if the call is skipped, and counts it. */
   @ForceInline
   static boolean trySkip(ThreadState t, Object receiver, StateEffect effect, int site) {
     return LoneAccesses.isSkipping(t)
-        && reachesNoShadow(receiver, effect)
+        && (t.ignoresHistory() || reachesNoShadow(receiver, effect))
         && LoneAccesses.tryCount(t, site);
   }
 

@@ -40,7 +40,11 @@ public final class StateCalls {
    * @param index the first argument, or -1
    */
   public static void call(@Nullable Object receiver, int index, int number, int site) {
-    if (StateChecks.ON && receiver != null && site != 0 && !needsNoCheck(receiver, number, site)) {
+    if (StateChecks.ON
+        && !LoneCalls.skipsAll()
+        && receiver != null
+        && site != 0
+        && !needsNoCheck(receiver, number, site)) {
       callSlow(receiver, index, number, site);
     }
   }
@@ -54,6 +58,7 @@ public final class StateCalls {
   public static void call(
       @Nullable Object receiver, int index, int number, int site, ThreadState t) {
     if (StateChecks.ON
+        && !LoneCalls.skipsAll()
         && receiver != null
         && site != 0
         && !isRedundant(receiver, index, number, site, t)) {

@@ -38,7 +38,7 @@ public final class ValueCalls {
    * @param site where it stands; 0 where it does not count, in all hooks
    */
   public static void call(Object receiver, Object key, int number, int site) {
-    if (StateChecks.ON && receiver != null && site != 0) {
+    if (StateChecks.ON && !LoneCalls.skipsAll() && receiver != null && site != 0) {
       called(Threads.current(), receiver, key, number, site);
     }
   }
@@ -47,6 +47,7 @@ public final class ValueCalls {
   @ForceInline
   public static void call(Object receiver, Object key, int number, int site, ThreadState t) {
     if (StateChecks.ON
+        && !LoneCalls.skipsAll()
         && receiver != null
         && site != 0
         && !isRedundant(receiver, key, number, site, t)) {
@@ -242,7 +243,7 @@ public final class ValueCalls {
   @DontInline
   public static void returned(
       Object receiver, Object key, Object result, int told, long kept, int number, int site) {
-    if (!StateChecks.ON || receiver == null || site == 0) {
+    if (!StateChecks.ON || LoneCalls.skipsAll() || receiver == null || site == 0) {
       return;
     }
     CallEffect known = SiteEffects.first(site);
