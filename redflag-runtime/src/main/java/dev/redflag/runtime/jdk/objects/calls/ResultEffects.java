@@ -34,11 +34,7 @@ public final class ResultEffects {
   /** Runs after a call that writes if it returns normally, whatever its result is. */
   @ForceInline
   public static void afterReturn(@Nullable Object receiver, int number, int site) {
-    if (StateChecks.ON
-        && !LoneCalls.skipsAll()
-        && receiver != null
-        && site != 0
-        && !isComplete(receiver, number, site)) {
+    if (StateChecks.ON && receiver != null && site != 0 && !isComplete(receiver, number, site)) {
       afterSlow(receiver, null, 1, number, site);
     }
   }
@@ -52,11 +48,7 @@ public final class ResultEffects {
   @ForceInline
   public static void after(
       @Nullable Object receiver, @Nullable Object argument, int result, int number, int site) {
-    if (StateChecks.ON
-        && !LoneCalls.skipsAll()
-        && receiver != null
-        && site != 0
-        && !isComplete(receiver, number, site)) {
+    if (StateChecks.ON && receiver != null && site != 0 && !isComplete(receiver, number, site)) {
       afterSlow(receiver, argument, result, number, site);
     }
   }
@@ -71,6 +63,9 @@ public final class ResultEffects {
   @DontInline
   static void afterSlow(
       Object receiver, @Nullable Object argument, int result, int number, int site) {
+    if (LoneCalls.skipsAll()) {
+      return;
+    }
     StateEffect effect = SiteEffects.effect(receiver, number, site);
     int method = number & ~StateTable.EXACT;
     if (effect.kind() == null) {
