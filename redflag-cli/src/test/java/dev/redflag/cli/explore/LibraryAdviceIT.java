@@ -1,0 +1,52 @@
+package dev.redflag.cli.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.testkit.jvm.Javac;
+import dev.redflag.testkit.jvm.Jdk;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The advice for a race inside a library follows what the library's code says about sharing. */
+class LibraryAdviceIT {
+  @TempDir Path directory;
+
+  @Test
+  void theCallerIsToldToLockOnlyIfTheClassIsNotMeantToBeShared() {
+    Path sources = Exploring.SOURCES.resolve("library");
+    Path library = directory.resolve("library");
+    Path classes = directory.resolve("classes");
+    String jar = directory.resolve("library.jar").toString();
+    Javac.compile(Jdk.running(), List.of(sources.resolve("Library.java")), library);
+    ToolProvider archiver = ToolProvider.findFirst("jar").orElseThrow();
+    assertThat(archiver.run(System.out, System.err, "cf", jar, "-C", library.toString(), "."))
+        .isZero();
+    Javac.compile(Jdk.running(), List.of(sources.resolve("Caller.java")), classes, "-cp", jar);
+
+    String java = Jdk.running().java().toString();
+    String report =
+        new Exploring(Jdk.running(), directory, classes)
+            .redflag("run", "--", java, "-cp", classes + File.pathSeparator + jar, "Caller")
+            .stderr()
+            .replaceAll("\\s+", " ");
+
+    assertThat(findingOn("Declared", report))
+        .contains("is declared as not thread-safe", "guard every use with one lock")
+        .doesNotContain("upgrade it");
+    assertThat(findingOn("Silent", report))
+        .contains("If it is not meant to be shared", "guard every use with one lock", "upgrade it");
+    assertThat(findingOn("Service", report))
+        .contains("inside a dependency", "upgrade it")
+        .doesNotContain("guard every use");
+  }
+
+  private static String findingOn(String type, String report) {
+    String variable = "Variable: library.Library$" + type + ".calls";
+    assertThat(report).contains(variable);
+    return report.substring(report.indexOf(variable)).split("WARNING: DATA RACE", -1)[0];
+  }
+}
