@@ -69,6 +69,28 @@ class AdoptionIT {
   }
 
   @Test
+  void aTestNgTestThatThrowsItsExpectedExceptionHasPassed() throws Exception {
+    Sample sample = Maven.withPlugin("testng");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        public class CounterTest {
+          @org.testng.annotations.Test(expectedExceptions = RuntimeException.class)
+          public void rejects() throws Exception {
+            Thread other = new Thread(() -> {});
+            other.start();
+            other.join();
+            throw new IllegalStateException();
+          }
+        }
+        """);
+    assertThat(Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.schedules=5").passed())
+        .contains("explored 1 of 1 test")
+        .doesNotContain("failed without a finding");
+  }
+
+  @Test
   void junit4SkipsTestsOfAnyRunner() throws Exception {
     Sample sample = Maven.withPlugin("junit4");
     sample.write(

@@ -1,7 +1,10 @@
 package dev.redflag.agent.tests;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ final class FrameworkObjects {
   private static final String DESCRIPTION = "org.junit.runner.Description";
   static final String TESTNG_RESULT = "org.testng.ITestResult";
   static final String TESTNG_METHOD = "org.testng.ITestNGMethod";
+  private static final String TESTNG_TEST = "org.testng.annotations.Test";
 
   private FrameworkObjects() {}
 
@@ -64,7 +68,30 @@ final class FrameworkObjects {
   }
 
   static boolean testNgPassed(Object result) throws ReflectiveOperationException {
-    return Boolean.TRUE.equals(call(result, TESTNG_RESULT, "isSuccess"));
+    return Boolean.TRUE.equals(call(result, TESTNG_RESULT, "isSuccess"))
+        || testNgThrewAsExpected(result);
+  }
+
+  /**
+   * Returns true if a TestNG test has thrown one of its {@code expectedExceptions}. TestNG calls
+   * its listeners while such a result still counts as a failure.
+   */
+  static boolean testNgThrewAsExpected(Object result) throws ReflectiveOperationException {
+    Object thrown = call(result, TESTNG_RESULT, "getThrowable");
+    Object method = call(result, TESTNG_RESULT, "getMethod");
+    if (thrown == null || method == null) {
+      return false;
+    }
+    Object member = Objects.requireNonNull(call(method, TESTNG_METHOD, "getConstructorOrMethod"));
+    if (!(member.getClass().getMethod("getMethod").invoke(member) instanceof Method declared)) {
+      return false;
+    }
+    Annotation test =
+        declared.getAnnotation(type(result, TESTNG_TEST).asSubclass(Annotation.class));
+    return test != null
+        && test.annotationType().getMethod("expectedExceptions").invoke(test)
+            instanceof Class<?>[] expected
+        && Stream.of(expected).anyMatch(type -> type.isInstance(thrown));
   }
 
   /**

@@ -196,7 +196,9 @@ final class TestControls implements TestControl {
           boolean failed = Objects.equals(call(result, RESULT, "getStatus"), TESTNG_FAILURE);
           Object thrown = call(result, RESULT, "getThrowable");
           if (error == null) {
-            return failed && hint(FrameworkObjects.testNgName(result), thrown);
+            return failed
+                && !FrameworkObjects.testNgThrewAsExpected(result)
+                && hint(FrameworkObjects.testNgName(result), thrown);
           }
           // A failed configuration method would make TestNG skip the tests, and leave them
           // unchecked.
