@@ -24,7 +24,9 @@ enum PublicSuite {
       ".*\\.(ConfigClientO(n|ff)Integration|NativeConfigServerIntegration|encryption\\.[CEK]\\w+"
           + "|resource\\.\\w+|environment\\.(EnvironmentController|Jdbc|Native|Composite)\\w*)"
           + "Tests(\\$.*)?"),
-  FAILSAFE("failsafe-3.3.2", true, ".*Test");
+
+  /** Without one class whose sleeping tasks fill a shared pool, which can fail the next test. */
+  FAILSAFE("failsafe-3.3.2", true, "(?!.*FutureCompletionTest).*Test");
 
   private final String jar;
   private final boolean concurrent;
