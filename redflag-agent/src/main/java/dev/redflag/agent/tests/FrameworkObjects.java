@@ -67,6 +67,12 @@ final class FrameworkObjects {
     return TestExtension.Result.valueOf(status.toString());
   }
 
+  /** Returns the Java method of an {@code ITestNGMethod}, or null if it is a constructor. */
+  static @Nullable Method javaMethodOf(Object method) throws ReflectiveOperationException {
+    Object member = Objects.requireNonNull(call(method, TESTNG_METHOD, "getConstructorOrMethod"));
+    return (Method) member.getClass().getMethod("getMethod").invoke(member);
+  }
+
   static boolean testNgPassed(Object result) throws ReflectiveOperationException {
     return Boolean.TRUE.equals(call(result, TESTNG_RESULT, "isSuccess"))
         || testNgThrewAsExpected(result);
@@ -76,14 +82,11 @@ final class FrameworkObjects {
    * Returns true if a TestNG test has thrown one of its {@code expectedExceptions}. TestNG calls
    * its listeners while such a result still counts as a failure.
    */
-  static boolean testNgThrewAsExpected(Object result) throws ReflectiveOperationException {
+  private static boolean testNgThrewAsExpected(Object result) throws ReflectiveOperationException {
     Object thrown = call(result, TESTNG_RESULT, "getThrowable");
     Object method = call(result, TESTNG_RESULT, "getMethod");
-    if (thrown == null || method == null) {
-      return false;
-    }
-    Object member = Objects.requireNonNull(call(method, TESTNG_METHOD, "getConstructorOrMethod"));
-    if (!(member.getClass().getMethod("getMethod").invoke(member) instanceof Method declared)) {
+    Method declared = (thrown == null || method == null) ? null : javaMethodOf(method);
+    if (declared == null) {
       return false;
     }
     Annotation test =

@@ -175,12 +175,9 @@ final class TestControls implements TestControl {
               || !Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"))) {
             return null;
           }
-          Object member =
-              Objects.requireNonNull(
-                  call(method, FrameworkObjects.TESTNG_METHOD, "getConstructorOrMethod"));
           return trySkip(
                   call(method, FrameworkObjects.TESTNG_METHOD, "getRealClass"),
-                  member.getClass().getMethod("getMethod").invoke(member))
+                  FrameworkObjects.javaMethodOf(method))
               ? (RuntimeException)
                   type(result, "org.testng.SkipException")
                       .getConstructor(String.class)
@@ -197,7 +194,7 @@ final class TestControls implements TestControl {
           Object thrown = call(result, RESULT, "getThrowable");
           if (error == null) {
             return failed
-                && !FrameworkObjects.testNgThrewAsExpected(result)
+                && !FrameworkObjects.testNgPassed(result)
                 && hint(FrameworkObjects.testNgName(result), thrown);
           }
           // A failed configuration method would make TestNG skip the tests, and leave them

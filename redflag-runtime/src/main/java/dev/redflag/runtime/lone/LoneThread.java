@@ -141,7 +141,7 @@ public final class LoneThread {
     }
   }
 
-  /** Keeps the project's code checked until the next class of tests, for a finalizer's sake. */
+  /** Keeps the project's code checked until the next test class, because a finalizer may run. */
   public static void expectFinalizer() {
     if (!expectsFinalizer) {
       expectsFinalizer = true;

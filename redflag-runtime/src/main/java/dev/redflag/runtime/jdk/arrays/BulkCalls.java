@@ -187,7 +187,7 @@ public final class BulkCalls {
     if (one == null
         || other == null
         || toOne < 0 && one == other
-        || RangeHooks.isSkipped(one) && LoneThread.skipsAllObjects()) {
+        || (LoneThread.skipsAllObjects() && RangeHooks.isSkipped(one))) {
       return;
     }
     try {
