@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;

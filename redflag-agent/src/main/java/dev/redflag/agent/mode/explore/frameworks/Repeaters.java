@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.TestHandler.Admission;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.FoundTest.Mark;
+import dev.redflag.agent.tests.Reflective;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.TestId.Framework;
+import dev.redflag.agent.tests.Reflective;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.TestPath;
 import java.lang.reflect.Method;

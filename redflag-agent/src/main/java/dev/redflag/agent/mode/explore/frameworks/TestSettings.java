@@ -1,5 +1,7 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestAnnotations;
 import java.lang.annotation.Annotation;
 import java.util.Collection;
 import java.util.HashMap;
@@ -80,7 +82,7 @@ public final class TestSettings {
           .flatMap(method -> Stream.of(method.getAnnotations()))
           .anyMatch(TestSettings::ordersTestNg);
     }
-    Object order = Marks.nearest(ORDERS, type, null);
+    Object order = TestAnnotations.nearest(ORDERS, type, null);
     Object parameters = jupiterParameters(test);
     if (order == null && parameters != null) {
       order = Reflective.orNull(Reflective.call(parameters, "get", DEFAULT_ORDER));

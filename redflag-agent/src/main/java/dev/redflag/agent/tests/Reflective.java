@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.explore.frameworks;
+package dev.redflag.agent.tests;
 
 import dev.redflag.runtime.memory.Memory;
 import java.lang.annotation.Annotation;
@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the test frameworks, whose classes the agent cannot see. */
-final class Reflective {
+public final class Reflective {
   private Reflective() {}
 
   /** Calls a public method that returns a value. Its exceptions pass unchanged. */
-  static Object get(Object receiver, String name, Object... arguments) {
+  public static Object get(Object receiver, String name, Object... arguments) {
     return Objects.requireNonNull(call(receiver, name, arguments), name);
   }
 
   /** Calls a public method by its name and arguments. Its exceptions pass unchanged. */
-  static @Nullable Object call(Object receiver, String name, @Nullable Object... arguments) {
+  public static @Nullable Object call(Object receiver, String name, @Nullable Object... arguments) {
     Class<?> type = receiver instanceof Annotation a ? a.annotationType() : receiver.getClass();
     for (Method method : type.getMethods()) {
       if (method.getName().equals(name) && accepts(method, arguments)) {
@@ -40,7 +40,7 @@ final class Reflective {
   }
 
   /** Calls a method. Its exceptions pass unchanged. */
-  static @Nullable Object invoke(
+  public static @Nullable Object invoke(
       Method method, @Nullable Object receiver, @Nullable Object... arguments) {
     try {
       method.setAccessible(true);
@@ -54,7 +54,7 @@ final class Reflective {
   }
 
   /** Calls a method of any visibility by its name and number of parameters. */
-  static @Nullable Object callDeclared(
+  public static @Nullable Object callDeclared(
       Object receiver, String name, @Nullable Object... arguments) {
     Method method = declared(receiver.getClass(), name, arguments.length);
     if (method == null) {
@@ -64,7 +64,7 @@ final class Reflective {
   }
 
   /** Returns a method that a class declares or inherits, if there is one. */
-  static @Nullable Method declared(Class<?> type, String name, int parameters) {
+  public static @Nullable Method declared(Class<?> type, String name, int parameters) {
     for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
       for (Method method : owner.getDeclaredMethods()) {
         if (method.getName().equals(name) && method.getParameterCount() == parameters) {
@@ -76,7 +76,7 @@ final class Reflective {
   }
 
   /** Returns the value of a field of any visibility, or null if the object has no such field. */
-  static @Nullable Object field(Object holder, String name) {
+  public static @Nullable Object field(Object holder, String name) {
     for (Class<?> owner = holder.getClass(); owner != null; owner = owner.getSuperclass()) {
       for (Field field : owner.getDeclaredFields()) {
         if (field.getName().equals(name)
@@ -90,7 +90,7 @@ final class Reflective {
   }
 
   /** Returns the content of an {@code Optional}. */
-  static @Nullable Object orNull(@Nullable Object optional) {
+  public static @Nullable Object orNull(@Nullable Object optional) {
     return optional instanceof Optional<?> value ? value.orElse(null) : null;
   }
 }
