@@ -40,7 +40,9 @@ public final class Repeaters {
   /** Reports that a framework is about to tear down a class; Jupiter passes the class's context. */
   public void onClassEnd(@Nullable Object context) {
     if (Schedules.isInSetUp() && !inOtherTest) {
-      Object collector = context == null ? null : Reflective.call(context, "getThrowableCollector");
+      // The engine's own context has no collector, and the getter of JUnit 6 throws in that case.
+      Object state = context == null ? null : Reflective.field(context, "state");
+      Object collector = state == null ? null : Reflective.field(state, "throwableCollector");
       handler.onClassEnd(
           collector == null ? null : (Throwable) Reflective.call(collector, "getThrowable"));
     }

@@ -35,7 +35,9 @@ final class Ledger {
    */
   record Entry(int seen, int explored, long costMillis, boolean hungry) {}
 
-  private final Map<String, Entry> tests = new HashMap<>();
+  /** Not final, because Gson assigns it, and JDK 26 warns about such writes of final fields. */
+  private Map<String, Entry> tests = new HashMap<>();
+
   private int run = 1;
   private long spentMillis;
 
