@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.google.gson.JsonArray;
+import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.hook.LoneMonitors;
 import dev.redflag.runtime.sync.SyncTable;
-import dev.redflag.runtime.thread.Skipped;
+import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.net.InetAddress;
@@ -67,15 +70,21 @@ public final class LoneThreads {
     int ordered;
   }
 
-  static Skipped skipped() {
-    return Threads.current().activity.skipped;
+  static boolean isAlone() {
+    return Threads.current().isAlone();
   }
 
-  /** Works until the thread skips at least this much. */
-  static void workUntil(Skipped level) {
-    while (skipped().compareTo(level) < 0) {
-      JsonArray array = new JsonArray();
-      array.add(new Box().earlier++);
+  static void workUntilAlone() {
+    while (!isAlone()) {
+      new JsonArray().add(new Box().earlier++);
+    }
+  }
+
+  /** Works through several reviews of the phase, none of which may let it begin. */
+  static void workInCompany() {
+    for (int i = 0; i < 20_000; i++) {
+      new JsonArray().add(new Box().earlier++);
+      assertEquals(false, isAlone());
     }
   }
 
@@ -108,7 +117,7 @@ public final class LoneThreads {
 
     @Test
     void beginsAtATestBesideAnIdleWorker() {
-      assertEquals(Skipped.EVERYTHING, skipped());
+      assertEquals(true, isAlone());
       long monitors = SyncTable.MONITORS.size();
       for (int i = 0; i < 10_000; i++) {
         sink += new StringBuffer().append(i).length();
@@ -119,9 +128,9 @@ public final class LoneThreads {
     @Test
     void endsAtAWakeUpAndBeginsAfterAStretch() throws Exception {
       Future<?> done = POOL.submit(() -> {});
-      assertEquals(Skipped.NOTHING, skipped());
+      assertEquals(false, isAlone());
       done.get();
-      workUntil(Skipped.EVERYTHING);
+      workUntilAlone();
     }
   }
 
@@ -134,7 +143,7 @@ public final class LoneThreads {
     void a_submit() throws Exception {
       ExecutorService pool = Executors.newSingleThreadExecutor();
       pool.submit(() -> {}).get();
-      workUntil(Skipped.EVERYTHING);
+      workUntilAlone();
       Future<Integer> read = pool.submit(() -> box.afterSubmit);
       box.afterSubmit = 1;
       read.get();
@@ -146,7 +155,7 @@ public final class LoneThreads {
       FutureTask<Integer> first = new FutureTask<>(() -> 0);
       pool.execute(first);
       first.get();
-      workUntil(Skipped.EVERYTHING);
+      workUntilAlone();
       FutureTask<Integer> read = new FutureTask<>(() -> box.afterFork);
       pool.execute(read);
       box.afterFork = 1;
@@ -168,7 +177,7 @@ public final class LoneThreads {
                 }
                 return box.afterNotify;
               });
-      workUntil(Skipped.EVERYTHING);
+      workInCompany();
       synchronized (lock) {
         go[0] = true;
         lock.notifyAll();
@@ -189,7 +198,7 @@ public final class LoneThreads {
                 }
               });
       thread.start();
-      workUntil(Skipped.EVERYTHING);
+      workInCompany();
       thread.interrupt();
       box.afterInterrupt = 1;
       thread.join();
@@ -204,7 +213,7 @@ public final class LoneThreads {
                   server.accept().close();
                   return box.afterConnect;
                 });
-        workUntil(Skipped.EVERYTHING);
+        workInCompany();
         Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
         box.afterConnect = 1;
         read.get();
@@ -223,7 +232,7 @@ public final class LoneThreads {
                 }
                 return box.beforePoll;
               });
-      workUntil(Skipped.DEPENDENCIES);
+      workInCompany();
       queue.add(() -> {});
       box.beforePoll = 1;
       read.get();
@@ -232,11 +241,12 @@ public final class LoneThreads {
     @Test
     void g_timer() throws Exception {
       ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+      timer.schedule(() -> {}, 1, TimeUnit.HOURS);
       Future<Integer> read = timer.schedule(() -> box.beforeTimer, 700, TimeUnit.MILLISECONDS);
-      workUntil(Skipped.DEPENDENCIES);
+      workInCompany();
       box.beforeTimer = 1;
       read.get();
-      timer.shutdown();
+      timer.shutdownNow();
     }
   }
 
@@ -257,7 +267,7 @@ public final class LoneThreads {
             list.add("a");
             map.put("a", "b");
           });
-      workUntil(Skipped.EVERYTHING);
+      workUntilAlone();
       box.atomic = box.earlier + (int) array[2] + map.get("a").length();
       for (String element : list) {
         sink += element.length();
@@ -275,12 +285,12 @@ public final class LoneThreads {
       pool.submit(() -> joined.add("a")).get();
       pool.shutdown();
       pool.awaitTermination(1, TimeUnit.HOURS);
-      workUntil(Skipped.EVERYTHING);
+      workUntilAlone();
       assertEquals(true, Threads.current().ignoresHistory());
       joined.add("b");
 
       outlive(() -> unordered[0] = 1);
-      workUntil(Skipped.EVERYTHING);
+      workUntilAlone();
       assertEquals(false, Threads.current().ignoresHistory());
       unordered[0]++;
     }
@@ -306,15 +316,14 @@ public final class LoneThreads {
 
     @Test
     void a_withoutAnObject() {
-      assertEquals(Skipped.EVERYTHING, skipped());
+      assertEquals(true, isAlone());
       sink = new Resource().uses;
-      assertEquals(Skipped.NOTHING, skipped());
+      assertEquals(false, isAlone());
     }
 
     @Test
     void b_withAnObject() {
-      workUntil(Skipped.DEPENDENCIES);
-      assertEquals(Skipped.DEPENDENCIES, skipped());
+      workInCompany();
     }
   }
 
@@ -326,23 +335,23 @@ public final class LoneThreads {
       outlive(() -> sink = 0);
       box.ordered = 1; // The field now has a history, so that the next write is recorded.
       Vector<String> vector = new Vector<>();
-      Thread reader =
-          new Thread(
-              () -> {
-                LockSupport.park(); // Creates no edge.
-                while (vector.isEmpty()) {
-                  LockSupport.park();
-                }
-                box.earlier = box.ordered;
-              });
-      reader.start();
-      workUntil(Skipped.EVERYTHING);
+      ByteArrayOutputStream stream = new ByteArrayOutputStream();
+      byte[] body = new byte[1];
+      workUntilAlone();
       long monitors = SyncTable.MONITORS.size();
       box.ordered = 2;
+      long written = Threads.current().epoch;
       vector.add("ready");
+      stream.write(body, 0, 1);
       assertEquals(true, SyncTable.MONITORS.size() <= monitors);
-      LockSupport.unpark(reader);
-      reader.join();
+
+      // Every real thread is also ordered by its start, so a thread that knows nothing stands in.
+      for (Object monitor : List.of(vector, stream)) {
+        ThreadState stranger = new ThreadState(null, -1, "stranger", 99, 1, VectorClock.EMPTY);
+        assertEquals(false, stranger.knows(written));
+        stranger.acquireClock(LoneMonitors.entryOf(stranger, monitor).clock);
+        assertEquals(true, stranger.knows(written));
+      }
     }
   }
 }

@@ -35,6 +35,7 @@ import dev.redflag.runtime.jdk.objects.calls.SynchronizedCalls;
 import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
+import dev.redflag.runtime.lone.IdleWorkers;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.ForceInline;
@@ -1306,23 +1307,28 @@ public final class Hook {
     JdkWaits.met();
   }
 
-  /** Before a thread parks for some nanoseconds, or without a timeout if they are 0. */
+  /** Before a pool's worker waits for a task from a source, and with null afterwards. */
   @Hidden
-  public static void parking(long nanos) {
-    JdkWaits.parking(nanos);
+  public static void awaitingTask(Object source) {
+    IdleWorkers.onAwaitTask(source);
   }
 
-  /** Before a thread parks until a time of the system clock, in milliseconds. */
+  /** Before a thread parks. The time is 0 if there is no timeout. */
   @Hidden
-  public static void parkingUntil(long deadline) {
-    JdkWaits.parking(
-        Math.min(deadline - System.currentTimeMillis(), Integer.MAX_VALUE) * 1_000_000);
+  public static void parking(long time) {
+    IdleWorkers.beforePark(time != 0);
   }
 
-  /** Before a thread is unparked. */
+  /** After a thread has parked. */
   @Hidden
-  public static void unparking(Thread target) {
-    JdkWaits.unparking(target);
+  public static void parked() {
+    IdleWorkers.afterPark();
+  }
+
+  /** Before a thread is unparked or interrupted. */
+  @Hidden
+  public static void waking(Object thread) {
+    IdleWorkers.beforeWake(thread);
   }
 
   /** After code of the JDK has waited on a monitor. */

@@ -12,7 +12,6 @@ import dev.redflag.runtime.work.TestListener;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.concurrent.ForkJoinWorkerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,14 +61,16 @@ final class TestTracker implements TestListener {
   @Override
   public void platformStarted(Object descriptor) {
     onPlatform = true;
+    // A suite has a launcher of its own, so each of its events arrives once per launcher.
     unobserved(
         t ->
-            start(
-                t,
-                descriptor,
-                descriptor,
-                FrameworkObjects.platformName(descriptor),
-                !FrameworkObjects.isTest(descriptor)));
+            !running.containsKey(descriptor)
+                && start(
+                    t,
+                    descriptor,
+                    descriptor,
+                    FrameworkObjects.platformName(descriptor),
+                    !FrameworkObjects.isTest(descriptor)));
   }
 
   @Override
@@ -140,12 +141,6 @@ final class TestTracker implements TestListener {
       return false;
     }
     Work before = t.history.work;
-    if (t.thread instanceof ForkJoinWorkerThread || RunningTests.isAnyRunning()) {
-      LoneThread.endForGood(); // Tests run in parallel.
-    }
-    if (container && before == null) {
-      LoneThread.onClassStart(t);
-    }
     TestCase test = RunningTests.start(t, name, container);
     failures.start(test);
     if (!container) {

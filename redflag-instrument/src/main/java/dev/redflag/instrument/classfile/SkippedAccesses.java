@@ -2,8 +2,8 @@ package dev.redflag.instrument.classfile;
 
 import dev.redflag.runtime.doubt.NativeIo;
 import dev.redflag.runtime.hook.NativeSegmentChecks;
-import dev.redflag.runtime.lone.LoneAccesses;
 import dev.redflag.runtime.lone.LoneThread;
+import dev.redflag.runtime.work.RunningTests;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 
@@ -25,9 +25,8 @@ public final class SkippedAccesses {
    */
   public static void restrictFor(
       ClassShape shape, ClassReader reader, boolean checked, boolean dependency) {
-    // If the phase can begin again, a finalizer counts only once its object exists.
-    boolean setsUpThreads =
-        (shape.hasFinalizer() && !LoneThread.restarts()) || !shape.nativeMethods().isEmpty();
+    boolean runsFromOutside = !shape.nativeMethods().isEmpty();
+    boolean listensToJvm = false;
     for (String method : shape.nativeMethods()) {
       NativeIo.declare(shape.className() + '.' + method);
     }
@@ -39,20 +38,20 @@ public final class SkippedAccesses {
       }
       String name = reader.readUTF8(offset, buffer);
       switch (name) {
-        case "addShutdownHook", "addNotificationListener", "upcallStub" -> setsUpThreads = true;
+        case "addShutdownHook", "upcallStub" -> runsFromOutside = true;
+        case "addNotificationListener" -> listensToJvm = true;
         case "reinterpret", "withTargetLayout" -> NativeSegmentChecks.expectForeignPointers();
-        case "handle", "register" -> {
-          String descriptor = reader.readUTF8(offset + 2, buffer);
-          if (descriptor.endsWith("/SignalHandler;") || descriptor.endsWith("$Cleanable;")) {
-            setsUpThreads = true;
-          }
-        }
+        case "handle" ->
+            listensToJvm |= reader.readUTF8(offset + 2, buffer).endsWith("/SignalHandler;");
         default -> {}
       }
     }
-    boolean ofProject = checked && !(dependency && LoneAccesses.isProjectKnown());
-    if (setsUpThreads && (ofProject || !LoneThread.restarts())) {
-      LoneThread.expectUnstartedThreads();
+    // The JVM may run such code in a thread that the program neither starts nor wakes. A test JVM
+    // that a signal shuts down fails anyway, and a library's native threads synchronize invisibly.
+    boolean ofTestLibrary = dependency && RunningTests.haveStarted();
+    if ((listensToJvm || (runsFromOutside && !ofTestLibrary))
+        && (checked || !LoneThread.restarts())) {
+      LoneThread.endForGood();
     }
   }
 }

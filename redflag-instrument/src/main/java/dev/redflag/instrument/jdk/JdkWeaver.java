@@ -167,7 +167,8 @@ public final class JdkWeaver {
             && JdkWaits.covers(internalName.replace('/', '.'));
     CoveredParking parking =
         new CoveredParking(
-            entryField ? new EntryFieldWeaver(writer, internalName) : writer,
+            WorkerPoints.around(
+                entryField ? new EntryFieldWeaver(writer, internalName) : writer, internalName),
             covered ? new CoveredParking.Search().callers(reader, bytes) : Set.of());
     RuleClassVisitor visitor = new RuleClassVisitor(parking, rules, internalName, relocating);
     reader.accept(visitor, 0);

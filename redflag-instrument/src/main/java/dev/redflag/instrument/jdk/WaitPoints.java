@@ -71,7 +71,8 @@ final class WaitPoints {
   static byte[] weave(String internalName, byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
     WovenClassWriter writer = new WovenClassWriter(reader);
-    Points points = new Points(writer, internalName.equals(PARKING));
+    Points points =
+        new Points(WorkerPoints.around(writer, internalName), internalName.equals(PARKING));
     reader.accept(points, 0);
     return points.woven ? writer.toByteArray() : null;
   }
@@ -96,23 +97,7 @@ final class WaitPoints {
           super.visitCode();
           if (atStart) {
             hook();
-            reportParking();
           }
-        }
-
-        /** Passes the thread to unpark, or the timeout, which is the last argument. */
-        private void reportParking() {
-          if (name.equals("unpark")) {
-            mv.visitVarInsn(Opcodes.ALOAD, 0);
-            HookCalls.hook(mv, "unparking", "(Ljava/lang/Thread;)V");
-            return;
-          }
-          if (descriptor.endsWith("J)V")) {
-            mv.visitVarInsn(Opcodes.LLOAD, descriptor.equals("(J)V") ? 0 : 1);
-          } else {
-            mv.visitInsn(Opcodes.LCONST_0);
-          }
-          HookCalls.hook(mv, name.equals("parkUntil") ? "parkingUntil" : "parking", "(J)V");
         }
 
         @Override

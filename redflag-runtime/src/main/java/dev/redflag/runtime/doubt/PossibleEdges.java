@@ -2,7 +2,6 @@ package dev.redflag.runtime.doubt;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
-import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.ThreadState;
@@ -42,7 +41,6 @@ public final class PossibleEdges {
 
   /** Records that the current thread may publish its past through a channel. */
   public static void release(ThreadState t, Object channel) {
-    LoneThread.onSignal(t);
     VectorClock released = t.releaseClock();
     SyncObject sync = CHANNELS.get(channel);
     sync.lock();

@@ -4,7 +4,7 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
@@ -67,20 +67,20 @@ public final class AccessChecks {
 
   /** Returns whether a lone thread skips an access to a field. */
   @ForceInline
-  static boolean trySkip(ThreadState t, Object base, long slot, int site) {
+  static boolean trySkip(ThreadState t, Object base, long slot) {
     return LONE
-        && LoneAccesses.trySkip(
+        && LoneThread.trySkip(
             t,
-            Memory.U.getLong(base, Slot.writeOffset(slot)),
-            Memory.U.getLong(base, Slot.readOffset(slot)),
-            site);
+            (Memory.U.getLong(base, Slot.writeOffset(slot))
+                    | Memory.U.getLong(base, Slot.readOffset(slot)))
+                == 0);
   }
 
   /** Returns whether a lone thread skips an access to a static field. */
   @ForceInline
-  static boolean trySkipStatic(ThreadState t, TableShadow statics, int location, int site) {
+  static boolean trySkipStatic(ThreadState t, TableShadow statics, int location) {
     long[] words = LONE ? statics.words(location) : null;
-    return words != null && trySkip(t, words, TableShadow.slot(location), site);
+    return words != null && trySkip(t, words, TableShadow.slot(location));
   }
 
   /** Returns whether the detector ignores an element access that repeats one of the same epoch. */
@@ -138,7 +138,6 @@ public final class AccessChecks {
     if (!ON) {
       return false;
     }
-    LoneAccesses.isSkipping(t); // Ends the phase of another thread, which may ignore this array.
     TableShadow shadow = t.arrays.shadowOf(array);
     return index < shadow.length() && checkTable(t, shadow, index, site, write, atomic);
   }

@@ -6,7 +6,7 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
-import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
@@ -102,7 +102,7 @@ public final class ElementHooks {
   private static boolean needsCheck(Object array, int index, ThreadState t, boolean write) {
     return ON
         && array != null
-        && !(AccessChecks.EPOCHS && LoneAccesses.skips(array))
+        && !(AccessChecks.EPOCHS && LoneThread.skips(array))
         && !(AccessChecks.skipsRepetitions() && CheckedRanges.contains(t, array, index, write));
   }
 
@@ -120,7 +120,7 @@ public final class ElementHooks {
   private static void checkFound(
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
-      if (!StateShadows.trySkip(t, array, site) && !FAST_PATH.ignores(site, moment.writes())) {
+      if (!StateShadows.trySkip(t, array) && !FAST_PATH.ignores(site, moment.writes())) {
         TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
         // The callers do not find a large shadow, because the thread holds it only softly.
         if (found == null

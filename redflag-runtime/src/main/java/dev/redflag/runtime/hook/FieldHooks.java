@@ -9,7 +9,7 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 import static dev.redflag.runtime.hook.AccessChecks.thread;
 
-import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
@@ -176,7 +176,7 @@ public final class FieldHooks {
   @ForceInline
   private static boolean tryComplete(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    return AccessChecks.trySkip(t, target, slot, site)
+    return AccessChecks.trySkip(t, target, slot)
         || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
   }
 
@@ -257,7 +257,7 @@ public final class FieldHooks {
       race = checkUnlessSkipped(t, words, TableShadow.slot(b.location), target, site, moment);
     } else {
       race =
-          !LoneAccesses.trySkip(t, target, site)
+          !LoneThread.trySkip(t, Memory.seemsUnhashed(target))
               && check(t, ShadowTable.UNWOVEN.get(target), b.location, site, moment.writes());
     }
     if (race) {
@@ -267,7 +267,7 @@ public final class FieldHooks {
 
   private static boolean checkUnlessSkipped(
       ThreadState t, Object base, long slot, Object target, int site, Moment moment) {
-    if (AccessChecks.trySkip(t, base, slot, site)) {
+    if (AccessChecks.trySkip(t, base, slot)) {
       return false;
     }
     boolean looksAgain = FieldUses.onAccess(t, base, slot, target, site, moment.writes());

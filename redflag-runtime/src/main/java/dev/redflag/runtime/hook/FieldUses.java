@@ -87,7 +87,7 @@ final class FieldUses {
   private static boolean isInheritedFromLoneThread(
       ThreadState t, ClassRecord declaring, FieldRecord field, @Nullable Object target) {
     ClassUse use = declaring.use;
-    if (!LoneThread.hasBegun() || t.activity.hasSkipped || (use.hasUserField && !use.isShared())) {
+    if (!LoneThread.isOtherThread(t) || (use.hasUserField && !use.isShared())) {
       return false;
     }
     VectorClock initialized = declaring.initialization.clock;

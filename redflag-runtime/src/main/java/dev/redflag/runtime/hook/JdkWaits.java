@@ -2,7 +2,6 @@ package dev.redflag.runtime.hook;
 
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.site.UnmodelledCalls;
 import dev.redflag.runtime.thread.CallChain;
@@ -71,27 +70,6 @@ public final class JdkWaits {
       Faults.caught("wait without a rule", error);
     } finally {
       t.inRuntime = outer;
-    }
-  }
-
-  /**
-   * Before a thread parks.
-   *
-   * @param timeoutNanos 0 if there is no timeout
-   */
-  public static void parking(long timeoutNanos) {
-    if (DETECTOR != null) {
-      LoneThread.onPark(Threads.current(), timeoutNanos);
-    }
-  }
-
-  /** Before a thread is unparked. */
-  public static void unparking(Thread target) {
-    if (DETECTOR != null && target != null) {
-      ThreadState t = Threads.current();
-      if (!t.inRuntime) {
-        LoneThread.onWake(t, target);
-      }
     }
   }
 

@@ -2,7 +2,7 @@ package dev.redflag.runtime.hook;
 
 import static dev.redflag.runtime.hook.AccessChecks.DETECTOR;
 
-import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.LockedHeaders;
 import dev.redflag.runtime.shadow.EntryFields;
@@ -10,93 +10,57 @@ import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Spares a lone thread the table entries for the monitors of short-lived JDK objects, such as
- * {@code StringBuffer}. All objects of such a class that have no entry share one sync object.
+ * {@code StringBuffer}. Its releases of all such monitors go to one shared sync object.
  *
- * <p>No edge is lost. An object with an entry has an identity hash, so a thread that finds none
- * while it holds the monitor knows that all earlier releases went to the shared sync object. The
- * first thread that takes the monitor with an entry acquires the shared one too. Both steps happen
- * under the real monitor, which orders them.
+ * <p>No edge is lost. An object with an entry has an identity hash, so without one, only the lone
+ * thread has released the monitor, and it has nothing to acquire. An entry inherits the shared
+ * clock before it is first acquired. No race is hidden either: that clock dates from the phase, and
+ * every thread that runs later is ordered after the phase.
  */
 @NullMarked
 public final class LoneMonitors {
-  private record Shared(Class<?> type, SyncObject sync, @Nullable Shared next) {}
+  private static final SyncObject SHARED = new SyncObject();
 
-  /** A list with one node per class. It grows under the monitor of this class. */
-  private static volatile @Nullable Shared first;
+  static {
+    SHARED.label = "a synchronized JDK object";
+  }
 
   private LoneMonitors() {}
 
-  /** Acquires a monitor that a JDK method has just taken, if it needs no entry. */
-  static boolean tryAcquire(ThreadState t, Object monitor) {
-    SyncObject shared = sharedFor(t, monitor);
-    if (shared != null) {
-      DETECTOR.acquire(t, shared, EdgeKind.EXCLUSIVE_LOCK);
-    }
-    return shared != null;
+  /** Returns true if a monitor that a JDK method has just taken needs no acquire. */
+  static boolean trySkipAcquire(ThreadState t, Object monitor) {
+    return !LoneThread.isOtherThread(t) && needsNoEntry(monitor) && LoneThread.trySkip(t, true);
   }
 
-  /** Releases a monitor that a JDK method holds and did not acquire, if it needs no entry. */
-  public static boolean tryPublish(ThreadState t, Object monitor) {
-    SyncObject shared = sharedFor(t, monitor);
-    if (shared != null) {
-      DETECTOR.release(t, shared, EdgeKind.EXCLUSIVE_LOCK);
-    }
-    return shared != null;
-  }
-
-  private static @Nullable SyncObject sharedFor(ThreadState t, Object monitor) {
-    if (!LoneAccesses.isSkipping(t) || !t.isAlone() || !LockedHeaders.hasNoHash(monitor)) {
-      return null;
-    }
-    Class<?> type = monitor.getClass();
-    SyncObject shared = find(type);
-    if (shared != null) {
-      return shared;
-    }
-    boolean eligible =
-        LoneThread.restarts() && type.getClassLoader() == null && !EntryFields.isIn(monitor);
-    return eligible ? add(type) : null;
-  }
-
-  /** Releases a monitor that the thread holds, if it has no entry. */
-  static boolean tryRelease(ThreadState t, Object monitor) {
-    SyncObject shared = find(monitor.getClass());
-    if (shared == null || !LockedHeaders.hasNoHash(monitor)) {
+  /** Releases a monitor that the thread holds, if it needs no entry. */
+  public static boolean tryRelease(ThreadState t, Object monitor) {
+    if (!t.isAlone() || !needsNoEntry(monitor)) {
       return false;
     }
-    DETECTOR.release(t, shared, EdgeKind.EXCLUSIVE_LOCK);
+    DETECTOR.release(t, SHARED, EdgeKind.EXCLUSIVE_LOCK);
     return true;
   }
 
-  /** Acquires what was released to a held monitor before it had its entry. */
-  static void acquireEarlierReleases(ThreadState t, Object monitor, SyncObject entry) {
-    SyncObject shared = find(monitor.getClass());
-    if (shared != null) {
-      DETECTOR.acquire(t, shared, EdgeKind.EXCLUSIVE_LOCK);
-    }
-    entry.wasEntered = true;
-  }
-
-  private static @Nullable SyncObject find(Class<?> type) {
-    for (Shared node = first; node != null; node = node.next) {
-      if (node.type == type) {
-        return node.sync;
+  /** Returns the sync object of a monitor that the thread holds and is about to acquire. */
+  public static SyncObject entryOf(ThreadState t, Object monitor) {
+    SyncObject entry = t.monitors.syncOf(monitor);
+    if (!entry.wasEntered) {
+      VectorClock released = SHARED.clock;
+      if (released != null && monitor.getClass().getModule() == Object.class.getModule()) {
+        entry.publish(entry.clock == null ? released : released.join(entry.clock));
       }
+      entry.wasEntered = true;
     }
-    return null;
+    return entry;
   }
 
-  private static synchronized SyncObject add(Class<?> type) {
-    SyncObject sync = find(type);
-    if (sync == null) {
-      sync = new SyncObject();
-      sync.label = "a " + type.getName();
-      first = new Shared(type, sync, first);
-    }
-    return sync;
+  private static boolean needsNoEntry(Object monitor) {
+    return LoneThread.restarts()
+        && LockedHeaders.hasNoHash(monitor)
+        && monitor.getClass().getModule() == Object.class.getModule()
+        && !EntryFields.isIn(monitor);
   }
 }

@@ -8,7 +8,7 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
-import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
@@ -54,7 +54,7 @@ public final class RangeHooks {
   /** Returns true if a lone thread skips all accesses to an array. */
   @ForceInline
   public static boolean isSkipped(Object array) {
-    return EPOCHS && LoneAccesses.skips(array);
+    return EPOCHS && LoneThread.skips(array);
   }
 
   @DontInline
@@ -65,7 +65,7 @@ public final class RangeHooks {
       if (cached && CheckedRanges.contains(t, array, from, to, write)) {
         return;
       }
-      if (t.inRuntime || StateShadows.trySkip(t, array, site)) {
+      if (t.inRuntime || StateShadows.trySkip(t, array)) {
         return;
       }
       ShadowRoom.lookWhereGrown();

@@ -3,11 +3,8 @@ package dev.redflag.runtime.hook;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.jdk.sync.ReferenceSteps;
-import dev.redflag.runtime.lone.LoneAccesses;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.ThreadState;
@@ -37,10 +34,7 @@ public final class ReachabilityHooks {
       ThreadState t = Threads.current();
       if (!t.inRuntime) {
         DETECTOR.releaseAhead(t, SyncTable.OBJECTS.get(object));
-        ClassRecord created = ClassRecords.classRecord(object.getClass());
-        if (created == null || !created.dependency || !LoneAccesses.isProjectKnown()) {
-          LoneThread.expectFinalizer();
-        }
+        LoneThread.endForGood(); // The finalizer can run at any time.
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);

@@ -115,12 +115,12 @@ public final class StaticHooks {
     TableShadow statics = WORDS ? SiteBindings.statics(site) : null;
     return statics != null
         && (FAST_PATH.isRedundantRead(t, statics, Slot.ordinal(slot))
-            || (t.isAlone() && isSkipped(t, statics, Slot.ordinal(slot), site)));
+            || (t.isAlone() && isSkipped(t, statics, Slot.ordinal(slot))));
   }
 
   @DontInline
-  private static boolean isSkipped(ThreadState t, TableShadow statics, int location, int site) {
-    return AccessChecks.trySkipStatic(t, statics, location, site);
+  private static boolean isSkipped(ThreadState t, TableShadow statics, int location) {
+    return AccessChecks.trySkipStatic(t, statics, location);
   }
 
   @DontInline
@@ -164,7 +164,7 @@ public final class StaticHooks {
 
   private static boolean races(
       ThreadState t, TableShadow statics, int location, int site, Moment moment) {
-    if (AccessChecks.trySkipStatic(t, statics, location, site)) {
+    if (AccessChecks.trySkipStatic(t, statics, location)) {
       return false;
     }
     long[] words = WORDS ? statics.words(location) : null;

@@ -3,7 +3,6 @@ package dev.redflag.runtime.hook;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -74,11 +73,8 @@ public final class SyncHooks {
   private static void entered(Object monitor, int site, Object[] lost) {
     ThreadState t = Threads.current();
     try {
-      if (!t.inRuntime && !(site == 0 && LoneMonitors.tryAcquire(t, monitor))) {
-        SyncObject sync = t.monitors.syncOf(monitor);
-        if (!sync.wasEntered) {
-          LoneMonitors.acquireEarlierReleases(t, monitor, sync);
-        }
+      if (!t.inRuntime && !(site == 0 && LoneMonitors.trySkipAcquire(t, monitor))) {
+        SyncObject sync = LoneMonitors.entryOf(t, monitor);
         if (t.locks.taken(sync, site, false)) {
           DETECTOR.acquire(t, sync, EdgeKind.EXCLUSIVE_LOCK);
         }
@@ -183,9 +179,6 @@ public final class SyncHooks {
    * from it. Where it does not hold the monitor, the call is about to fail.
    */
   public static void notifying(Object monitor) {
-    if (ON) {
-      LoneThread.onSignal(Threads.current());
-    }
     if (!SIGNALS || monitor == null || !Thread.holdsLock(monitor)) {
       return;
     }

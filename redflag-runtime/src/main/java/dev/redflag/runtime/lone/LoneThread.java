@@ -1,342 +1,176 @@
 package dev.redflag.runtime.lone;
 
-import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.Activity;
 import dev.redflag.runtime.thread.Activity.Role;
-import dev.redflag.runtime.thread.Skipped;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Stable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase in which one thread works alone, and skips the locations that have no history.
+ * The phase in which the main thread works alone, and skips accesses that cannot race.
  *
- * <p>The phase begins with the main thread. It begins again at the start of a test and after a long
- * stretch alone, as far as {@link OtherThreads} allows. It ends when a thread starts or wakes
- * another one, or when another thread runs checked code.
- *
- * <p>Only accesses are skipped, and a race is always reported between two recorded accesses, so no
- * state of this class can cause a false positive. For that reason it needs no lock.
+ * <p>The main thread is alone while every other thread of the program is an idle worker of a JDK
+ * pool. It then skips the locations that have no history, or all locations if every recorded access
+ * happens before it. The phase ends before any thread is started or any worker is woken.
  */
 public final class LoneThread {
-  /** The slow paths between two reviews. */
-  private static final int REVIEW_PERIOD = 4_096;
+  /*
+   * A skipped access cannot race with an earlier one, by the second sentence above. It cannot race
+   * with a later one, because another thread runs the program's code only after a start, a
+   * submission or an interrupt, each of which orders it after the phase. No other thread runs
+   * during the phase, so a hook that does not ask this class merely checks more than it must.
+   *
+   * The only state is the main thread's ThreadState.checks. Only the main thread begins the phase:
+   * it sets REVIEWING, examines the other threads, and replaces that value atomically. A thread
+   * that starts or wakes another one meanwhile sets CHECKS_ALL, which makes the replacement fail.
+   */
 
-  /** A long stretch has at least this many reviews, and lasts at least {@link #STRETCH_NANOS}. */
-  private static final int STRETCH_REVIEWS = 4;
+  /** The slow paths between two attempts to begin the phase. It affects only the speed. */
+  private static final int REVIEW_PERIOD = 8_192;
 
-  private static final long STRETCH_NANOS = 50_000_000;
+  /** Null if this run has no phase. */
+  @Stable private static @Nullable ThreadState main;
 
-  /** Null if the phase never begins again. */
-  private static volatile @Nullable ThreadProbe probe;
-
-  private static volatile @Nullable ThreadState lone;
-
-  /** The lone thread while it skips everything. Not volatile, so that loops can hoist the load. */
-  private static @Nullable Thread skipsEverything;
-
-  /** The same thread while it also ignores the history of arrays and JDK objects. */
-  private static @Nullable Thread ignoresHistory;
-
-  /** True if a thread may have woken another one since the last review. */
-  private static volatile boolean signalled;
-
-  /** The thread that has made all reviews of the present stretch. */
-  private static volatile @Nullable Activity candidate;
-
-  /** True once the program can have threads that it does not start itself. */
-  private static volatile boolean expectsUnstartedThreads;
-
-  /** True if the project has created an object with a finalizer during this class of tests. */
-  private static volatile boolean expectsFinalizer;
-
-  private static long signalledAt = System.nanoTime();
-  private static long classStartedAt = signalledAt;
-  private static long stretchStart;
-  private static int stretchReviews;
-  private static long nextAssessment = signalledAt;
-  private static long skippedByEndedThreads;
-  private static boolean begun;
+  private static volatile boolean restarts;
 
   private LoneThread() {}
 
   /**
    * Begins the phase. The caller is the main thread, before the program starts.
    *
-   * @param others lets the phase begin again; null if every later access is needed
+   * @param again whether the phase may begin again after it has ended
    */
-  public static void begin(@Nullable ThreadProbe others) {
+  public static void begin(boolean again) {
     ThreadState t = Threads.current();
     t.activity.role = Role.PROGRAM;
-    probe = others;
-    signalled = false;
-    begun = true;
-    candidate = t.activity;
-    enter(t, Skipped.EVERYTHING, true);
+    t.setChecks(ThreadState.CHECKS_NONE);
+    main = t;
+    restarts = again;
   }
 
-  /** Returns true if the current thread skips everything, without looking up its state. */
+  /** Returns true if the current thread skips all locations, whatever their history. */
   @ForceInline
-  public static boolean isCurrent() {
-    return skipsEverything == Thread.currentThread();
+  public static boolean skipsAll() {
+    ThreadState t = main;
+    return t != null && t.thread == Thread.currentThread() && t.ignoresHistory();
   }
 
   /**
-   * Returns true if the current thread skips all arrays and JDK objects, whatever their history.
+   * Returns true if the current thread skips an array or JDK object, which has no history unless it
+   * has an identity hash. This is the form for inlined checks, which count nothing.
    */
   @ForceInline
-  public static boolean skipsAllObjects() {
-    return ignoresHistory == Thread.currentThread();
+  public static boolean skips(Object object) {
+    ThreadState t = main;
+    return t != null
+        && t.thread == Thread.currentThread()
+        && (t.ignoresHistory() || (t.isAlone() && Memory.seemsUnhashed(object)));
   }
 
-  /** Returns true if any thread may have skipped an access. */
-  public static boolean hasBegun() {
-    return begun;
+  /** The gate of the slow paths. Returns true if an access is skipped, and counts it. */
+  @ForceInline
+  public static boolean trySkip(ThreadState t, boolean hasNoHistory) {
+    Activity activity = t.activity;
+    if (--activity.untilReview < 0) {
+      review(t);
+      return false; // Another thread may have added a history since the caller looked.
+    }
+    if (t.ignoresHistory() || (t.isAlone() && hasNoHistory)) {
+      activity.skippedAccesses++;
+      return true;
+    }
+    return false;
+  }
+
+  /** Returns true if this run has a phase, and the given thread is not the one that skips. */
+  public static boolean isOtherThread(ThreadState t) {
+    return main != null && t != main;
   }
 
   /** Returns true if the phase can begin again after it has ended. */
   public static boolean restarts() {
-    return probe != null;
+    return restarts;
   }
 
-  /** Ends the phase. The lone thread may notice it a little later, if it is not the caller. */
-  public static void end() {
-    if (!signalled) {
-      signalled = true;
-    }
-    ThreadState t = lone;
+  /** Ends the phase. */
+  static void end() {
+    ThreadState t = main;
     if (t != null) {
-      lone = null;
-      stop(t);
-    }
-  }
-
-  private static void stop(ThreadState t) {
-    t.skip(Skipped.NOTHING);
-    if (skipsEverything == t.thread) {
-      skipsEverything = null;
-    }
-    if (ignoresHistory == t.thread) {
-      ignoresHistory = null;
+      t.setChecks(ThreadState.CHECKS_ALL);
     }
   }
 
   /** Ends the phase for the rest of the run. */
   public static void endForGood() {
-    probe = null;
+    restarts = false;
     end();
   }
 
-  /**
-   * Keeps the project's code checked from now on, because the JVM may run it in a thread that
-   * nobody starts or wakes: as a cleaner, signal handler, shutdown hook or callback.
-   */
-  public static void expectUnstartedThreads() {
-    if (!expectsUnstartedThreads) {
-      expectsUnstartedThreads = true;
-      end();
-    }
-  }
-
-  /** Keeps the project's code checked until the next test class, because a finalizer may run. */
-  public static void expectFinalizer() {
-    if (!expectsFinalizer) {
-      expectsFinalizer = true;
-      end();
-    }
-  }
-
-  /** Notes that the current thread is about to start another one. */
-  public static void onStart(ThreadState parent, ThreadState child) {
+  /** Notes that a thread is about to be started. */
+  public static void onStart(ThreadState child) {
     child.activity.role = Role.STARTED;
-    if (parent.activity.role != Role.RUNNER) {
-      end();
+    if (child.virtual) {
+      restarts = false; // The JVM wakes the carriers of virtual threads by itself.
     }
+    end();
   }
 
-  /** Notes that the current thread ends, which wakes the threads that join it. */
+  /** Notes that the current thread ends. */
   public static void onEnd(ThreadState t) {
     OtherAccesses.onEnd(t);
-    if (t.activity.skippedAccesses != 0) {
-      skippedByEndedThreads += t.activity.skippedAccesses;
-    }
-    if (t.activity.role != Role.RUNNER) {
-      end();
-    }
-  }
-
-  /** Notes that the current thread is about to do something that may wake another one. */
-  public static void onSignal(ThreadState t) {
-    if (t.activity.role != Role.RUNNER && !(t == lone && t.activity.sole)) {
-      end();
-    }
-  }
-
-  /** Notes that the current thread is about to unpark or interrupt a thread. */
-  public static void onWake(ThreadState t, Thread target) {
-    if (probe == null || target == t.thread) {
-      return;
-    }
-    ThreadState woken = Threads.peek(target);
-    if (woken != null && woken.activity.role != Role.RUNNER && woken.activity.role != Role.SYSTEM) {
-      woken.activity.wokenAt = System.nanoTime();
-      end();
-    }
-  }
-
-  /**
-   * Notes that the current thread is about to park.
-   *
-   * @param timeoutNanos 0 if there is no timeout
-   */
-  public static void onPark(ThreadState t, long timeoutNanos) {
-    if (probe != null) {
-      t.activity.wokenAt = 0;
-      t.activity.parkedUntil =
-          timeoutNanos <= 0 ? 0 : System.nanoTime() + Math.min(timeoutNanos, Long.MAX_VALUE / 2);
-    }
-  }
-
-  /**
-   * Notes that a class of tests starts. The servers of earlier classes expect no more input. Hooks
-   * must be off.
-   */
-  public static void onClassStart(ThreadState t) {
-    expectsFinalizer = false;
-    ThreadProbe others = probe;
-    if (others != null && !t.isAlone()) {
-      long now = System.nanoTime();
-      noteRun(t, now);
-      OtherThreads.observe(t, others, now);
-      classStartedAt = now;
-    }
   }
 
   /** Notes that the current thread starts a test. Hooks must be off. */
   public static void onTestStart(ThreadState t) {
     t.activity.role = Role.PROGRAM;
-    ThreadProbe others = probe;
-    if (others != null) {
-      long now = System.nanoTime();
-      noteRun(t, now);
-      assess(t, others, now, t == lone);
+    if (t == main) {
+      tryToBegin(t);
+    } else {
+      end();
     }
   }
 
-  /** Begins, narrows or ends the phase. A thread calls it when its countdown has run out. */
   @DontInline
-  static void review(ThreadState t) {
-    t.activity.untilReview = REVIEW_PERIOD;
-    ThreadProbe others = probe;
+  private static void review(ThreadState t) {
     if (t.inRuntime) {
+      t.activity.untilReview = 0;
       return;
     }
-    if (t.activity.role == Role.RUNNER) {
-      ThreadState alone = lone;
-      if (alone != null) {
-        ignoreHistory(alone, false); // The runner is about to record an access.
-      }
-      return;
-    }
-    if (others == null) {
-      if (t != lone) {
-        end();
-      }
-      return;
-    }
-    long now = System.nanoTime();
-    noteRun(t, now);
-    stretchReviews = Math.min(stretchReviews + 1, STRETCH_REVIEWS);
-    if (stretchReviews == STRETCH_REVIEWS && now - stretchStart >= STRETCH_NANOS) {
-      boolean outer = t.enterRuntime();
-      try {
-        assess(t, others, now, true);
-      } catch (RuntimeException | VirtualMachineError e) {
-        end(); // The access is then checked, and the program sees no error.
-      } finally {
-        t.inRuntime = outer;
-      }
+    t.activity.untilReview = Math.max(REVIEW_PERIOD, 64 * Threads.living());
+    if (t.activity.role == Role.SYSTEM || t.activity.role == Role.RUNNER) {
+      endForGood(); // This thread was expected to run no checked code.
+    } else if (t == main && restarts) {
+      tryToBegin(t);
     }
   }
 
-  /** Ends another thread's phase, and restarts the stretch if it was interrupted. */
-  private static void noteRun(ThreadState t, long now) {
-    t.activity.ranAt = now;
-    if (t != lone) {
-      stop(t);
-      if (lone != null) {
-        end();
-      }
-    }
-    if (signalled || candidate != t.activity) {
-      signalled = false;
-      candidate = t.activity;
-      signalledAt = now;
-      stretchStart = now;
-      stretchReviews = 0;
-    }
-  }
-
-  /**
-   * Lets a thread skip what the other threads allow.
-   *
-   * @param afterStretch false if the thread may only skip everything or nothing
-   */
-  private static void assess(ThreadState t, ThreadProbe others, long now, boolean afterStretch) {
-    if ((t == lone && t.activity.sole && t.ignoresHistory())
-        || (afterStretch && now - nextAssessment < 0)) {
+  private static void tryToBegin(ThreadState t) {
+    if (t.ignoresHistory()) {
       return;
     }
-    OtherThreads.Assessment found =
-        OtherThreads.assess(t, others, new OtherThreads.Times(now, signalledAt, classStartedAt));
-    long took = System.nanoTime() - now; // A pause of the JVM must not put the next look far away.
-    nextAssessment = now + Math.max(Math.min(100 * took, STRETCH_NANOS), 10 * took);
-    Skipped allowed = found.skipped();
-    if (allowed == Skipped.EVERYTHING && (expectsUnstartedThreads || expectsFinalizer)) {
-      allowed = Skipped.DEPENDENCIES;
-    }
-    if (allowed == Skipped.EVERYTHING || (allowed == Skipped.DEPENDENCIES && afterStretch)) {
-      enter(t, allowed, found.none());
-    } else if (t == lone) {
-      end();
-    }
-  }
-
-  private static void enter(ThreadState t, Skipped skipped, boolean sole) {
-    if (t != lone) {
-      for (ThreadState other : Threads.all()) {
-        if (other != t) {
-          other.activity.untilReview = 0; // Its next slow path ends the phase.
-        }
+    boolean outer = t.enterRuntime();
+    try {
+      t.setChecks(ThreadState.REVIEWING);
+      if (OtherThreads.areIdle(t) && restarts) {
+        t.finishReview(
+            OtherAccesses.allHappenBefore(t)
+                ? ThreadState.CHECKS_NONE
+                : ThreadState.CHECKS_HISTORY);
       }
+    } catch (VirtualMachineError e) {
+      // The state REVIEWING checks every access, and the program must not see the error.
+    } finally {
+      t.inRuntime = outer;
     }
-    t.activity.sole = sole;
-    lone = t;
-    t.skip(skipped);
-    skipsEverything = skipped == Skipped.EVERYTHING ? t.thread : null;
-    ignoreHistory(t, skipped == Skipped.EVERYTHING && OtherAccesses.allHappenBefore(t));
-    Memory.U.fullFence();
-    if (signalled || candidate != t.activity) { // Another thread has come in between.
-      end();
-      stop(t);
-    }
-  }
-
-  private static void ignoreHistory(ThreadState t, boolean ignores) {
-    t.ignoreHistory(ignores);
-    // Only the slow paths count what they skip.
-    ignoresHistory = (ignores && !ClockCounts.isEnabled()) ? t.thread : null;
   }
 
   /** Returns the number of skipped accesses, except those that an inlined check has skipped. */
   public static long skippedAccesses() {
-    long sum = skippedByEndedThreads;
-    for (ThreadState t : Threads.all()) {
-      sum += t.activity.skippedAccesses;
-    }
-    return sum;
+    ThreadState t = main;
+    return t == null ? 0 : t.activity.skippedAccesses;
   }
 }

@@ -22,7 +22,10 @@ final class OtherAccesses {
     }
   }
 
-  /** Returns true if every access that another thread has recorded happens before this thread. */
+  /**
+   * Returns true if every access that another thread has recorded happens before this thread. The
+   * other threads must be idle.
+   */
   static boolean allHappenBefore(ThreadState t) {
     int ids = Threads.numbers();
     if (ids > ENDED.length || Threads.exhaustedNumbers() > 0) {

@@ -1,6 +1,6 @@
 /**
  * Skips the accesses of a thread that works alone. {@link dev.redflag.runtime.lone.LoneThread}
- * holds the phase, and {@link dev.redflag.runtime.lone.OtherThreads} decides how much it may skip.
+ * holds the phase, and {@link dev.redflag.runtime.lone.OtherThreads} decides when it may begin.
  */
 @NullMarked
 package dev.redflag.runtime.lone;

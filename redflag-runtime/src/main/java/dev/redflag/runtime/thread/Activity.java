@@ -1,17 +1,17 @@
 package dev.redflag.runtime.thread;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is known about when a thread runs, from which Redflag decides whether another thread works
- * alone. Several threads access these fields without synchronization. A stale value can change
- * which accesses are skipped, but never a happens-before edge.
+ * alone.
  */
 @NullMarked
 public final class Activity {
   /** Who a thread works for. */
   public enum Role {
-    /** The JVM or native code started it. It counts only while it runs checked code. */
+    /** The JVM or native code started it. It is expected to run no checked code. */
     SYSTEM,
 
     /** Java code started it, and its stack trace has not been examined yet. */
@@ -24,16 +24,7 @@ public final class Activity {
     RUNNER
   }
 
-  public Role role = Role.SYSTEM;
-
-  /** What the thread skips now. Set it through {@link ThreadState#skip}. */
-  public Skipped skipped = Skipped.NOTHING;
-
-  /** True if no other thread of the program was alive when this one began to skip. */
-  public boolean sole;
-
-  /** True once the thread has been allowed to skip accesses. */
-  public boolean hasSkipped;
+  public volatile Role role = Role.SYSTEM;
 
   /** The slow paths that the thread may take before it reviews the phase. */
   public int untilReview;
@@ -41,20 +32,17 @@ public final class Activity {
   /** The accesses that the thread has skipped outside the inlined checks. */
   public long skippedAccesses;
 
-  /** When the thread was last seen to run, by {@link System#nanoTime}; 0 if never. */
-  public long ranAt;
+  /** The JDK class from which the thread is waiting for a task, if it is. Owned by the thread. */
+  public @Nullable Class<?> taskSource;
 
-  /** When the thread was unparked or interrupted; 0 if it has parked since. */
-  public long wokenAt;
+  /** Whether the thread just ends after a timeout; null until needed. Owned by the thread. */
+  public @Nullable Boolean isPlainWorker;
 
-  /** When the thread's last park ends by itself; 0 if it has no timeout. */
-  public long parkedUntil;
+  /** True while the thread is parked as an idle worker. */
+  public volatile boolean parked;
 
-  /** The thread's CPU time at {@link #observedAt}. */
-  public long cpuNanos;
-
-  /** When another thread last read this thread's CPU time. */
-  public long observedAt;
+  /** True if the thread was unparked or interrupted since it last returned from a park. */
+  public volatile boolean woken;
 
   Activity() {}
 }

@@ -57,11 +57,22 @@ public final class ThreadState {
   /** The present epoch, site bits zero. Read by the hooks' fast path. */
   public long epoch;
 
-  /** Zero while the thread skips {@link Skipped#EVERYTHING}. Another thread may set it. */
-  private long company = 1;
+  /** The thread is alone, and no recorded access can race with it. */
+  public static final long CHECKS_NONE = 0;
 
-  /** Zero while the thread also {@linkplain #ignoresHistory ignores the history} of locations. */
-  private long rivals = 1;
+  /** The thread is alone, and checks only the locations that have a history. */
+  public static final long CHECKS_HISTORY = 1;
+
+  /** The thread checks every access, and is finding out whether it is alone. */
+  public static final long REVIEWING = 2;
+
+  /** The thread checks every access. */
+  public static final long CHECKS_ALL = 3;
+
+  private static final long CHECKS = Memory.offset(ThreadState.class, "checks");
+
+  /** One of the four values above. Any thread may set it; the hooks read it without a fence. */
+  private long checks = CHECKS_ALL;
 
   /** The mark of the present epoch in the read word of a read-shared location, see ReaderMark. */
   private long readMark;
@@ -258,52 +269,52 @@ public final class ThreadState {
     takePlace();
   }
 
-  /** Sets in which code the thread skips the locations that have no history. */
-  public void skip(Skipped skipped) {
-    activity.skipped = skipped;
-    activity.hasSkipped |= skipped != Skipped.NOTHING;
-    company = skipped == Skipped.EVERYTHING ? 0 : 1;
-    rivals = 1;
+  /** Sets which accesses the thread checks, with volatile semantics. */
+  public void setChecks(long value) {
+    if (Memory.U.getLongVolatile(this, CHECKS) != value) {
+      Memory.U.putLongVolatile(this, CHECKS, value);
+    }
   }
 
-  /** Sets whether a thread that is alone also skips the locations that have a history. */
-  public void ignoreHistory(boolean ignores) {
-    rivals = ignores ? 0 : 1;
+  /** Sets which accesses the thread checks, if the value is still {@link #REVIEWING}. */
+  public void finishReview(long value) {
+    Memory.U.compareAndSetLong(this, CHECKS, REVIEWING, value);
   }
 
   /** Returns true if the thread is alone, and no recorded access can race with it. */
   @ForceInline
   public boolean ignoresHistory() {
-    return rivals == 0;
+    return checks == CHECKS_NONE;
   }
 
   /** Returns true if the thread {@link #ignoresHistory}, and a field has no recorded write. */
   @ForceInline
   public boolean skipsWrite(long written) {
-    return (written | rivals) == 0;
+    return (written | checks) == 0;
   }
 
-  /** Returns the last epoch in which the thread may have recorded an access. Others may call it. */
+  /**
+   * Returns the last epoch in which the thread may have recorded an access. Another thread may call
+   * it after it has seen {@link Activity#parked}, which publishes the fields.
+   */
   public long lastUsedEpoch() {
-    boolean used = epochUsed;
-    Memory.U.loadFence(); // A release advances the epoch before it clears the flag.
     long present = epoch;
-    if (used) {
+    if (epochUsed) {
       return present;
     }
     return Epoch.clock(present) > history.firstClock ? present - 1 : Epoch.NONE;
   }
 
-  /** Returns true if the thread skips {@link Skipped#EVERYTHING}. */
+  /** Returns true if the thread works alone. */
   @ForceInline
   public boolean isAlone() {
-    return company == 0;
+    return checks < REVIEWING;
   }
 
   /** Returns true if the thread is alone, and the shadow words of a field hold no access. */
   @ForceInline
   public boolean skips(long written, long read) {
-    return (written | read | company) == 0;
+    return (written | read | (checks >> 1)) == 0;
   }
 
   /**

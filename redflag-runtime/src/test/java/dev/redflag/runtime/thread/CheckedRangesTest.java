@@ -62,7 +62,7 @@ class CheckedRangesTest {
 
   @Test
   void aLoneThreadTakesNoUnrecordedElementForChecked() {
-    thread.skip(Skipped.EVERYTHING);
+    thread.setChecks(ThreadState.CHECKS_HISTORY);
     assertThat(thread.hasRead(0, 0)).isFalse();
     assertThat(thread.isPresent(0)).isFalse();
   }

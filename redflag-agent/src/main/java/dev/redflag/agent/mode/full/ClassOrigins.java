@@ -1,8 +1,6 @@
 package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.analysis.finding.Frames;
-import dev.redflag.runtime.lone.LoneAccesses;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
@@ -20,11 +18,6 @@ final class ClassOrigins implements BiPredicate<String, @Nullable ProtectionDoma
 
   private final List<Path> projectCode;
 
-  private final String mainClass;
-
-  /** True if the program's main class is in a jar, which may then hold more of the project. */
-  private volatile boolean mainIsInJar;
-
   /** Direct-mapped by identity hash, and accessed without synchronization. */
   private final @Nullable Origin[] recent = new Origin[RECENT];
 
@@ -35,9 +28,6 @@ final class ClassOrigins implements BiPredicate<String, @Nullable ProtectionDoma
    */
   ClassOrigins(List<Path> projectCode) {
     this.projectCode = projectCode;
-    String main = System.getProperty("sun.java.command", "").split(" ", 2)[0];
-    String name = main.substring(main.indexOf('/') + 1); // after a module's name
-    mainClass = Frames.isTool(name) ? "" : name.replace('.', '/');
     // A transformer must not load classes while it runs for another class.
     CodeLocation.of(ClassOrigins.class.getProtectionDomain(), projectCode);
   }
@@ -55,12 +45,6 @@ final class ClassOrigins implements BiPredicate<String, @Nullable ProtectionDoma
     }
     CodeLocation location = CodeLocation.of(domain, projectCode);
     boolean dependency = !location.isProject();
-    if (dependency && internalName.equals(mainClass)) {
-      mainIsInJar = true;
-    }
-    if (!dependency && location.path() != null && !mainIsInJar) {
-      LoneAccesses.noteProjectClass();
-    }
     recent[slot] = new Origin(new WeakReference<>(domain), dependency);
     return dependency;
   }

@@ -116,7 +116,7 @@ record Weaving(
             new ClassOrigins(options.reporting().projectCode()),
             project);
     if (startsAlone()) {
-      LoneThread.begin(needsLaterAccesses() ? null : new JvmThreadProbe(instrumentation));
+      LoneThread.begin(!needsLaterAccesses());
     }
     transformer.warmUp();
     instrumentation.addTransformer(transformer, true);

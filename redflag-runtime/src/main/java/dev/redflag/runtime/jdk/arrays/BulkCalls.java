@@ -61,7 +61,7 @@ public final class BulkCalls {
   /** A lent array takes the long way for its lock's edge, and one of arrays for its elements. */
   private static boolean isSkipped(Object array, int number) {
     return (number & BulkEffects.LENT_BEFORE) == 0
-        && (LoneThread.skipsAllObjects() || !(array instanceof Object[]))
+        && (LoneThread.skipsAll() || !(array instanceof Object[]))
         && RangeHooks.isSkipped(array);
   }
 
@@ -187,7 +187,7 @@ public final class BulkCalls {
     if (one == null
         || other == null
         || toOne < 0 && one == other
-        || (LoneThread.skipsAllObjects() && RangeHooks.isSkipped(one))) {
+        || (LoneThread.skipsAll() && RangeHooks.isSkipped(one))) {
       return;
     }
     try {

@@ -7,7 +7,7 @@ import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.LoneMonitors;
 import dev.redflag.runtime.hook.RangeHooks;
-import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
@@ -146,7 +146,7 @@ public final class LockedArrays {
       if (trySkip(t, lent, monitor)) {
         return;
       }
-      lent.begin(t.monitors.syncOf(monitor), from);
+      lent.begin(LoneMonitors.entryOf(t, monitor), from);
       if (lent.ends(monitor)) {
         access(t, lent, count, monitor, false);
         lent.end();
@@ -164,7 +164,7 @@ public final class LockedArrays {
     if (lent != null) {
       try {
         if (!trySkip(t, lent, monitor)) {
-          lent.begin(t.monitors.syncOf(monitor), from);
+          lent.begin(LoneMonitors.entryOf(t, monitor), from);
         }
       } catch (Throwable error) {
         Faults.caught("array that is written under a lock", error);
@@ -204,9 +204,8 @@ public final class LockedArrays {
   /** Ends the loan of a lone thread if neither the array nor the lock has a history. */
   private static boolean trySkip(ThreadState t, LentArray lent, Object monitor) {
     if (lent.depth() > 0
-        || !t.isAlone()
-        || !Memory.seemsUnhashed(lent.array())
-        || !LoneMonitors.tryPublish(t, monitor)) {
+        || !LoneThread.skips(lent.array())
+        || !LoneMonitors.tryRelease(t, monitor)) {
       return false;
     }
     lent.skip();

@@ -4,7 +4,6 @@ import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.doubt.PossibleEdges;
 import dev.redflag.runtime.jdk.net.Endpoint.Link;
-import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
@@ -25,7 +24,6 @@ public final class SocketEdges {
 
   /** Called before a socket connects to an address. */
   public static void connect(ThreadState t, Object socket, @Nullable Object address) {
-    LoneThread.onSignal(t);
     int port = Ports.of(address);
     if (port != Ports.NONE) {
       SyncObject released = Direction.labelled();
@@ -51,7 +49,6 @@ public final class SocketEdges {
 
   /** Called before a socket writes data or, if {@code end} is true, ends its output. */
   public static void send(ThreadState t, Object socket, boolean end) {
-    LoneThread.onSignal(t);
     Link link = Connections.of(socket);
     if (link != null) {
       DETECTOR.release(t, end ? link.out().end : link.out().data, EdgeKind.EDGE);

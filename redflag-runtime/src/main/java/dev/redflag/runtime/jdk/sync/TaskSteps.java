@@ -1,6 +1,5 @@
 package dev.redflag.runtime.jdk.sync;
 
-import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.thread.CallFrame;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Work;
@@ -17,7 +16,6 @@ final class TaskSteps {
   record Submit(Path task) implements Step {
     @Override
     public void run(ThreadState t, CallFrame f) {
-      LoneThread.onSignal(t);
       Object submitted = RunningTests.haveStarted() ? task.resolve(f) : null;
       if (submitted != null) {
         Tasks.submit(t, submitted);

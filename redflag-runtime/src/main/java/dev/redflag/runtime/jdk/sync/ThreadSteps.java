@@ -29,7 +29,7 @@ final class ThreadSteps {
       if (child != null) {
         child.history.createdAt(new CallChain());
         Tasks.inherit(t, child);
-        LoneThread.onStart(t, child);
+        LoneThread.onStart(child);
       }
       f.argument = child;
     }
@@ -77,7 +77,6 @@ final class ThreadSteps {
     public void run(ThreadState t, CallFrame f) {
       Object interrupted = thread.resolve(f);
       if (interrupted != null) {
-        LoneThread.onWake(t, (Thread) interrupted);
         DETECTOR.release(t, INTERRUPTS.get(interrupted), EdgeKind.EDGE);
       }
     }

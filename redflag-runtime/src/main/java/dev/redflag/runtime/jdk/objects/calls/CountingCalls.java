@@ -7,6 +7,7 @@ import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
@@ -49,7 +50,7 @@ public final class CountingCalls {
   @DontInline
   public static void after(
       @Nullable Object receiver, @Nullable Object result, int counter, int number, int site) {
-    if (!StateChecks.ON || LoneCalls.skipsAll() || receiver == null || site == 0) {
+    if (!StateChecks.ON || LoneThread.skipsAll() || receiver == null || site == 0) {
       return;
     }
     StateEffect effect = SiteEffects.effect(receiver, number, site);

@@ -76,7 +76,7 @@ final class IteratorCalls {
   /** A move writes the position, except at the end, where the iterator throws and only reads it. */
   private static void checkMove(
       ThreadState t, Object iterator, String name, String method, int site) {
-    TableShadow shadow = StateShadows.of(t, iterator, site);
+    TableShadow shadow = StateShadows.of(t, iterator);
     StateChecks.nameIfNeeded(t, shadow, name);
     if (StateChecks.isRedundant(t, shadow, 0, true)) {
       return;

@@ -12,6 +12,7 @@ import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.ElementSearch;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.maps.MapValues;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
@@ -63,7 +64,7 @@ public final class ResultEffects {
   @DontInline
   static void afterSlow(
       Object receiver, @Nullable Object argument, int result, int number, int site) {
-    if (LoneCalls.skipsAll()) {
+    if (LoneThread.skipsAll()) {
       return;
     }
     StateEffect effect = SiteEffects.effect(receiver, number, site);

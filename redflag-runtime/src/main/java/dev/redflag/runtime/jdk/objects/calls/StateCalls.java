@@ -16,9 +16,11 @@ import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.locations.StateOwners;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.thread.LateTracking;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
@@ -40,11 +42,7 @@ public final class StateCalls {
    * @param index the first argument, or -1
    */
   public static void call(@Nullable Object receiver, int index, int number, int site) {
-    if (StateChecks.ON
-        && !LoneCalls.skipsAll()
-        && receiver != null
-        && site != 0
-        && !needsNoCheck(receiver, number, site)) {
+    if (StateChecks.ON && receiver != null && site != 0 && !needsNoCheck(receiver, number, site)) {
       callSlow(receiver, index, number, site);
     }
   }
@@ -58,7 +56,6 @@ public final class StateCalls {
   public static void call(
       @Nullable Object receiver, int index, int number, int site, ThreadState t) {
     if (StateChecks.ON
-        && !LoneCalls.skipsAll()
         && receiver != null
         && site != 0
         && !isRedundant(receiver, index, number, site, t)) {
@@ -78,6 +75,9 @@ public final class StateCalls {
     if (call == null || !call.isOf(receiver.getClass(), number)) {
       return false;
     }
+    if (call.skippable() && t.ignoresHistory()) {
+      return true;
+    }
     if (!call.inPlace()) {
       return call.way() == CallEffect.Way.NONE;
     }
@@ -93,7 +93,7 @@ public final class StateCalls {
     CallEffect call = SiteEffects.first(site);
     return call != null
         && call.isOf(receiver.getClass(), number)
-        && (call.way() == CallEffect.Way.NONE || LoneCalls.skips(receiver, call));
+        && (call.way() == CallEffect.Way.NONE || (call.skippable() && LoneThread.skipsAll()));
   }
 
   @DontInline
@@ -103,9 +103,7 @@ public final class StateCalls {
 
   @DontInline
   private static void callSlow(Object receiver, int index, int number, int site, ThreadState t) {
-    if (!t.isAlone() || !needsNoCheck(receiver, number, site)) {
-      check(t, receiver, index, number, site);
-    }
+    check(t, receiver, index, number, site);
   }
 
   private static void check(ThreadState t, Object receiver, int index, int number, int site) {
@@ -113,13 +111,12 @@ public final class StateCalls {
     if (call == null) {
       call = SiteEffects.find(t, receiver, number, site);
     }
-    if (call.way() == CallEffect.Way.NONE || t.inRuntime) {
+    if (call.way() == CallEffect.Way.NONE
+        || t.inRuntime
+        || (call.skippable() && t.ignoresHistory())) {
       return;
     }
     try {
-      if (LoneCalls.trySkip(t, receiver, call.effect(), site)) {
-        return;
-      }
       CoarseStates.before(t, receiver, index, number, site);
       if (call.way() == CallEffect.Way.OTHER) {
         dispatch(t, receiver, call.effect(), index, number & ~StateTable.EXACT, site);
@@ -134,7 +131,7 @@ public final class StateCalls {
   /** The most frequent case: an unconditional access to the receiver's own state. */
   private static void checkOwner(ThreadState t, Object o, CallEffect call, int index, int site) {
     String name = call.effect().reported();
-    TableShadow state = StateShadows.of(t, StateOwners.of(o), site);
+    TableShadow state = StateShadows.of(t, StateOwners.of(o));
     if (t.isUnrecorded(state)) {
       return;
     }
@@ -178,7 +175,7 @@ public final class StateCalls {
 
   /** Translates the part of the state that a method accesses into a range of elements. */
   private static void checkPart(ThreadState t, Object o, StateEffect effect, int index, int site) {
-    if (effect.kind() == StateKind.OWNER && StateShadows.trySkip(t, o, site)) {
+    if (effect.kind() == StateKind.OWNER && LateTracking.trySkip(t, o)) {
       return;
     }
     StateAccess access = effect.access();

@@ -15,6 +15,7 @@ import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.jdk.objects.maps.MapPlaces;
 import dev.redflag.runtime.jdk.objects.maps.MapValues;
+import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -38,7 +39,7 @@ public final class ValueCalls {
    * @param site where it stands; 0 where it does not count, in all hooks
    */
   public static void call(Object receiver, Object key, int number, int site) {
-    if (StateChecks.ON && !LoneCalls.skipsAll() && receiver != null && site != 0) {
+    if (StateChecks.ON && !LoneThread.skipsAll() && receiver != null && site != 0) {
       called(Threads.current(), receiver, key, number, site);
     }
   }
@@ -47,7 +48,7 @@ public final class ValueCalls {
   @ForceInline
   public static void call(Object receiver, Object key, int number, int site, ThreadState t) {
     if (StateChecks.ON
-        && !LoneCalls.skipsAll()
+        && !t.ignoresHistory()
         && receiver != null
         && site != 0
         && !isRedundant(receiver, key, number, site, t)) {
@@ -68,9 +69,6 @@ public final class ValueCalls {
     CallEffect call = StateChecks.WORDS ? SiteEffects.first(site) : null;
     if (call == null || !call.isOf(receiver.getClass(), number)) {
       return false;
-    }
-    if (LoneCalls.skips(receiver, call)) {
-      return true;
     }
     if (!call.inPlace()) {
       return call.way() == CallEffect.Way.NONE;
@@ -115,9 +113,6 @@ public final class ValueCalls {
       return;
     }
     try {
-      if (LoneCalls.trySkip(t, receiver, call.effect(), site)) {
-        return;
-      }
       if (call.way() == CallEffect.Way.READ_VALUE) {
         read(t, receiver, call.effect(), key, site);
       } else {
@@ -131,7 +126,7 @@ public final class ValueCalls {
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    TableShadow state = StateShadows.of(t, map, site);
+    TableShadow state = StateShadows.of(t, map);
     StateChecks.check(t, state, 0, effect.reported(), false, site);
     if (!MapValues.isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
@@ -199,7 +194,7 @@ public final class ValueCalls {
         ThreadState t = Threads.current();
         if (!t.inRuntime) {
           StateChecks.check(
-              t, StateShadows.of(t, receiver, site), 0, known.effect().reported(), false, site);
+              t, StateShadows.of(t, receiver), 0, known.effect().reported(), false, site);
         }
         return MapPlaces.structure(receiver);
       }
@@ -243,7 +238,7 @@ public final class ValueCalls {
   @DontInline
   public static void returned(
       Object receiver, Object key, Object result, int told, long kept, int number, int site) {
-    if (!StateChecks.ON || LoneCalls.skipsAll() || receiver == null || site == 0) {
+    if (!StateChecks.ON || LoneThread.skipsAll() || receiver == null || site == 0) {
       return;
     }
     CallEffect known = SiteEffects.first(site);
@@ -313,7 +308,7 @@ public final class ValueCalls {
       return;
     }
     try {
-      TableShadow state = StateShadows.of(t, map, site);
+      TableShadow state = StateShadows.of(t, map);
       boolean changed = MapPlaces.structure(map) >>> 1 != kept >>> 1;
       if (changed) {
         StateChecks.check(t, state, 0, call.effect().reported(), true, site);

@@ -21,6 +21,8 @@ import jdk.internal.vm.annotation.ForceInline;
  * @param ofElement whether it is to one element
  * @param inPlace whether it only reads, and one location's words tell whether it changes anything
  * @param certain whether nothing is left to tell when the call has returned
+ * @param skippable whether a lone thread may skip the whole hook, which remembers nothing for later
+ *     calls, such as the map of an entry
  * @param through offset of the field that leads to what has the location: where it is to one
  *     element, the array that they are in; of a set, its map; -1 where the object itself has it
  * @param size offset of the {@code int} that says how many there are
@@ -34,6 +36,7 @@ public record CallEffect(
     boolean ofElement,
     boolean inPlace,
     boolean certain,
+    boolean skippable,
     long through,
     long size) {
 
@@ -80,6 +83,9 @@ public record CallEffect(
         ofElement,
         way == Way.READ || (way == Way.READ_ELEMENT || way == Way.READ_VALUE) && StateChecks.EPOCHS,
         certain,
+        effect.entry() < 0
+            && effect.kind() != StateKind.WRAPPER
+            && effect.kind() != StateKind.SYNCHRONIZED,
         ofElement ? effect.first() : of == null ? -1 : of.traits.mapOffset(),
         effect.second());
   }

@@ -64,7 +64,7 @@ public final class StateChecks {
   /** Checks an access to the structure of an object. A set shares the structure of its map. */
   public static void checkStructure(
       ThreadState t, Object owner, String name, boolean write, int site) {
-    check(t, StateShadows.of(t, StateOwners.of(owner), site), 0, name, write, site);
+    check(t, StateShadows.of(t, StateOwners.of(owner)), 0, name, write, site);
   }
 
   /** Checks an access to one location of a shadow, and reports a race under the given name. */
@@ -90,7 +90,7 @@ public final class StateChecks {
       int from,
       int to,
       int site) {
-    if (array == null || from >= to || StateShadows.trySkip(t, array, site)) {
+    if (array == null || from >= to || StateShadows.trySkip(t, array)) {
       return;
     }
     TableShadow shadow = t.arrays.shadowOf(array);

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.objects.locations;
 
-import dev.redflag.runtime.lone.LoneAccesses;
+import dev.redflag.runtime.lone.LoneThread;
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.LateTracking;
 import dev.redflag.runtime.thread.ThreadState;
@@ -14,15 +15,15 @@ public final class StateShadows {
 
   /** Returns true if an access to an array or JDK object is skipped, and counts it. */
   @ForceInline
-  public static boolean trySkip(ThreadState t, Object object, int site) {
-    return LoneAccesses.trySkip(t, object, site) || LateTracking.trySkip(t, object);
+  public static boolean trySkip(ThreadState t, Object object) {
+    return LoneThread.trySkip(t, Memory.seemsUnhashed(object)) || LateTracking.trySkip(t, object);
   }
 
   /**
    * Returns the shadow of a JDK object's state, or {@link ThreadState#unrecordedState} if the
    * access is skipped.
    */
-  public static TableShadow of(ThreadState t, Object owner, int site) {
-    return trySkip(t, owner, site) ? t.unrecordedState() : t.arrays.stateOf(owner);
+  public static TableShadow of(ThreadState t, Object owner) {
+    return trySkip(t, owner) ? t.unrecordedState() : t.arrays.stateOf(owner);
   }
 }
