@@ -96,7 +96,7 @@
     <!-- Most unit tests are too short to profit from the optimizing compiler. -->
     <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
-    <boot.classpath>${maven.multiModuleProjectDirectory}/redflag-runtime/target/classes:${maven.multiModuleProjectDirectory}/redflag-detectors/target/classes</boot.classpath>
+    <boot.classpath>${maven.multiModuleProjectDirectory}/redflag-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/redflag-detectors/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>
   </properties>
 

@@ -27,7 +27,7 @@ public class BoundSiteIsComplete {
       ClassRecords.register(
           NAME,
           Target.class.getClassLoader(),
-          new FieldRecord[] {new FieldRecord("value", "I", 0, 0, "writeWord", "readWord", null)},
+          new FieldRecord[] {new FieldRecord("value", "I", 0, 0, "writeWord", "readWord")},
           "side",
           false);
   private static final Site SITE =

@@ -1,0 +1,102 @@
+# shellcheck shell=bash
+# What .ci/run and .ci/nightly share: the tools, the Maven commands, and the loop over named steps.
+# A step called NAME is the function step_NAME.
+
+tools=${REDFLAG_CI_TOOLS:-$HOME/.cache/redflag-ci}
+read -r -a extra <<<"${REDFLAG_CI_MAVEN_ARGS:-}"
+
+# Installs one package from conda-forge, unless it is there already.
+install() {
+  local name=$1 program=$2
+  shift 2
+  [ -x "$tools/$name/$program" ] || micromamba create -y -q -p "$tools/$name" -c conda-forge "$@" >&2
+}
+
+# Prints the home directory of a JDK of this version.
+jdk() {
+  local release
+  release=$(grep -ls "^JAVA_VERSION=\"$1[.\"]" /usr/lib/jvm/*/release | head -n 1 || true)
+  if [ -n "$release" ]; then
+    dirname "$release"
+  else
+    install "jdk$1" lib/jvm/bin/javac "openjdk=$1" && echo "$tools/jdk$1/lib/jvm"
+  fi
+}
+
+# Prints the command of this version of Gradle.
+gradle_command() {
+  install "gradle-$1" bin/gradle --no-deps "gradle=$1" && echo "$tools/gradle-$1/bin/gradle"
+}
+
+# OpenJDK's tests come from Debian, and run in a network namespace.
+install_openjdk_tools() {
+  if ! PATH=$PATH:/usr/sbin:/sbin command -v ip >/dev/null || ! command -v xz >/dev/null; then
+    apt-get update -qq
+    apt-get install -y -qq iproute2 xz-utils
+  fi
+}
+
+# Options that skip what an earlier step of this run has built.
+built=()
+
+maven() {
+  mvn -B -ntp "${built[@]}" "$@" "${extra[@]}"
+}
+
+# Runs the tests that the arguments select, one module at a time.
+selected_tests() {
+  maven -T1 verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
+}
+
+# Runs only these integration tests, of these modules.
+integration_tests() {
+  local modules=$1 tests=$2
+  shift 2
+  selected_tests -pl "$modules" -am -Dtest=none -Dit.test="$tests" "$@"
+}
+
+duration() {
+  printf '%d:%02d' $(($1 / 60)) $(($1 % 60))
+}
+
+# run_steps stop|continue ALL [NAME...] runs the named steps, or else all. The first argument says
+# what follows a failure.
+run_steps() {
+  local on_failure=$1 all name start status result failed=0 summary=()
+  read -r -a all <<<"$2"
+  shift 2
+  if [ "$*" = --list ]; then
+    printf '%s\n' "${all[@]}"
+    return
+  fi
+  [ $# -gt 0 ] || set -- "${all[@]}"
+  for name; do
+    if ! declare -F "step_$name" >/dev/null; then
+      echo "$0: unknown step '$name'. The steps are: ${all[*]}" >&2
+      return 64
+    fi
+  done
+  for name; do
+    echo "== $name"
+    start=$SECONDS
+    # In a condition, the shell would ignore -e inside the step.
+    set +e
+    (set -e; "step_$name")
+    status=$?
+    set -e
+    if [ "$status" -eq 0 ]; then
+      result=passed
+      case $name in
+        lint) built+=(-Dmaven.main.skip) ;;
+        verify) built=(-Dmaven.main.skip -Dmaven.javadoc.skip -Dmaven.source.skip) ;;
+      esac
+    else
+      result=FAILED failed=1
+    fi
+    summary+=("$(printf '== %-12s %s %7s' "$name" "$result" "$(duration $((SECONDS - start)))")")
+    echo "${summary[-1]}"
+    [ "$status" -eq 0 ] || [ "$on_failure" = continue ] || break
+  done
+  printf '%s\n' "" "${summary[@]}" "== total $(duration $SECONDS)"
+  return "$failed"
+}

@@ -1,0 +1,76 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  # A change runs the gate. A scheduled or manual run has one job per part of the nightly script.
+  plan:
+    runs-on: ubuntu-24.04
+    outputs:
+      commands: ${{ steps.plan.outputs.commands }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: plan
+        shell: bash
+        run: |
+          case $GITHUB_EVENT_NAME in
+            schedule | workflow_dispatch) commands=$(.ci/nightly --list | jq -Rnc '[inputs | ".ci/nightly " + .]') ;;
+            *) commands='[".ci/run"]' ;;
+          esac
+          echo "commands=$commands" >>"$GITHUB_OUTPUT"
+
+  linux:
+    name: ${{ matrix.command }}
+    needs: plan
+    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.plan.outputs.commands) }}
+    # OpenJDK's tests come from Debian's archive, and run in a network namespace.
+    container:
+      image: debian:bookworm
+      options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN
+    env:
+      LANG: C.UTF-8
+      # PostgreSQL does not run as root, so other users must be able to read the tools.
+      REDFLAG_CI_TOOLS: /opt/redflag-ci
+    steps:
+      - run: |
+          apt-get update -qq
+          apt-get install -y -qq ca-certificates git iproute2 maven openjdk-17-jdk procps unzip xz-utils
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The linter compares its exemptions with release 0.1.0.
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: ${{ matrix.command }}
+
+  verify:
+    name: mvn verify on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest, ubuntu-24.04-arm]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp verify
