@@ -65,6 +65,8 @@ public final class Bench {
             BudgetBench.run(without("--budget", words, List.of("datacollider")), root, System.out);
       } else if (words.contains("--explore")) {
         status = ExploreBench.run(root, System.out);
+      } else if (words.contains("--growth")) {
+        status = GrowthBench.run(root, System.out);
       } else if (words.contains("--pauses")) {
         status = PauseBench.run(root, System.out);
       } else if (words.contains("--recall")) {

@@ -5,6 +5,7 @@ import dev.redflag.runtime.shadow.EmbeddingTable;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Sweeper;
+import dev.redflag.runtime.sync.Placements.Pair;
 
 /**
  * The elements that are on their way through containers: for each pair of container and element, by
@@ -30,7 +31,10 @@ public final class Elements extends EmbeddingTable<Elements.Entry> {
   static final class Entry extends IdentityEntry {
     private static final long LOCK = Memory.U.objectFieldOffset(Entry.class, "lock");
 
-    private Pair pairs;
+    /** Most elements are in one container at a time, and need no table. */
+    private Pair first;
+
+    private Placements others;
 
     /** Of an iterator: the entry of the container that it goes through. */
     private volatile SyncObject through;
@@ -59,21 +63,6 @@ public final class Elements extends EmbeddingTable<Elements.Entry> {
     }
   }
 
-  /** A container, and an element's placements in it that are pending. */
-  private static final class Pair {
-    /** The container's own entry, which stands for it and does not keep it alive. */
-    final SyncObject container;
-
-    final SyncObject sync = new SyncObject();
-    int pending;
-    Pair next;
-
-    Pair(SyncObject container, Pair next) {
-      this.container = container;
-      this.next = next;
-    }
-  }
-
   @Override
   protected Entry newEntry(Object referent, int hash) {
     return new Entry(referent, hash);
@@ -95,8 +84,8 @@ public final class Elements extends EmbeddingTable<Elements.Entry> {
     try {
       Pair p = find(entry, c);
       if (p == null) {
-        p = new Pair(c, entry.pairs);
-        entry.pairs = p;
+        p = new Pair(c);
+        link(entry, p);
       }
       p.pending++;
       return p.sync;
@@ -163,28 +152,32 @@ public final class Elements extends EmbeddingTable<Elements.Entry> {
 
   /** The pair of a container; drops pairs of containers that are gone. */
   private static Pair find(Entry entry, SyncObject container) {
-    Pair found = null;
-    for (Pair p = entry.pairs; p != null; p = p.next) {
-      if (p.container == container) {
-        found = p;
-      } else if (p.container.refersTo(null)) {
-        unlink(entry, p);
-      }
+    Pair first = entry.first;
+    if (first != null && first.container == container) {
+      return first;
     }
-    return found;
+    if (first != null && first.container.refersTo(null)) {
+      entry.first = null;
+    }
+    return entry.others == null ? null : entry.others.find(container);
+  }
+
+  private static void link(Entry entry, Pair pair) {
+    if (entry.first == null) {
+      entry.first = pair;
+      return;
+    }
+    if (entry.others == null) {
+      entry.others = new Placements();
+    }
+    entry.others.add(pair);
   }
 
   private static void unlink(Entry entry, Pair dead) {
-    Pair previous = null;
-    for (Pair p = entry.pairs; p != null; previous = p, p = p.next) {
-      if (p == dead) {
-        if (previous == null) {
-          entry.pairs = p.next;
-        } else {
-          previous.next = p.next;
-        }
-        return;
-      }
+    if (entry.first == dead) {
+      entry.first = null;
+    } else {
+      entry.others.remove(dead);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.redflag.benchmarks.drive.suites;
 
+import dev.redflag.benchmarks.ResidentMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ record SuiteRun(double seconds, double cpuSeconds, long peakKb, Map<String, Stri
           throw new IOException("no end within " + timeoutSeconds + " s; see " + log);
         }
         cpu = process.info().totalCpuDuration().orElse(cpu);
-        peakKb = Math.max(peakKb, peakKb(process));
+        peakKb = Math.max(peakKb, ResidentMemory.peakKb(process));
       }
     } finally {
       process.destroyForcibly();
@@ -65,16 +66,5 @@ record SuiteRun(double seconds, double cpuSeconds, long peakKb, Map<String, Stri
       statuses.put(line.substring(space + 1), line.substring(0, space));
     }
     return new SuiteRun(seconds, cpu.toMillis() / 1e3, peakKb, statuses);
-  }
-
-  private static long peakKb(Process process) {
-    try {
-      return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
-          .filter(line -> line.startsWith("VmHWM:"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-          .sum();
-    } catch (IOException ended) {
-      return 0;
-    }
   }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,18 +89,23 @@ public final class Story {
       selectLastOf(episodes.get(size - 1).thread());
     }
     critical.stream().forEach(this::selectAround);
-    for (int i = size - 1; i > 0 && shown.cardinality() < ENOUGH; i--) {
-      if (episodes.get(i).preempts()) {
-        selectAround(i);
-      }
-    }
-    for (int i = size - 1; i >= 0 && shown.cardinality() < FEWEST; i--) {
-      shown.set(i, shown.get(i) || episodes.get(i).isInProject());
-    }
+    selectLatest(ENOUGH, i -> i > 0 && episodes.get(i).preempts(), this::selectAround);
+    selectLatest(FEWEST, i -> episodes.get(i).isInProject(), shown::set);
     if (shown.isEmpty()) {
       shown.set(size - FEWEST, size);
     }
     new Dependences(trace, episodes).addTo(shown);
+  }
+
+  /** Selects from the end until enough is shown. Counting takes linear time, so it must be rare. */
+  private void selectLatest(int enough, IntPredicate wanted, IntConsumer selection) {
+    int count = shown.cardinality();
+    for (int i = episodes.size() - 1; i >= 0 && count < enough; i--) {
+      if (wanted.test(i)) {
+        selection.accept(i);
+        count = shown.cardinality();
+      }
+    }
   }
 
   private void selectLastOf(String thread) {

@@ -17,6 +17,12 @@ final class Script {
   /** For each step, the index of its thread's next step, or the number of steps. */
   private final int[] successors;
 
+  /**
+   * For each step, the index of its thread's first decisive step from there on, or the number of
+   * steps.
+   */
+  private final int[] decisive;
+
   /** By thread, the index of its first remaining step. */
   private final Map<String, Integer> firsts = new HashMap<>();
 
@@ -31,9 +37,12 @@ final class Script {
     this.steps = steps;
     this.version1 = version1;
     this.successors = new int[steps.size()];
+    this.decisive = new int[steps.size() + 1];
+    decisive[steps.size()] = steps.size();
     for (int i = steps.size() - 1; i >= 0; i--) {
       Integer later = firsts.put(steps.get(i).thread(), i);
       successors[i] = later == null ? steps.size() : later;
+      decisive[i] = isDecisive(steps.get(i)) ? i : decisive[successors[i]];
     }
   }
 
@@ -93,10 +102,7 @@ final class Script {
 
   /** Returns true if a step is the next decisive one of a thread. */
   boolean expects(String thread, Step wanted) {
-    int index = firsts.getOrDefault(thread, steps.size());
-    while (index < steps.size() && !isDecisive(steps.get(index))) {
-      index = successors[index];
-    }
+    int index = decisive[firsts.getOrDefault(thread, steps.size())];
     return index < steps.size() && matches(steps.get(index), wanted);
   }
 }
