@@ -21,6 +21,13 @@ import org.objectweb.asm.tree.MethodNode;
 final class MethodReferences {
   private static final Prefixes OWNERS = Prefixes.of("java/util/concurrent/", "java/lang/Thread");
   private static final Prefixes COLLECTIONS = Prefixes.of("java/util/", "java/lang/StringBuffer");
+  private static final Prefixes LOGGERS =
+      Prefixes.of(
+          "java/util/logging/Logger",
+          "java/lang/System$Logger",
+          "org/slf4j/Logger",
+          "org/apache/logging/log4j/Logger",
+          "org/apache/commons/logging/Log");
   private static final String SINCE_VERSION_2 = "$ref$";
   private static final Set<String> MONITOR_METHODS = Set.of("wait", "notify", "notifyAll");
   private static final int LAMBDA =
@@ -53,6 +60,9 @@ final class MethodReferences {
                   : method.name.replace("<", "").replace(">", "").replace("lambda$", "")
                       + SINCE_VERSION_2
                       + numbers[1]++;
+          if (isLogger(target.getOwner())) {
+            continue; // It keeps its number, because schedule files name the later lambdas.
+          }
           MethodNode lambda = lambda("lambda$" + name, dynamic);
           writeCall(lambda, target, line);
           lambdas.add(lambda);
@@ -67,6 +77,11 @@ final class MethodReferences {
   /** Returns true for a generated method whose points schedule files of version 1 do not know. */
   static boolean isSinceVersion2(MethodNode method) {
     return method.name.contains(SINCE_VERSION_2);
+  }
+
+  /** A logger looks up its caller, and would find the generated method. */
+  private static boolean isLogger(String owner) {
+    return LOGGERS.match(owner);
   }
 
   /** The call of any interface method may reach a JDK collection or a library. */
