@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /** Lists how far each test was explored. Those that were not explored come last. */
 @NullMarked
 final class ExploredTestsTable {
-  /** A longer table starts closed, so that it does not push the findings down. */
+  /** A longer table starts closed, so that it does not push the next section down. */
   private static final int OPEN_ROWS = 20;
 
   private static final List<String> COLUMNS =
@@ -24,6 +24,7 @@ final class ExploredTestsTable {
     if (tests.isEmpty()) {
       return;
     }
+    html.element("h2", "Explored tests");
     String summary = FailureText.ofTests(tests);
     html.markup("<details class=\"explored\"" + (tests.size() <= OPEN_ROWS ? " open>" : ">"));
     html.element("summary", summary.isEmpty() ? "What was explored" : "Redflag " + summary);

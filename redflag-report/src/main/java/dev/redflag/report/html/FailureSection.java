@@ -40,7 +40,6 @@ final class FailureSection {
         write(failure, sources, html);
       }
     }
-    ExploredTestsTable.write(exploration.tests(), html);
   }
 
   private static void writeMargins(List<Failure> late, Html html) throws IOException {

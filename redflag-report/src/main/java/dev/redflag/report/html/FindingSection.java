@@ -58,7 +58,8 @@ final class FindingSection {
     html.markup("<details class=\"finding\" id=\"").text(f.id());
     html.markup("\" data-class=\"").text(f.raceClass().key()).markup("\" data-rows=\"" + rows);
     html.markup("\" data-rank=\"" + number + "\" data-state=\"" + state + "\" data-text=\"");
-    html.text(words(group)).markup("\"" + (number == 1 ? " open" : "") + ">\n<summary>");
+    html.text(words(group))
+        .markup("\"" + ((number == 1 && !f.suppressed()) ? " open" : "") + ">\n<summary>");
     html.text(number + ". ").markup("<code>").text(variable(f)).markup("</code> ");
     html.markup("<span class=\"where\">").text(where(f)).markup("</span> ");
     boolean ofProject = f.context().origin() == Origin.PROJECT;

@@ -136,6 +136,9 @@ public final class HtmlReport {
     if (page == 0 && !schedulesFirst) {
       FailureSection.writeAll(run, sources, html);
     }
+    if (page == 0 && run.exploration() != null) {
+      ExploredTestsTable.write(run.exploration().tests(), html);
+    }
     if (page == 0) {
       new SharingSection(sources, html).write(run.coverage().sharing());
     }

@@ -47,6 +47,16 @@ class BrowserTest {
   }
 
   @Test
+  void suppressedFindingsStartCollapsed() throws Exception {
+    var suppressed = Samples.run().findings().stream().filter(f -> f.suppressed()).toList();
+    HtmlReport.write(Samples.run().withFindings(suppressed), SourceRoots.NONE, folder);
+    assertThat(folder.resolve("index.html"))
+        .content()
+        .contains("<details class=\"finding\"")
+        .doesNotContainPattern("<details class=\"finding\"[^>]* open>");
+  }
+
+  @Test
   void loadsFromDiskAndRunsItsScript() throws Exception {
     HtmlReport.write(Samples.run(), SourceRoots.NONE, folder);
     assertThat(dom("index.html#" + Samples.object().id()))
@@ -62,6 +72,22 @@ class BrowserTest {
     assertThat(seen.get("excess").getAsInt()).isZero();
     assertThat(seen.get("columns").getAsInt()).as("stacks side by side").isEqualTo(1);
     isUsedByKeyboard(seen);
+  }
+
+  @Test
+  void longNamesDoNotWidenThePageOnAPhone() throws Exception {
+    HtmlReport.write(Samples.run(), SourceRoots.NONE, folder);
+    String probe =
+        """
+        <script>
+        document.querySelectorAll('details').forEach(part => part.open = true);
+        document.querySelectorAll('p, h3, li, summary, td:first-child')
+            .forEach(part => part.append(' ' + 'org.springframework.'.repeat(6)));
+        const page = document.documentElement;
+        parent.postMessage(JSON.stringify({excess: page.scrollWidth - page.clientWidth}), '*');
+        </script>
+        """;
+    assertThat(seenInFrame(400, probe).get("excess").getAsInt()).isZero();
   }
 
   @Test
@@ -145,6 +171,9 @@ class BrowserTest {
     Files.writeString(
         folder.resolve("probed.html"),
         Files.readString(folder.resolve("index.html")).replace("</body>", probe + "</body>"));
+    assertThat(folder.resolve("index.html"))
+        .content()
+        .containsSubsequence("class=\"failure\"", "class=\"finding\"", "class=\"explored\"");
     assertThat(dom("probed.html"))
         .contains("seen|false|true|true|used.add(code);|the failure depends on this switch|a.T#t");
 
