@@ -42,19 +42,23 @@ public final class BaselineRuns {
       return;
     }
     Set<String> known = new HashSet<>(first.baselineLines());
+    new FirstCounts(run.directory()).keep(first.sharing());
     int runs = 1;
     BuildOptions exploring = options.exploring();
     if (exploring != null) {
       runs++;
       log.accept(
-          "Redflag: baseline run 2 explores schedules; skip it with -Dredflag.explore=false (Gradle: -P).");
+          "Redflag: baseline run 2 explores schedules for at most "
+              + exploring.totalSeconds()
+              + " s. Change that with -Dredflag.total=10m, or skip it with -Dredflag.explore=false (Gradle: -P).");
       run.renewTotalTime();
-      boolean finished = new ExploredRun(run).execute(exploring, () -> tests.run(2));
+      String extent = new ExploredRun(run).execute(exploring, () -> tests.run(2));
       int added = addLines(known, run, options);
       log.accept(
           "Redflag: baseline run 2 added "
               + (added == 0 ? "nothing" : Plural.of(added, "line"))
-              + (finished ? "." : "; the exploration ended early."));
+              + "; "
+              + extent);
     }
     int stable = 0;
     while (stable < wanted && runs < wanted * MAX_RUNS_PER_STABLE_RUN) {

@@ -171,6 +171,10 @@ public final class BuildOptions {
     return stableRuns;
   }
 
+  long totalSeconds() {
+    return options.explore().totalMillis() / 1_000;
+  }
+
   boolean verbose() {
     return options.verbose();
   }
@@ -206,6 +210,7 @@ public final class BuildOptions {
     all.put(Option.EXPLORE, "true");
     all.putIfAbsent(Option.SCHEDULES, "20");
     all.putIfAbsent(Option.FOR, "3s");
+    all.putIfAbsent(Option.TOTAL, "1m");
     try {
       return new BuildOptions(all, baseline, 0);
     } catch (OptionException | SuppressionException e) {

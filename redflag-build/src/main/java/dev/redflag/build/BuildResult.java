@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The merged findings of some test runs, and what a build does with them. */
 public final class BuildResult {
@@ -97,6 +99,10 @@ public final class BuildResult {
     }
   }
 
+  @Nullable Sharing sharing() {
+    return run.coverage().sharing();
+  }
+
   /** Returns true if no test ran. */
   public boolean isEmpty() {
     return empty;
@@ -144,6 +150,7 @@ public final class BuildResult {
         Baseline.of(
                 run.findings().stream().filter(f -> !f.suppressed()).toList(), run.openFailures())
             .lines()
+            .map(Baseline::withoutComment)
             .toList());
   }
 
@@ -198,7 +205,7 @@ public final class BuildResult {
           empty
               ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
               : run;
-      keepSchedules();
+      keepSchedules(run, options);
       ReportFolder.write(reported, options.policy(), SourceRoots.of(roots, project), directory);
       boolean partial =
           empty || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
@@ -212,7 +219,8 @@ public final class BuildResult {
     }
   }
 
-  private void keepSchedules() {
+  /** Lets the replay lines of a run outlive the build directory. */
+  static void keepSchedules(Run run, BuildOptions options) {
     Exploration exploration = run.exploration();
     if (exploration != null) {
       Stream<String> ofFailures =

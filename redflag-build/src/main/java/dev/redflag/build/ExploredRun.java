@@ -1,5 +1,7 @@
 package dev.redflag.build;
 
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Coverage;
@@ -9,10 +11,12 @@ import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFolder;
+import dev.redflag.report.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,14 +27,14 @@ import java.util.stream.Stream;
 record ExploredRun(TestRun run) {
   private static final String RACES = "explored.json";
 
-  /** Runs the tests with other options, and returns false if they could not be run to their end. */
-  boolean execute(BuildOptions exploring, Runnable tests) throws BuildException {
+  /** Runs the tests with other options, and returns a sentence that says how many were explored. */
+  String execute(BuildOptions exploring, Runnable tests) throws BuildException {
     Path directory = run.directory();
     try (SessionFolder apart = SessionFolder.create()) {
       Set<Path> before = Set.copyOf(list(directory));
       Path optionFile = directory.resolve(OptionReader.SESSION_FILE);
       byte[] usual = Files.readAllBytes(optionFile);
-      exploring.writeTo(directory, apart.path());
+      exploring.writeTo(directory, scheduleDirectoryIn(optionFile));
       boolean finished = tryRun(tests);
       Files.write(optionFile, usual);
       for (Path file : list(directory)) {
@@ -44,10 +48,23 @@ record ExploredRun(TestRun run) {
       if (!races.isEmpty()) {
         JsonReport.write(new Run(all.tool(), races, Coverage.NONE), directory.resolve(RACES));
       }
-      return finished;
-    } catch (IOException e) {
+      BuildResult.keepSchedules(all, exploring);
+      if (!finished) {
+        return "the exploration ended early.";
+      }
+      String extent =
+          all.exploration() == null ? "" : FailureText.ofTests(all.exploration().tests());
+      return extent.isEmpty() ? "no test was explored." : "it " + extent;
+    } catch (IOException | OptionException e) {
       throw new BuildException("Redflag cannot keep the explored races in '" + directory + "'", e);
     }
+  }
+
+  /** The test JVMs print replay lines, whose files must remain after this run. */
+  private static Path scheduleDirectoryIn(Path optionFile) throws OptionException {
+    Map<Option, String> usual =
+        OptionReader.read(Map.of(Option.CONFIG, optionFile.toString()), name -> null);
+    return Path.of(usual.getOrDefault(Option.SCHEDULE_DIR, Option.SCHEDULE_DIR.byDefault()));
   }
 
   private static boolean tryRun(Runnable tests) {

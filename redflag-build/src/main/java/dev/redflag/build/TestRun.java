@@ -116,7 +116,7 @@ public record TestRun(Path directory) {
       return null;
     }
     SessionFolder.Outcome outcome = SessionFolder.at(directory).outcome();
-    Run run = new ExploredRun(this).addTo(outcome.merged(tool));
+    Run run = new ExploredRun(this).addTo(new FirstCounts(directory).applyTo(outcome.merged(tool)));
     if (outcome.attached() > 0) {
       return new Result(run, outcome.attached());
     }

@@ -181,6 +181,43 @@ class AdoptionIT {
   }
 
   @Test
+  void aBaselineStatesItsTotalCountsEachTestOnceAndKeepsItsReplay() throws Exception {
+    Sample sample = Maven.withPlugin("junit5");
+    sample.write(
+        TEST,
+        """
+        package com.acme;
+        class CounterTest {
+          volatile int n;
+          @org.junit.jupiter.api.Test void adds() throws Exception {
+            Thread t = new Thread(() -> n++);
+            t.start();
+            n++;
+            t.join();
+            boolean scheduled = System.getProperty("redflag.replay") != null
+                || System.getProperty("java.io.tmpdir").contains("redflag-worker");
+            if (scheduled && n != 2) throw new AssertionError("lost update");
+          }
+        }
+        """);
+    String log =
+        Maven.run(
+                sample,
+                "verify",
+                "redflag:baseline",
+                "-Dredflag.stableRuns=1",
+                "-Dredflag.seed=1",
+                "-Dredflag.schedules=100")
+            .passed();
+    assertThat(log)
+        .contains(
+            "for at most 60 s", "it explored 1 of 1 tests", "1 of 1 test used a second thread");
+    String replay =
+        log.replaceFirst("(?s).*(-Dredflag.replay=.*?\\.schedule).*", "$1").replace("\"", "");
+    assertThat(Maven.run(sample, "verify", replay).failed()).contains("lost update");
+  }
+
+  @Test
   void apacheRatAcceptsTheBaseline() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     Maven.run(sample, "verify", "redflag:baseline", "-Dredflag.stableRuns=0").passed();

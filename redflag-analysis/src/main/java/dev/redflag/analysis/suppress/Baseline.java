@@ -1,5 +1,6 @@
 package dev.redflag.analysis.suppress;
 
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Finding;
@@ -15,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,7 +55,9 @@ public final class Baseline {
   }
 
   private static String withLines(String existing, Set<String> lines) {
-    existing.lines().forEach(line -> lines.remove(line.strip() + "\n"));
+    Set<String> present =
+        existing.lines().map(Baseline::withoutComment).collect(Collectors.toSet());
+    lines.removeIf(line -> present.contains(withoutComment(line)));
     return existing
         + ((existing.isEmpty() || existing.endsWith("\n")) ? "" : "\n")
         + String.join("", lines);
@@ -83,10 +88,10 @@ public final class Baseline {
   }
 
   private static Set<String> lines(Collection<Finding> findings, Collection<Failure> failures) {
-    Set<String> lines = new TreeSet<>();
+    Set<String> lines = new TreeSet<>(Comparator.comparing(Baseline::withoutComment));
     failures.stream()
         .filter(failure -> !failure.suspected())
-        .forEach(failure -> lines.add(line(Kind.FINDING, failure.baselineId())));
+        .forEach(failure -> lines.add(lineOf(failure)));
     for (Finding f : findings) {
       String jar = f.context().jar();
       if (f.context().origin() == Origin.DEPENDENCY && jar != null) {
@@ -103,6 +108,22 @@ public final class Baseline {
       }
     }
     return lines;
+  }
+
+  /** Returns what a line of a baseline covers. Its comment may differ between runs. */
+  public static String withoutComment(String line) {
+    return line.substring(0, SuppressionLine.commentStart(line, false)).strip();
+  }
+
+  /** An id says nothing to a reader, so a comment names the test and the message. */
+  private static String lineOf(Failure failure) {
+    String subject =
+        failure.test() == null ? failure.names().program() : ExploredTest.methodOf(failure.test());
+    String comment = (subject == null ? "" : subject + ": ") + failure.message();
+    return line(Kind.FINDING, failure.baselineId()).strip()
+        + "  # "
+        + comment.replaceAll("[\\p{C}\\p{Z}]+", " ").strip()
+        + "\n";
   }
 
   /** Characters with a meaning in the file become {@code ?}, which matches any one character. */

@@ -6,6 +6,7 @@ import static dev.redflag.analysis.Races.onObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.Races;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,5 +89,39 @@ class BaselineTest {
     Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
     Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")), List.of());
     assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
+  }
+
+  @Test
+  void aFailureGetsOneLineThatNamesItsTestAndMessage() throws Exception {
+    Path file = directory.resolve("baseline.txt");
+    Failure first = failure("it throws \"one\nField a.B.*");
+    Baseline.extend(file, List.of(), List.of(first, failure("it throws two")));
+    Baseline.extend(file, List.of(), List.of(failure("it throws three")));
+    assertThat(Files.readAllLines(file))
+        .filteredOn(line -> !line.startsWith("#"))
+        .containsExactly(
+            "Finding 0123456789abcdef  # a.CartTest#adds: it throws \"one Field a.B.*");
+    Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
+    assertThat(read.coveringId(first, first.test())).isNotNull();
+  }
+
+  private static Failure failure(String message) {
+    return new Failure(
+        "0123456789abcdef",
+        Failure.Kind.EXCEPTION,
+        "a.CartTest#adds[2]",
+        message,
+        "",
+        List.of(),
+        null,
+        false,
+        List.of(),
+        List.of(),
+        null,
+        List.of(),
+        List.of(),
+        false,
+        Failure.Names.NONE,
+        null);
   }
 }
