@@ -38,6 +38,7 @@ import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.lone.IdleWorkers;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.work.TestThreads;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 
@@ -1329,6 +1330,7 @@ public final class Hook {
   @Hidden
   public static void waking(Object thread) {
     IdleWorkers.beforeWake(thread);
+    TestThreads.onWake(thread);
   }
 
   /** After code of the JDK has waited on a monitor. */

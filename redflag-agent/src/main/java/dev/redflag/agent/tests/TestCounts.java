@@ -4,7 +4,7 @@ import dev.redflag.runtime.thread.Activity;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import dev.redflag.runtime.thread.Work;
+import dev.redflag.runtime.work.TestThreads;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,27 +31,21 @@ public final class TestCounts {
     }
   }
 
-  /**
-   * Counts a test. It is concurrent if a thread was started, or has synchronized with it.
-   *
-   * @param forks the number of threads that had been started before the test
-   */
-  synchronized void onFinish(ThreadState me, TestCase test, long forks) {
-    boolean usedThread = Threads.forks() != forks;
+  /** Decides whether a test has used a second thread, and counts it. */
+  synchronized void onFinish(ThreadState me, TestCase test) {
     for (ThreadState other : Threads.all()) {
-      usedThread |= other != me && worksForTests(other) && other.knows(test.start());
+      if (other != me && worksForTests(other) && TestThreads.hasShared(other, test)) {
+        test.contacts.usedThread = true;
+      }
     }
     total++;
-    concurrent += usedThread ? 1 : 0;
+    concurrent += test.contacts.usedThread ? 1 : 0;
   }
 
   private boolean worksForTests(ThreadState thread) {
-    Work work = thread.history.work;
     return ofRunner != null
         && !ofRunner.contains(thread.id)
-        && thread.activity.role != Activity.Role.RUNNER
-        && thread.activity.role != Activity.Role.SYSTEM
-        && (work == null || work.source() != Work.Source.TEST);
+        && thread.activity.role != Activity.Role.SYSTEM;
   }
 
   public synchronized long total() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestTracker implements TestListener {
   /** The source is the framework's object for the test. */
-  private record Running(TestCase test, Object source, @Nullable Work before, long forks) {}
+  private record Running(TestCase test, Object source, @Nullable Work before) {}
 
   interface Step<T> {
     @Nullable T run(ThreadState t) throws ReflectiveOperationException;
@@ -148,7 +148,7 @@ final class TestTracker implements TestListener {
       LoneThread.onTestStart(t);
     }
     counts.onStart(name);
-    running.put(key, new Running(test, source, before, Threads.forks()));
+    running.put(key, new Running(test, source, before));
     failures.extension().onStart(source, test);
     return true;
   }
@@ -165,7 +165,7 @@ final class TestTracker implements TestListener {
       return null;
     }
     if (result != null && finished.test().isRunningTest()) {
-      counts.onFinish(t, finished.test(), finished.forks());
+      counts.onFinish(t, finished.test());
     }
     RunningTests.finish(t, finished.test(), finished.before());
     Races.drain();

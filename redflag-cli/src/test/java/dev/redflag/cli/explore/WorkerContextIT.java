@@ -154,6 +154,24 @@ class WorkerContextIT {
   }
 
   @Test
+  void threadsOfEarlierTestsCountOnlyIfATestUsesThem() {
+    assertThat(assertStatus(0, "", "Company").stderr())
+        .contains("3 of 6 tests used a second thread");
+  }
+
+  @Test
+  void theThreadsOfATestThatRunsBesideDoNotCount() {
+    String prefix = "junit.jupiter.execution.parallel.";
+    assertThat(
+            assertStatus(
+                    0,
+                    "",
+                    prefix + "enabled=true " + prefix + "mode.default=concurrent Company$Beside")
+                .stderr())
+        .contains("1 of 2 tests used a second thread");
+  }
+
+  @Test
   void anExcludedTestStillRuns() throws IOException {
     Outcome outcome =
         assertStatus(0, "--explore --not-explored *Excluded#byPat*", "Contexts$Excluded");

@@ -5,6 +5,7 @@ import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.work.TestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ public final class PossibleEdges {
 
   /** Records that the current thread may publish its past through a channel. */
   public static void release(ThreadState t, Object channel) {
+    TestThreads.onSignal(t);
     VectorClock released = t.releaseClock();
     SyncObject sync = CHANNELS.get(channel);
     sync.lock();

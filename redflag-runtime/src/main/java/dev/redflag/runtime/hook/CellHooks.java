@@ -16,6 +16,7 @@ import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.work.TestThreads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -193,6 +194,7 @@ public final class CellHooks {
       }
       if ((kind & 1) != 0) {
         DETECTOR.release(t, FENCES, EdgeKind.VOLATILE);
+        TestThreads.onFence(t);
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);

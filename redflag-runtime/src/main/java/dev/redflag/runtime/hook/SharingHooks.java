@@ -7,6 +7,7 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.Attribution;
 import dev.redflag.runtime.work.RunningTests;
+import dev.redflag.runtime.work.TestThreads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -79,6 +80,7 @@ public final class SharingHooks {
       return Threads.currentId();
     }
     record(Threads.current(), use);
+    TestThreads.onSignal(Threads.current());
     return ~RunningTests.started();
   }
 

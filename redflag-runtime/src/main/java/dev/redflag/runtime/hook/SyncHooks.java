@@ -8,6 +8,7 @@ import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.work.TestThreads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
@@ -146,6 +147,7 @@ public final class SyncHooks {
         SyncObject sync = t.monitors.syncOf(monitor);
         DETECTOR.release(t, sync, EdgeKind.EXCLUSIVE_LOCK);
         t.waiting = sync;
+        sync.wasAwaited = true;
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
@@ -179,6 +181,9 @@ public final class SyncHooks {
    * from it. Where it does not hold the monitor, the call is about to fail.
    */
   public static void notifying(Object monitor) {
+    if (ON) {
+      TestThreads.onNotify(Threads.current());
+    }
     if (!SIGNALS || monitor == null || !Thread.holdsLock(monitor)) {
       return;
     }

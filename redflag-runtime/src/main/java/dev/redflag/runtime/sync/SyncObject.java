@@ -42,6 +42,9 @@ public final class SyncObject extends IdentityEntry {
   /** Whether a thread has entered the monitor since it got this object. Guarded by the monitor. */
   public boolean wasEntered;
 
+  /** Whether a thread has waited on the monitor. Guarded by the monitor. */
+  public boolean wasAwaited;
+
   /** The last thread that was seen at a volatile field of the project, until two have been. */
   public int user;
 

@@ -98,6 +98,16 @@ public final class LocksHeld {
     return 0;
   }
 
+  /** Returns true if a thread has ever waited on one of the monitors that are held. */
+  public boolean anyWasAwaited() {
+    for (int i = 0; i < size; i++) {
+      if (lock(i).wasAwaited) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public int size() {
     return size;
   }

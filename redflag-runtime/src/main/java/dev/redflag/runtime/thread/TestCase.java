@@ -22,6 +22,9 @@ public final class TestCase {
   /** Updated by several threads without a lock: a lost update records one more stack trace. */
   private int submissions;
 
+  /** What the test has done that concerns other threads. */
+  public final Contacts contacts = new Contacts();
+
   public TestCase(String name, boolean container, long start) {
     this.name = name;
     this.container = container;
@@ -41,6 +44,11 @@ public final class TestCase {
   /** Returns true if this is a test, not a container, and it has not finished. */
   public boolean isRunningTest() {
     return running && !container;
+  }
+
+  /** Returns true if this is a container of tests that has not finished. */
+  public boolean isRunningContainer() {
+    return running && container;
   }
 
   /** Records that the test has finished. */

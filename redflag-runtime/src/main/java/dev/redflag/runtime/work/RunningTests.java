@@ -86,6 +86,9 @@ public final class RunningTests {
   private static synchronized void add(TestCase test) {
     TestCase[] longer = Arrays.copyOf(running, running.length + 1);
     longer[longer.length - 1] = test;
+    for (int i = 0; longer.length > 1 && i < longer.length; i++) {
+      longer[i].contacts.hasStrayEdges = true;
+    }
     started++;
     running = longer;
   }

@@ -46,6 +46,9 @@ public final class Tasks {
       return;
     }
     Work work = t.history.work;
+    if (work != null) {
+      work.test().contacts.onSubmit(task);
+    }
     TestCase test = Attribution.likelyTest(t);
     if (test == null) {
       SUBMISSIONS.get(task).work = null;
@@ -61,7 +64,11 @@ public final class Tasks {
   public static void begin(ThreadState t, Object task) {
     Submission submission = RunningTests.haveStarted() ? SUBMISSIONS.find(task) : null;
     if (submission != null) {
-      t.history.workFor(submission.work);
+      Work work = submission.work;
+      t.history.workFor(work);
+      if (work != null) {
+        TestThreads.onWork(t, work.test());
+      }
     }
   }
 
@@ -81,6 +88,7 @@ public final class Tasks {
     Work work = parent.history.work;
     if (work != null) {
       child.history.work = new Work(work.test(), Work.Source.THREAD_START, null);
+      TestThreads.onWork(child, work.test());
     }
   }
 }

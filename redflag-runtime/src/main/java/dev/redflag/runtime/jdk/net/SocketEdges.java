@@ -7,6 +7,7 @@ import dev.redflag.runtime.jdk.net.Endpoint.Link;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.work.TestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public final class SocketEdges {
 
   /** Called before a socket connects to an address. */
   public static void connect(ThreadState t, Object socket, @Nullable Object address) {
+    TestThreads.onSignal(t);
     int port = Ports.of(address);
     if (port != Ports.NONE) {
       SyncObject released = Direction.labelled();
@@ -49,6 +51,7 @@ public final class SocketEdges {
 
   /** Called before a socket writes data or, if {@code end} is true, ends its output. */
   public static void send(ThreadState t, Object socket, boolean end) {
+    TestThreads.onSignal(t);
     Link link = Connections.of(socket);
     if (link != null) {
       DETECTOR.release(t, end ? link.out().end : link.out().data, EdgeKind.EDGE);

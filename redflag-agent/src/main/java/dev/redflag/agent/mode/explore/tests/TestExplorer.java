@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +43,6 @@ public final class TestExplorer implements TestExtension {
   /** Exists from the first test that may need exploration. */
   private volatile @Nullable Explorations explorations;
 
-  private volatile @Nullable ThreadUse ofRunner;
-
   public TestExplorer(Results results, MarkWatcher marks) {
     this.results = results;
     this.options = results.options();
@@ -60,7 +57,7 @@ public final class TestExplorer implements TestExtension {
   private synchronized Explorations explorations() {
     Explorations known = explorations;
     if (known == null) {
-      ofRunner = new ThreadUse();
+
       known = new Explorations(results, classPath);
       explorations = known;
     }
@@ -157,9 +154,7 @@ public final class TestExplorer implements TestExtension {
       reason = "it is excluded from exploration";
     } else if (result != Result.SUCCESSFUL) {
       reason = "its ordinary run did not pass";
-    } else if (use != null
-        && !test.isMarked()
-        && !use.isConcurrent(execution, Objects.requireNonNull(ofRunner))) {
+    } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
       reason = Explorer.NO_SECOND_THREAD;
     } else {
       return explorations()

@@ -2,7 +2,6 @@ package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
-import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.HashSet;
@@ -11,30 +10,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * Finds out from the detector's own records whether the ordinary run of a test used other threads.
- */
+/** Finds the threads that have started since this object was created. */
 final class ThreadUse {
   /** How long to wait after a test for the threads that are still shutting down. */
   private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final long forks = Threads.forks();
   private final Set<ThreadState> before = new HashSet<>(Threads.all());
-
-  /**
-   * Returns true if a thread was started, or has synchronized with a test, since this object was
-   * created.
-   *
-   * @param ofRunner a state of the JVM whose threads do not count
-   */
-  boolean isConcurrent(TestCase test, ThreadUse ofRunner) {
-    ThreadState me = Threads.current();
-    return Threads.forks() != forks
-        || Threads.all().stream()
-            .anyMatch(
-                other ->
-                    other != me && !ofRunner.before.contains(other) && other.knows(test.start()));
-  }
 
   /** Returns the stems of the names of the threads that have started since, and that do not end. */
   Set<String> stillAlive() {
