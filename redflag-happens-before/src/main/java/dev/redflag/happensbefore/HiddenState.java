@@ -115,6 +115,18 @@ public final class HiddenState {
     }
   }
 
+  /**
+   * Returns the instance of this JVM's run. The weaver and the field filter must share it, because
+   * only the weaver learns which classes extend those that the rules name.
+   */
+  public static HiddenState ofRun() {
+    return OfRun.INSTANCE;
+  }
+
+  private static final class OfRun {
+    static final HiddenState INSTANCE = ofTools();
+  }
+
   /** What is known of compilers and tools. */
   public static HiddenState ofTools() {
     return parse(FILE, RuleSet.resource("/dev/redflag/rules/" + FILE));

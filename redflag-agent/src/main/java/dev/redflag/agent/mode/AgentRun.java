@@ -70,7 +70,7 @@ public final class AgentRun {
       Options options,
       Instrumentation instrumentation)
       throws IOException, OptionException {
-    HiddenState hidden = HiddenState.ofTools();
+    HiddenState hidden = HiddenState.ofRun();
     Coverage coverage =
         options.reporting().quiet()
             ? new Coverage()

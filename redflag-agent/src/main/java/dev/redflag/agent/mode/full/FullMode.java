@@ -65,7 +65,7 @@ public record FullMode(Options options, boolean scheduled) implements AgentMode 
       recording.declareDetail(options.schedule().predict());
     }
     Detector detector = recording == null ? chosen : recording.detector();
-    HiddenState hidden = HiddenState.ofTools();
+    HiddenState hidden = HiddenState.ofRun();
     RuntimeConfig.install(
         new RuntimeConfig(
             detector.layout(),
