@@ -90,7 +90,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
       case ATOMICITY ->
           finding.kind() == Finding.Kind.ATOMICITY && matches(ScheduleFindings.name(finding));
       case FINDING -> name.equals(finding.id());
-      case RACE -> name.equals(raceName(finding));
+      case RACE -> matches(raceName(finding)) || matches(swappedRaceName(finding));
       case ANNOTATION -> stanza.id().equals(finding.suppression()); // seen where the code ran
     };
   }
@@ -107,6 +107,11 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
   /** How a line of kind {@link Kind#RACE} names a finding: the same however lines shift. */
   static String raceName(Finding finding) {
     return String.join(" ", raceNames(finding).stream().map(SuppressionLine::withDots).toList());
+  }
+
+  private static String swappedRaceName(Finding finding) {
+    List<String> names = raceNames(finding).stream().map(SuppressionLine::withDots).toList();
+    return String.join(" ", names.get(0), names.get(2), names.get(1));
   }
 
   /** Returns the variable and the two methods of a finding, the methods in alphabetical order. */
