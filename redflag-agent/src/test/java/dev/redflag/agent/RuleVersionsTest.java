@@ -67,6 +67,15 @@ class RuleVersionsTest {
   }
 
   @Test
+  void aPreviewApiIsNotRequiredOfLaterJdks() {
+    RuleVersions versions = RuleVersions.builtIn();
+    assertThat(versions.requires("jdk.internal.lang.stable.StableValueImpl", 26, "Linux"))
+        .isFalse();
+    assertThat(versions.requires("jdk.internal.lang.LazyConstantImpl", 26, "Linux")).isTrue();
+    assertThat(versions.requires("jdk.internal.lang.LazyConstantImpl", 99, "Linux")).isFalse();
+  }
+
+  @Test
   void aRuleForOnePlatformIsRequiredOfThatOnly() {
     RuleVersions versions = RuleVersions.builtIn();
     String unix = "sun.nio.ch.UnixAsynchronousSocketChannelImpl";

@@ -80,6 +80,9 @@ class RowsTest {
     if (row.className().startsWith("sun.nio.ch.Windows")) {
       return false; // RuleVersionsTest checks it on that platform.
     }
+    if (row.className().matches(".*\\.Lazy(ConstantImpl|Collections.*)")) {
+      return JDKS.stream().anyMatch(jdk -> jdk.feature == 26); // See also LazyConstantsIT.
+    }
     boolean onlyIn21 = row.className().matches(".*\\.StructuredTaskScope(\\$.*)?");
     return !onlyIn21 || JDKS.stream().anyMatch(jdk -> jdk.feature == 21);
   }
