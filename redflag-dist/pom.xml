@@ -98,6 +98,39 @@
   </build>
 
   <profiles>
+    <!-- Builds a project of each popular test stack. -->
+    <profile>
+      <id>stacks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>maven-4</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <artifact>org.apache.maven:apache-maven:4.0.0-rc-5:tar.gz:bin</artifact>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes><include>**/StacksIT.java</include></includes>
+              <systemPropertyVariables>
+                <dist.maven4>${project.build.directory}/apache-maven-4.0.0-rc-5</dist.maven4>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Needs wine on the path, and -Dredflag.windowsJdk=DIR. -->
     <profile>
       <id>wine</id>

@@ -1,0 +1,29 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>shop</groupId><artifactId>spock-shop</artifactId><version>1</version>
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release><maven.compiler.target>17</maven.compiler.target>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+  <dependencies>
+    <dependency><groupId>org.spockframework</groupId><artifactId>spock-core</artifactId><version>2.5-groovy-5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.groovy</groupId><artifactId>groovy</artifactId><version>5.1.3</version><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+        <configuration><parameters>true</parameters></configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.gmavenplus</groupId><artifactId>gmavenplus-plugin</artifactId><version>4.3.1</version>
+        <executions><execution><goals><goal>addTestSources</goal><goal>compileTests</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <configuration><includes><include>**/*Spec</include></includes></configuration>
+      </plugin>
+      <!-- REDFLAG: the test inserts the plugin block of the README here. -->
+    </plugins>
+  </build>
+</project>
