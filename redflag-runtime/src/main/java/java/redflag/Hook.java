@@ -36,6 +36,7 @@ import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.lone.IdleWorkers;
+import dev.redflag.runtime.race.FinalFieldRaces;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.TestThreads;
@@ -147,6 +148,12 @@ public final class Hook {
   public static void writeField(
       Object target, long written, long read, ThreadState thread, int site) {
     FieldHooks.writeField(target, written, read, thread, site);
+  }
+
+  /** At the start of a constructor of a class with checked final fields. Returns the epoch. */
+  @Hidden
+  public static long constructing() {
+    return FinalFieldRaces.onConstruction(Threads.current());
   }
 
   /** After a constructor has written a long or double field. */

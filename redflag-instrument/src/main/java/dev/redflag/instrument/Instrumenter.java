@@ -4,6 +4,7 @@ import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.cache.WovenClass;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.classfile.LateFinals;
 import dev.redflag.instrument.classfile.Members;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.classfile.SkippedAccesses;
@@ -26,6 +27,7 @@ import dev.redflag.instrument.weave.emit.ClassPlan;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
+import dev.redflag.runtime.site.FieldRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -145,13 +147,14 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       byte[] bytes) {
-    return instrument(loader, internalName, redefined, addMembers, false, bytes);
+    return instrument(loader, internalName, redefined, addMembers, false, null, bytes);
   }
 
   /**
    * Weaves a class whose origin is known.
    *
    * @param dependency whether the class comes from a dependency of the project
+   * @param files finds its superclasses; null if no final field is to be checked
    * @see #instrument(ClassLoader, String, Class, boolean, byte[])
    */
   public byte[] instrument(
@@ -160,6 +163,7 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       boolean dependency,
+      LateFinals.ClassFiles files,
       byte[] bytes) {
     Scope.Verdict verdict = scope.of(internalName.replace('/', '.'));
     if (verdict == Scope.Verdict.UNTOUCHED) {
@@ -168,7 +172,7 @@ public final class Instrumenter {
     String className = internalName.replace('/', '.');
     try {
       return weave(
-          loader, redefined, addMembers, bytes, verdict == Scope.Verdict.WHOLE, dependency);
+          loader, redefined, addMembers, bytes, verdict == Scope.Verdict.WHOLE, dependency, files);
     } catch (IllegalArgumentException e) {
       coverage.untouched(className, "its class file is not understood: " + e.getMessage());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
@@ -236,7 +240,8 @@ public final class Instrumenter {
       boolean addMembers,
       byte[] bytes,
       boolean checked,
-      boolean dependency) {
+      boolean dependency,
+      LateFinals.ClassFiles files) {
     RecordedMethod.Reader reader;
     ClassShape shape;
     try {
@@ -254,7 +259,7 @@ public final class Instrumenter {
     }
     Set<AccessSite> selected = selection == null ? null : selected(shape.className(), bytes);
     boolean checks = selected == null ? checked : !selected.isEmpty();
-    ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks);
+    ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks, files);
     record.dependency = dependency;
     boolean members = redefined == null ? addMembers : hasMembers(redefined, record);
     if (checks) {
@@ -313,17 +318,21 @@ public final class Instrumenter {
       ClassShape shape,
       Class<?> redefined,
       boolean addMembers,
-      boolean checked) {
+      boolean checked,
+      LateFinals.ClassFiles files) {
     ClassRecord known = ClassRecords.classRecord(shape.className(), loader);
     if (known != null) {
       return known;
     }
+    boolean examines = files != null && checked && !fast && selection == null;
+    LateFinals late = examines ? LateFinals.of(reader, shape, loader, files) : LateFinals.NONE;
     Members.Planned planned =
         Members.plan(
             shape,
             layout,
             fast,
             selection == null ? (name, descriptor) -> checked : selection::mayAccess,
+            late.fields(),
             addMembers && redefined == null);
     ClassRecord made =
         ClassRecords.register(
@@ -333,6 +342,8 @@ public final class Instrumenter {
             planned.sideMember(),
             shape.traits() | (planned.entryField() ? ClassRecord.HAS_ENTRY_FIELD : 0),
             shape.comparedFields(reader));
+    made.leaksThis = late.leaksThis();
+    made.superName = examines ? reader.getSuperName() : null;
     if (redefined != null && ClassRecords.isInitialized(redefined)) {
       made.initialised = true;
     }
@@ -358,6 +369,11 @@ public final class Instrumenter {
     text.append(fast ? 'f' : '-');
     for (Optimization optimization : Optimization.values()) {
       text.append(pruning.has(optimization) ? 'o' : '-');
+    }
+    for (FieldRecord field : context.record().fields) {
+      if (field.isLateFinal()) {
+        text.append(field.ordinal()).append(',');
+      }
     }
     return text.append(layout.name()).toString();
   }

@@ -1,5 +1,7 @@
 package dev.redflag.agent.transform;
 
+import org.objectweb.asm.ClassReader;
+
 /**
  * Whether code is the JDK's. Decided by module: javac's classes come from the application's loader.
  */
@@ -8,6 +10,20 @@ public final class CodeOrigin {
   private static final String REFLECTION = "jdk/internal/reflect/";
 
   private CodeOrigin() {}
+
+  /**
+   * Returns the internal name of a class that is being defined, or null if it is not known.
+   *
+   * @param given what the JVM passes to a transformer, which is null after {@code defineClass(null,
+   *     ...)}
+   */
+  public static String nameOf(String given, ClassLoader loader, byte[] bytes) {
+    try {
+      return (given != null || loader == null) ? given : new ClassReader(bytes).getClassName();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
+      return null;
+    }
+  }
 
   /**
    * Whether a class is the JDK's.

@@ -9,6 +9,8 @@ import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.instrument.link.RelocatableClass;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
 import dev.redflag.instrument.reflect.MemberFilterWeaver;
+import dev.redflag.runtime.detector.Capability;
+import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
@@ -40,6 +42,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final ClassCache cache;
   private final BiPredicate<String, ProtectionDomain> isDependency;
   private final ProjectPass projectPass;
+  private final boolean checksLateFinals = Detectors.installed().has(Capability.LATE_FINALS);
 
   /**
    * @param instrumenter weaves the classes outside the JDK
@@ -92,10 +95,11 @@ public final class HookTransformer implements ClassFileTransformer {
   public byte[] transform(
       Module module,
       ClassLoader loader,
-      String name,
+      String given,
       Class<?> redefined,
       ProtectionDomain domain,
       byte[] bytes) {
+    String name = CodeOrigin.nameOf(given, loader, bytes);
     if (name == null || loader instanceof AgentLoader) {
       return null;
     }
@@ -140,7 +144,9 @@ public final class HookTransformer implements ClassFileTransformer {
     jarRules.of(domain);
     Instrumenter chosen = ownRules.concerns(name, bytes) ? unpruned : instrumenter;
     boolean dependency = isDependency.test(name, domain);
-    byte[] woven = chosen.instrument(loader, name, redefined, redefined == null, dependency, bytes);
+    NearbyClassFiles files = checksLateFinals ? new NearbyClassFiles(loader, domain) : null;
+    byte[] woven =
+        chosen.instrument(loader, name, redefined, redefined == null, dependency, files, bytes);
     byte[] ruled = ownRules.weave(name, woven == null ? bytes : woven);
     woven = ruled == null ? woven : ruled;
     return (dependency || projectPass == null || loader == null || domain == null)

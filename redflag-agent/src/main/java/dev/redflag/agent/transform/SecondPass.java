@@ -21,10 +21,11 @@ public abstract class SecondPass implements ClassFileTransformer {
   public final byte @Nullable [] transform(
       Module module,
       @Nullable ClassLoader loader,
-      @Nullable String name,
+      @Nullable String given,
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] bytes) {
+    String name = CodeOrigin.nameOf(given, loader, bytes);
     if (name == null || loader instanceof AgentLoader || CodeOrigin.isJdk(name, module, loader)) {
       return null;
     }

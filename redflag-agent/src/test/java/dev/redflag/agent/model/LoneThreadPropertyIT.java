@@ -161,6 +161,9 @@ class LoneThreadPropertyIT {
     Outcome outcome =
         ForkedJvm.of(jdk)
             .agent(ForkedJvm.agentJar(), "json=" + json, "prune=" + prune)
+            // The phase reads object headers, so their newest layout is tested too.
+            .option(
+                jdk.feature() >= 25 ? new String[] {"-XX:+UseCompactObjectHeaders"} : new String[0])
             .classPath(directory, TEST_CLASSES)
             .run("Generated");
     // If the phase can still begin at the end, each meeting has waited for it.

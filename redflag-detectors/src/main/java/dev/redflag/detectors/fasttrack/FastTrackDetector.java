@@ -61,6 +61,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   public boolean has(Capability c) {
     return c == Capability.EPOCH_WORDS
         || c == Capability.LONE_THREAD
+        || c == Capability.LATE_FINALS
         || c == Capability.SEPARATE_ATOMICS
         || c == Capability.VOLATILE_CHECKS
         || super.has(c);

@@ -125,7 +125,7 @@ public final class ClassContext {
     if (field.isVolatile()) {
       return FieldKind.VOLATILE;
     }
-    return field.isFinal() ? FieldKind.FINAL : FieldKind.PLAIN;
+    return (field.isFinal() && !field.isLateFinal()) ? FieldKind.FINAL : FieldKind.PLAIN;
   }
 
   /**

@@ -43,6 +43,7 @@ public final class Members {
    *
    * @param lazy whether the words of single fields are allocated at the first check of an object
    * @param checked which of the class's plain fields have theirs, by name and descriptor
+   * @param lateFinals the final fields that are checked like plain ones
    * @param wanted whether the class may have members at all
    */
   public static Planned plan(
@@ -50,13 +51,14 @@ public final class Members {
       ShadowLayout layout,
       boolean lazy,
       BiPredicate<String, String> checked,
+      Set<String> lateFinals,
       boolean wanted) {
     boolean with = wanted && !shape.isInterface();
-    Planned planned = plan(shape, layout, lazy, with ? checked : NO_FIELDS, with, 0);
+    Planned planned = plan(shape, layout, lazy, with ? checked : NO_FIELDS, lateFinals, with, 0);
     int added = names(planned).size();
     if (shape.fields.size() + added > MAX_FIELDS
         || shape.constants + added + SPARE_CONSTANTS > MAX_CONSTANTS) {
-      return plan(shape, layout, lazy, NO_FIELDS, false, 0);
+      return plan(shape, layout, lazy, NO_FIELDS, lateFinals, false, 0);
     }
     return planned;
   }
@@ -66,6 +68,7 @@ public final class Members {
       ShadowLayout layout,
       boolean lazy,
       BiPredicate<String, String> plain,
+      Set<String> lateFinals,
       boolean volatiles,
       int ordinal) {
     FieldRecord[] fields = new FieldRecord[shape.fields.size()];
@@ -73,7 +76,8 @@ public final class Members {
     for (ClassShape.Field f : shape.fields) {
       String write = null;
       String read = null;
-      if ((f.access() & (Opcodes.ACC_STATIC | Opcodes.ACC_FINAL)) == 0) {
+      int exempt = Opcodes.ACC_STATIC | (lateFinals.contains(f.name()) ? 0 : Opcodes.ACC_FINAL);
+      if ((f.access() & exempt) == 0) {
         if ((f.access() & Opcodes.ACC_VOLATILE) != 0) {
           write = volatiles ? ClassShape.MEMBER_PREFIX + "v" + ordinal : null;
         } else if (plain.test(f.name(), f.descriptor())) {
@@ -110,6 +114,9 @@ public final class Members {
       }
       if (f.readMember() != null) {
         names.add(f.readMember());
+      }
+      if (f.isLateFinal()) {
+        names.add(FieldRecord.CONSTRUCTION_MEMBER);
       }
     }
     if (planned.sideMember() != null) {

@@ -7,6 +7,7 @@ import dev.redflag.instrument.weave.calls.CallDispatcher;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
+import dev.redflag.runtime.site.FieldRecord;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -53,6 +54,13 @@ final class MethodWeaver {
     LoopWeaver.weave(body);
     body.guarded.weaveHandlers(exits.handles());
     exits.weave(original);
+    if (body.facts.isConstructor() && hasLateFinals()) {
+      Emitter.atStart(body.code) // The verifier allows this write before super(...).
+          .local(Opcodes.ALOAD, 0)
+          .call(Hooks.CONSTRUCTING)
+          .field(
+              Opcodes.PUTFIELD, body.context.internalName(), FieldRecord.CONSTRUCTION_MEMBER, "J");
+    }
     if (isFinalizer()) {
       Emitter.atStart(body.code).local(Opcodes.ALOAD, 0).call(Hooks.FINALIZING);
     }
@@ -64,6 +72,15 @@ final class MethodWeaver {
 
   private static boolean mayHaveHook(int opcode) {
     return opcode >= Opcodes.RETURN || Elements.isAccess(opcode);
+  }
+
+  private boolean hasLateFinals() {
+    for (FieldRecord field : body.context.record().fields) {
+      if (field.isLateFinal()) {
+        return !body.classPlan.isReference(); // A reference's class shares its host's record.
+      }
+    }
+    return false;
   }
 
   private boolean isFinalizer() {

@@ -31,6 +31,9 @@ public enum Capability {
   /** Its shadow words are epochs, and an access in the same epoch may be skipped. */
   EPOCH_WORDS,
 
+  /** Races are judged in the running JVM by its clocks, so final fields can be checked too. */
+  LATE_FINALS,
+
   /** A location whose two words are zero has no history, so a lone thread may skip it. */
   LONE_THREAD,
   /**

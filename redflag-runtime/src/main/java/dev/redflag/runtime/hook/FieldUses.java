@@ -40,7 +40,11 @@ final class FieldUses {
       ThreadState t, Object base, long slot, @Nullable Object target, int site, boolean write) {
     Binding binding = SiteBindings.bound(site);
     ClassRecord declaring = binding == null ? null : binding.declaring;
-    if (binding == null || declaring == null || declaring.use == null || binding.field == null) {
+    if (binding == null
+        || declaring == null
+        || declaring.use == null
+        || binding.field == null
+        || binding.field.isFinal()) {
       return false;
     }
     byte known = declaring.fieldUses[binding.field.ordinal()];

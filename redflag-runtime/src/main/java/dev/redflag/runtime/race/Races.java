@@ -162,12 +162,16 @@ public final class Races {
    * @param target the object; null for a static field
    */
   public static void field(ThreadState t, Object target, int site, Moment moment) {
-    if (t.inRuntime || Repeats.tryCount(t, site, 0)) {
+    if (t.inRuntime || tryCountRepeat(t, site, 0)) {
       return;
     }
     boolean outer = t.enterRuntime();
     try {
       Binding b = SiteBindings.binding(site);
+      if (b.field.isFinal()
+          && !FinalFieldRaces.isRace(t, target, b.declaringName, site, moment.writes())) {
+        return;
+      }
       LocationKind kind = b.field.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
       String variable = b.declaringName + "." + b.field.name();
       record(t, kind, variable, -1, site, moment.writes(), target, moment);
@@ -176,6 +180,11 @@ public final class Races {
     } finally {
       t.inRuntime = outer;
     }
+  }
+
+  private static boolean tryCountRepeat(ThreadState t, int site, int variable) {
+    FinalFieldRaces.onOtherRace(t);
+    return Repeats.tryCount(t, site, variable);
   }
 
   /** The detector found a race on a field by an access that was made a while ago. */
@@ -223,6 +232,9 @@ public final class Races {
   }
 
   private static void record(ThreadState t, String owner, FieldRecord f, int site, boolean write) {
+    if (f.isFinal()) {
+      return; // Without the object, nothing shows that it had escaped its constructor.
+    }
     LocationKind kind = f.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
     record(t, kind, owner + "." + f.name(), -1, site, write, null, null);
   }
@@ -239,7 +251,7 @@ public final class Races {
 
   private static void element(
       ThreadState t, Object array, int index, int site, boolean write, Moment moment) {
-    if (t.inRuntime || Repeats.tryCount(t, site, System.identityHashCode(array.getClass()))) {
+    if (t.inRuntime || tryCountRepeat(t, site, System.identityHashCode(array.getClass()))) {
       return;
     }
     boolean outer = t.enterRuntime();
@@ -265,7 +277,7 @@ public final class Races {
    * @param owner the name of its class in reports
    */
   public static void state(ThreadState t, Object object, String owner, int site, boolean write) {
-    if (t.inRuntime || Repeats.tryCount(t, site, owner.hashCode())) {
+    if (t.inRuntime || tryCountRepeat(t, site, owner.hashCode())) {
       return;
     }
     boolean outer = t.enterRuntime();

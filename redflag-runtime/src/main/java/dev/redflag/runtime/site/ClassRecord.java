@@ -87,6 +87,12 @@ public final class ClassRecord {
   /** Whether the class comes from a dependency of the project. Set before its code runs. */
   public boolean dependency;
 
+  /** Whether a constructor may let its object escape. Valid once {@link #superName} is set. */
+  public boolean leaksThis;
+
+  /** The internal name of the superclass; null if the constructors were not examined. */
+  public volatile String superName;
+
   /**
    * How threads share the class, if it is the project's and that is recorded. Set before its code
    * runs.

@@ -19,6 +19,9 @@ public record FieldRecord(
     int ordinal,
     String writeMember,
     String readMember) {
+  /** The injected field for the epoch in which the construction of an object began. */
+  public static final String CONSTRUCTION_MEMBER = "$redflag$when";
+
   private static final int STATIC = 0x8;
   private static final int FINAL = 0x10;
   private static final int VOLATILE = 0x40;
@@ -39,6 +42,13 @@ public record FieldRecord(
 
   public boolean isFinal() {
     return (access & FINAL) != 0;
+  }
+
+  /**
+   * Returns true for a final field that is checked, because its object may escape before it is set.
+   */
+  public boolean isLateFinal() {
+    return isFinal() && writeMember != null;
   }
 
   public boolean isVolatile() {

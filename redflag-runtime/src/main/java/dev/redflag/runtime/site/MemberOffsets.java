@@ -74,7 +74,7 @@ public final class MemberOffsets {
     if (f.isVolatile()) {
       return Slot.VOLATILE;
     }
-    if (f.isFinal()) {
+    if (f.isFinal() && !f.isLateFinal()) {
       return Slot.UNTRACKED;
     }
     long write = offset(c, f.writeMember());

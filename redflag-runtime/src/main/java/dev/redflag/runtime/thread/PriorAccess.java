@@ -8,6 +8,9 @@ public final class PriorAccess {
   /** The earlier access as a word (epoch and site), see {@code Epoch}. */
   public long word;
 
+  /** The last write outside a constructor that this thread has raced with; kept between races. */
+  public long lastRacyWrite;
+
   /** Whether the earlier access was a write. */
   public boolean write;
 

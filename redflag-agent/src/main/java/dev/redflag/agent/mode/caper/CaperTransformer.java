@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.caper;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.ClassDump;
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.HookAccess;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.escape.EscapeWeaver;
@@ -89,10 +90,11 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   public byte[] transform(
       Module module,
       ClassLoader loader,
-      String name,
+      String given,
       Class<?> redefined,
       ProtectionDomain domain,
       byte[] bytes) {
+    String name = CodeOrigin.nameOf(given, loader, bytes);
     if (name == null) {
       return null;
     }

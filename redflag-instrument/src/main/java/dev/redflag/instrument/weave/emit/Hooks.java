@@ -16,6 +16,7 @@ public enum Hooks {
   WRITE_FIELD_OF_OBJECT(
       "writeField", "(Ljava/lang/Object;JJLdev/redflag/runtime/thread/ThreadState;I)V"),
   INITIAL_VALUE("initialValue", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;I)V"),
+  CONSTRUCTING("constructing", "()J"),
   READ_STATIC("readStatic", "(I)V"),
   WRITE_STATIC("writeStatic", "(I)V"),
   READ_ARRAY("readArray", "(Ljava/lang/Object;II)V"),

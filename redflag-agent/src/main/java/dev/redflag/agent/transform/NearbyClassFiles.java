@@ -1,0 +1,85 @@
+package dev.redflag.agent.transform;
+
+import dev.redflag.instrument.classfile.LateFinals;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads class files from the jar or directory of a class, or from the class path. It never asks a
+ * class loader of the program, because the JVM would not transform the classes that this loads.
+ */
+@NullMarked
+record NearbyClassFiles(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain)
+    implements LateFinals.ClassFiles {
+  private static final String APPLICATION_LOADER =
+      "jdk.internal.loader.ClassLoaders$AppClassLoader";
+
+  @Override
+  public byte @Nullable [] read(String name) {
+    String file = name + ".class";
+    CodeSource source = domain == null ? null : domain.getCodeSource();
+    URL own = source == null ? null : source.getLocation();
+    try {
+      byte[] bytes =
+          (own != null && own.getProtocol().equals("file"))
+              ? read("file:" + own.getPath(), file)
+              : null;
+      if (bytes != null
+          || loader == null
+          || !loader.getClass().getName().equals(APPLICATION_LOADER)
+          || isOfJdk(name)) {
+        return bytes;
+      }
+      URL found = loader.getResource(file);
+      if (found == null) {
+        return null;
+      }
+      String path = found.getPath();
+      return found.getProtocol().equals("jar")
+          ? read(path.substring(0, path.indexOf("!/")), file)
+          : readFile(new File(URI.create(found.toString())));
+    } catch (IOException | IllegalArgumentException | SecurityException e) {
+      return null;
+    }
+  }
+
+  private static boolean isOfJdk(String name) {
+    String inPackage = name.substring(0, Math.max(0, name.lastIndexOf('/'))).replace('/', '.');
+    for (Module module : ModuleLayer.boot().modules()) {
+      if (module.getPackages().contains(inPackage)) {
+        return CodeOrigin.isJdk(name, module, module.getClassLoader());
+      }
+    }
+    return false;
+  }
+
+  private static byte @Nullable [] read(String location, String name) throws IOException {
+    File root = new File(URI.create(location));
+    if (root.isDirectory()) {
+      return readFile(new File(root, name));
+    }
+    try (ZipFile jar = new ZipFile(root)) {
+      ZipEntry entry = jar.getEntry(name);
+      return entry == null ? null : jar.getInputStream(entry).readAllBytes();
+    }
+  }
+
+  private static byte @Nullable [] readFile(File file) throws IOException {
+    if (!file.isFile()) {
+      return null;
+    }
+    try (InputStream in = new FileInputStream(file)) {
+      return in.readAllBytes();
+    }
+  }
+}
