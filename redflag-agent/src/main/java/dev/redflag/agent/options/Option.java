@@ -219,6 +219,12 @@ public enum Option {
       Place.BOTH,
       "none",
       "The file that redflag pairs wrote. Only its lines are checked, and caper adds what it observes to FILE.seen."),
+  ESCAPE(
+      "escape",
+      Type.NAME,
+      Place.BOTH,
+      "on",
+      "For caper: on runs the escape analysis. With off, a site counts once it has run, which costs less and keeps a few more pairs."),
   BUDGET(
       "budget",
       Type.SHARE,

@@ -99,6 +99,7 @@ final class RunHelp {
         EnumSet.of(
             Option.PAIR,
             Option.PAIRS,
+            Option.ESCAPE,
             Option.BUDGET,
             Option.DELAY,
             Option.SEED,
