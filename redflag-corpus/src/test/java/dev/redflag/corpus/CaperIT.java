@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.analysis.pairs.PairsIndex;
 import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.CodeSource;
@@ -14,6 +15,7 @@ import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.PossibleRaces;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +75,16 @@ class CaperIT {
     List<PossibleRaces.Missing> missing = PossibleRaces.read(file).missing(findings);
     missing.removeIf(pair -> NOT_SHORTEST.stream().anyMatch(pair.toString()::contains));
     assertThat(missing).isEmpty();
+
+    Path cheap = Files.copy(file, directory.resolve("cheap.pairs"));
+    Batch ran =
+        Batch.run(jvm("detector=caper,escape=off,pairs=" + cheap), programs, Corpus.CLASSES);
+    assertThat(programs).allMatch(program -> ran.of(program).status() == 0);
+    SeenSites seen = SeenSites.read(SeenSites.fileOf(cheap));
+    assertThat(seen.possible(all).pairs()).isStrictlyBetween(possible.pairs(), all.pairs());
+    assertThat(PairsIndex.read(cheap).among(seen.sites())).isEqualTo(seen.possible(all));
+    assertThat(PossibleRaces.read(cheap).missing(findings))
+        .allMatch(pair -> NOT_SHORTEST.stream().anyMatch(pair.toString()::contains));
   }
 
   private static ForkedJvm jvm(String options) {

@@ -91,10 +91,17 @@ public final class CaperCheck {
    * @param found what FastTrack found in a run of the program
    */
   public void nothingIsMissing(Findings found, Runs runs) throws Exception {
+    for (String escape : List.of("off", "on")) {
+      Files.deleteIfExists(SeenSites.fileOf(file));
+      nothingIsMissing(found, runs, "escape=" + escape);
+    }
+  }
+
+  private void nothingIsMissing(Findings found, Runs runs, String form) throws Exception {
     List<PossibleRaces.Missing> missing = List.of();
     int ran = 0;
     do {
-      Outcome outcome = runs.run("detector=caper", "pairs=" + file);
+      Outcome outcome = runs.run("detector=caper", "pairs=" + file, form);
       assertThat(outcome.status()).as(outcome.stderr()).isZero();
       assertThat(outcome.stderr())
           .contains("may have raced, in " + ++ran + (ran == 1 ? " run." : " runs."));
@@ -103,7 +110,12 @@ public final class CaperCheck {
     Pairs possible = SeenSites.read(SeenSites.fileOf(file)).possible(pairs);
     System.out.printf(
         "caper %s: %,d pairs of the code, %,d may have raced in %d runs, %d races, %d not shortest%n",
-        program, pairs.pairs(), possible.pairs(), ran, found.findings().size(), missing.size());
+        program + ", " + form,
+        pairs.pairs(),
+        possible.pairs(),
+        ran,
+        found.findings().size(),
+        missing.size());
     assertThat(unexplained(missing, found)).as(program).isEmpty();
   }
 

@@ -11,12 +11,17 @@ import java.util.Map;
  * The pairs that caper narrows down, or to which another detector is limited.
  *
  * @param pairs the file of {@code redflag pairs}, which can be read
+ * @param escape whether caper runs its escape analysis
  */
-public record CaperOptions(Path pairs) {
+public record CaperOptions(Path pairs, boolean escape) {
   /** Returns null for a run without a pairs file. */
   static CaperOptions of(String detector, Map<Option, String> texts) throws OptionException {
     String pairs = texts.get(Option.PAIRS);
     boolean isCaper = detector.equals(CaperDetector.NAME);
+    boolean escape = !texts.containsKey(Option.ESCAPE) || Options.flag(Option.ESCAPE, texts);
+    if (!isCaper && texts.containsKey(Option.ESCAPE)) {
+      throw new OptionException("option 'escape' requires detector 'caper'");
+    }
     if (!isCaper && pairs == null) {
       return null;
     }
@@ -37,6 +42,6 @@ public record CaperOptions(Path pairs) {
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       throw new OptionException("cannot read the pairs file '" + pairs + "'; check its path");
     }
-    return new CaperOptions(file.toAbsolutePath());
+    return new CaperOptions(file.toAbsolutePath(), escape);
   }
 }

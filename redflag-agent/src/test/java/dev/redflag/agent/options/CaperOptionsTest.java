@@ -1,6 +1,7 @@
 package dev.redflag.agent.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CaperOptionsTest {
+  @Test
+  void escapeIsOnOrOffAndNeedsCaper(@TempDir Path directory) throws Exception {
+    String pairs = Files.createFile(directory.resolve("program.pairs")).toString();
+    assertThat(CaperOptions.of("caper", Map.of(Option.PAIRS, pairs)).escape()).isTrue();
+    Map<Option, String> off = Map.of(Option.PAIRS, pairs, Option.ESCAPE, "off");
+    assertThat(CaperOptions.of("caper", off).escape()).isFalse();
+    assertThatThrownBy(() -> CaperOptions.of("fasttrack", off)).hasMessageContaining("'caper'");
+    assertThatThrownBy(
+            () -> CaperOptions.of("caper", Map.of(Option.PAIRS, pairs, Option.ESCAPE, "half")))
+        .hasMessageContaining("'escape'");
+  }
+
   @Test
   void aRunThatObservesIgnoresTheBudgetOfItsFleet(@TempDir Path directory) throws Exception {
     Path pairs = Files.createFile(directory.resolve("program.pairs"));

@@ -157,6 +157,16 @@ public final class PairsFile {
     return new Reading(name, LineReader.of(name, text)).read();
   }
 
+  /** Parses the line of one site, of any version. */
+  static PairSite parseSite(String file, int number, String line) throws PairsFileException {
+    Reading reading = new Reading(file, null);
+    reading.number = number;
+    reading.variable = "";
+    reading.withLocks = true;
+    reading.withObjects = true;
+    return reading.site(line);
+  }
+
   private static final class Reading {
     private final String file;
     private final LineReader in;

@@ -23,7 +23,8 @@ import org.jspecify.annotations.NullMarked;
 public final class FleetLauncher implements Launcher<CommandException> {
   /** The options that the store's assignment determines. */
   private static final List<Option> ASSIGNED =
-      List.of(Option.DETECTOR, Option.MODE, Option.PAIR, Option.PAIRS, Option.RECORD);
+      List.of(
+          Option.DETECTOR, Option.MODE, Option.PAIR, Option.PAIRS, Option.ESCAPE, Option.RECORD);
 
   private static final List<Option> RACECHASER_ONLY =
       List.of(Option.BUDGET, Option.DELAY, Option.SEED);

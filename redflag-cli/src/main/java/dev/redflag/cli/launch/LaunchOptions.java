@@ -6,8 +6,8 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
-import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.analysis.pairs.PairsIndex;
 import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -44,6 +44,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
           Option.RETIRE_AFTER,
           Option.PAIR,
           Option.PAIRS,
+          Option.ESCAPE,
           Option.BUDGET,
           Option.DELAY,
           Option.SEED,
@@ -137,7 +138,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
   private static void checkPairs(Path file) throws CommandException {
     Path reading = file;
     try {
-      PairsFile.read(file);
+      PairsIndex.read(file);
       reading = SeenSites.fileOf(file);
       SeenSites.read(reading);
     } catch (PairsFileException e) {

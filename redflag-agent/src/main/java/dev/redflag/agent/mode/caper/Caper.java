@@ -8,6 +8,7 @@ import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.analysis.pairs.PairsIndex;
 import dev.redflag.analysis.pairs.SeenJournal;
 import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.analysis.run.Notice;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,8 +38,8 @@ public final class Caper {
   private static final double PER_CENT = 100;
 
   private final Path file;
-  private final Pairs pairs;
-  private final List<SiteName> sites;
+  private final PairsIndex pairs;
+  private final List<String> sites;
 
   /** The sites of all pairs, with the numbers by which they are counted; null without counts. */
   private final Map<SiteName, Integer> counted;
@@ -54,8 +54,8 @@ public final class Caper {
 
   private Caper(
       Path file,
-      Pairs pairs,
-      List<SiteName> sites,
+      PairsIndex pairs,
+      List<String> sites,
       Map<SiteName, Integer> counted,
       SeenJournal journal) {
     this.file = file;
@@ -74,22 +74,20 @@ public final class Caper {
    */
   public static Caper prepare(Path file, boolean counts) throws OptionException {
     try {
-      Pairs pairs = PairsFile.read(file);
+      PairsIndex pairs = PairsIndex.read(file);
       compare(pairs, RunningMain.name(), file);
       recover(SeenSites.fileOf(file));
       SeenSites seen = SeenSites.read(SeenSites.fileOf(file));
-      Set<SiteName> sites = new LinkedHashSet<>();
+      Set<String> sites = pairs.sites();
       Map<SiteName, Integer> counted = counts ? new HashMap<>() : null;
-      for (PairGroup group : pairs.groups()) {
-        for (PairSite site : group.sites()) {
-          if (counts) {
+      if (counts) {
+        for (PairGroup group : PairsFile.read(file).groups()) {
+          for (PairSite site : group.sites()) {
             counted.putIfAbsent(site.name(), counted.size() + 1);
-          }
-          if (!seen.sites().contains(site.name().toString())) {
-            sites.add(site.name());
           }
         }
       }
+      sites.removeAll(seen.sites());
       SeenJournal journal = journal(file, sites);
       Escape.install(sites.size(), journal);
       if (counts) {
@@ -104,13 +102,13 @@ public final class Caper {
   }
 
   /** Says where the pairs were made for another program, of which more is among them, or less. */
-  private static void compare(Pairs pairs, String main, Path file) {
-    if (main != null && !main.equals(pairs.main())) {
+  private static void compare(PairsIndex pairs, String main, Path file) {
+    if (main != null && !main.equals(pairs.mainClass())) {
       StandardError.say(
           "the pairs in '"
               + file
               + "' were computed for "
-              + pairs.main()
+              + pairs.mainClass()
               + ", but this JVM runs "
               + main
               + ", so some may be missing; compute new ones with redflag pairs.");
@@ -137,28 +135,32 @@ public final class Caper {
   }
 
   /** A folder that cannot be written is said at the end. */
-  private static SeenJournal journal(Path file, Set<SiteName> sites) throws PairsFileException {
+  private static SeenJournal journal(Path file, Set<String> sites) throws PairsFileException {
     try {
-      return SeenJournal.begin(
-          SeenSites.fileOf(file), sites.stream().map(SiteName::toString).toList());
+      return SeenJournal.begin(SeenSites.fileOf(file), List.copyOf(sites));
     } catch (IOException e) {
       return null;
     }
   }
 
   /** Weaves the classes that come from now on. */
-  public void begin(Coverage coverage, Instrumentation instrumentation, Path dump) {
-    Map<SiteName, Integer> numbers = new HashMap<>();
-    for (int i = 0; i < sites.size(); i++) {
-      numbers.put(sites.get(i), i);
-    }
+  public void begin(Coverage coverage, Instrumentation instrumentation, Path dump, boolean escape) {
     transformer =
-        new CaperTransformer(new JdkNames(), numbers, counted, coverage, StandardError::say, dump);
+        new CaperTransformer(
+            new JdkNames(),
+            new UnseenSites(sites),
+            escape,
+            counted,
+            coverage,
+            StandardError::say,
+            dump);
     instrumentation.addTransformer(transformer, true);
-    HiddenClasses.weaver(transformer);
+    if (escape) {
+      HiddenClasses.weaver(transformer);
+    }
     for (Class<?> c : instrumentation.getAllLoadedClasses()) {
       String name = c.getName().replace('.', '/');
-      boolean jdk = CaperTransformer.concerns(name);
+      boolean jdk = escape && CaperTransformer.concerns(name);
       boolean program =
           !c.isArray()
               && !c.isHidden()
@@ -183,7 +185,7 @@ public final class Caper {
     List<String> names = new ArrayList<>();
     for (int i = 0; i < marks.length; i++) {
       if (marks[i] != 0) {
-        names.add(sites.get(i).toString());
+        names.add(sites.get(i));
       }
     }
     if (transformer.lost() > 0) {
@@ -200,13 +202,16 @@ public final class Caper {
       if (journal != null) {
         journal.close();
       }
-      Pairs possible = seen.possible(pairs);
+      Pairs possible = pairs.among(new HashSet<>(seen.sites()));
+      int all = pairs.sites().size();
       StandardError.say(
           Plural.format(
-              "%,d of %,d access{es} met shared objects, %,d of them first in this run; %,d"
+              "%,d of %,d access{es} "
+                  + (transformer.analyzesEscape() ? "met shared objects" : "ran")
+                  + ", %,d of them first in this run; %,d"
                   + " of %,d pair{s} may have raced, in %,d run{s}.",
-              pairs.sites() - sites.size() + names.size(),
-              pairs.sites(),
+              all - sites.size() + names.size(),
+              all,
               names.size(),
               possible.pairs(),
               pairs.pairs(),
@@ -225,7 +230,7 @@ public final class Caper {
       List<String> hot = new ArrayList<>();
       for (int i = 0; i < sites.size(); i++) {
         if (heat.isHot(i)) {
-          hot.add(sites.get(i).toString());
+          hot.add(sites.get(i));
         }
       }
       SeenSites.add(SeenSites.hotFileOf(file), hot);

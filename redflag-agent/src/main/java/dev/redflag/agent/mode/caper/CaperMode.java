@@ -1,11 +1,13 @@
 package dev.redflag.agent.mode.caper;
 
+import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.caper.CaperDetector;
+import dev.redflag.instrument.config.Optimization;
 import dev.redflag.runtime.detector.Detectors;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -24,7 +26,11 @@ public record CaperMode(Options options) implements AgentMode {
         suppressions,
         null,
         context -> {
-          caper.begin(context.coverage(), instrumentation, options.classDump());
+          if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
+            CompilerDirectives.give(instrumentation);
+          }
+          caper.begin(
+              context.coverage(), instrumentation, options.classDump(), options.caper().escape());
           return caper::end;
         });
   }

@@ -18,6 +18,7 @@ import java.security.ProtectionDomain;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -29,7 +30,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   private static final String INVISIBLE = "dev/redflag/invisible/";
 
   private final EscapeWeaver weaver;
-  private final Map<String, Map<SiteName, Integer>> chosen = new HashMap<>();
+  private final Function<String, Map<SiteName, Integer>> chosen;
+  private final boolean escape;
 
   /** The numbers by which accesses are counted; null where they are not. */
   private final Map<SiteName, Integer> counted;
@@ -46,7 +48,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
 
   /**
    * @param isJdk whether a class of an internal name is the JDK's
-   * @param sites the accesses to look at, with their numbers
+   * @param sites the accesses to look at, with their numbers, by the internal name of their class
+   * @param escape whether to run the escape analysis
    * @param counted the numbers by which accesses are counted, 0 for all others; null for no counts
    * @param says is given a sentence where something counts as shared that need not be, or a class
    *     is not dumped
@@ -54,7 +57,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
    */
   CaperTransformer(
       Predicate<String> isJdk,
-      Map<SiteName, Integer> sites,
+      Function<String, Map<SiteName, Integer>> sites,
+      boolean escape,
       Map<SiteName, Integer> counted,
       Coverage coverage,
       Consumer<String> says,
@@ -64,11 +68,12 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
     this.coverage = coverage;
     this.says = says;
     this.dump = new ClassDump(dump, says);
-    sites.forEach(
-        (site, number) ->
-            chosen
-                .computeIfAbsent(site.className().replace('.', '/'), name -> new HashMap<>())
-                .put(site, number));
+    this.chosen = sites;
+    this.escape = escape;
+  }
+
+  boolean analyzesEscape() {
+    return escape;
   }
 
   /** Whether a class of the JDK is woven: those by which hidden classes come, and reflection. */
@@ -99,13 +104,16 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
       return null;
     }
     try {
-      if (concerns(name)) {
+      if (escape && concerns(name)) {
         return HiddenClassWeaver.concerns(name)
             ? HiddenClassWeaver.weave(name, bytes)
             : MemberFilterWeaver.weave(bytes);
       }
       if (!isProgram(name, module, loader)) {
         return null;
+      }
+      if (!escape) {
+        return weave(loader, name, EscapeWeaver.Kind.SITES_ONLY, bytes);
       }
       return weave(
           loader,
@@ -121,7 +129,11 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   }
 
   private byte[] weave(ClassLoader loader, String name, EscapeWeaver.Kind kind, byte[] bytes) {
-    Map<SiteName, Integer> sites = chosen.getOrDefault(name, Map.of());
+    Map<SiteName, Integer> sites = chosen.apply(name);
+    if (!escape && sites.isEmpty() && counted == null) {
+      coverage.woven(true);
+      return null;
+    }
     EscapeWeaver.Woven woven =
         weaver.weave(
             bytes,
@@ -165,7 +177,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   }
 
   private synchronized void shareEverything(String because) {
-    if (!Escape.isEverythingShared()) {
+    if (escape && !Escape.isEverythingShared()) {
       Escape.shareEverything();
       says.accept("from now on every object counts as shared, since " + because + ".");
     }

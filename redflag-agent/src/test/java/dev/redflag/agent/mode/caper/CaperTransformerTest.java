@@ -47,7 +47,13 @@ class CaperTransformerTest {
     accesses.forEach(access -> sites.put(access.name(), sites.size()));
     CaperTransformer transformer =
         new CaperTransformer(
-            jdk -> jdk.startsWith("java/"), sites, null, new Coverage(), says -> {}, null);
+            jdk -> jdk.startsWith("java/"),
+            type -> sites,
+            true,
+            null,
+            new Coverage(),
+            says -> {},
+            null);
     Loader first = new Loader();
     Loader second = new Loader();
     Module module = getClass().getModule();
@@ -57,6 +63,26 @@ class CaperTransformerTest {
         .isEqualTo("access");
     assertThat(hook(transformer.transform(module, first, name, null, null, plain)))
         .isEqualTo("look");
+  }
+
+  @Test
+  void withoutEscapeAnalysisOnlyTheUnseenSitesGetAHook() throws IOException {
+    String name = Counting.class.getName().replace('.', '/');
+    byte[] plain;
+    try (InputStream in = getClass().getClassLoader().getResourceAsStream(name + ".class")) {
+      plain = in.readAllBytes();
+    }
+    String site = SiteWeaver.of(plain).accesses().get(0).name().toString();
+    assertThat(new String(weaveSites(name, plain, List.of(site)), StandardCharsets.ISO_8859_1))
+        .contains("reached")
+        .doesNotContain("$redflag$local", "publish", "\0\4look");
+    assertThat(weaveSites(name, plain, List.of())).isNull();
+  }
+
+  private byte[] weaveSites(String name, byte[] plain, List<String> sites) {
+    return new CaperTransformer(
+            jdk -> false, new UnseenSites(sites), false, null, new Coverage(), says -> {}, null)
+        .transform(getClass().getModule(), new Loader(), name, null, null, plain);
   }
 
   /** The name of the hooks at accesses, which is in the constants of the class. */

@@ -40,7 +40,9 @@ public final class EscapeWeaver {
     /** A class that was loaded before, and can get no member. */
     UNMARKED,
     /** A hidden class: all of its methods may be called by the JDK. */
-    HIDDEN
+    HIDDEN,
+    /** Any class of a run without escape analysis: its sites report only that they have run. */
+    SITES_ONLY
   }
 
   /**
@@ -108,7 +110,7 @@ public final class EscapeWeaver {
       this.reader = reader;
       this.kind = kind;
       this.owner = new EscapeClass(reader, kind);
-      this.probes = new SiteProbes(reader, owner, chosen, counted);
+      this.probes = new SiteProbes(reader, owner, chosen, counted, kind != Kind.SITES_ONLY);
     }
 
     @Override
@@ -129,7 +131,8 @@ public final class EscapeWeaver {
         int access, String name, String descriptor, String signature, String[] exceptions) {
       isNative |= (access & Opcodes.ACC_NATIVE) != 0;
       MethodVisitor to = super.visitMethod(access, name, descriptor, signature, exceptions);
-      if ((access & (Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT)) != 0) {
+      if ((access & (Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT)) != 0
+          || (kind == Kind.SITES_ONLY && !probes.concerns(name))) {
         return to;
       }
       return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
@@ -175,6 +178,7 @@ public final class EscapeWeaver {
           probes.hasChosenSites() && method.name.equals("<clinit>")
               ? FreshAccesses.ofContainers(method, owner.name)
               : Set.of();
+      boolean escape = kind != Kind.SITES_ONLY;
       int line = -1;
       for (int i = 0; i < code.length; i++) {
         AbstractInsnNode insn = code[i];
@@ -193,23 +197,31 @@ public final class EscapeWeaver {
                 == Opcodes.AASTORE) { // Objects.hash reads each argument that is stored here.
               probes.probe(at, false, false);
             }
-            barriers.weaveStore(insn);
+            if (escape) {
+              barriers.weaveStore(insn);
+            }
           }
         } else if (insn instanceof MethodInsnNode call) {
           probes.weaveCall(
               new SiteProbes.Position(method, insn, line, indices[i]), initializing.contains(insn));
-          barriers.weaveCall(call);
+          if (escape) {
+            barriers.weaveCall(call);
+          }
         } else if (insn instanceof InvokeDynamicInsnNode call) { // a method reference is a site
           probes.weaveCall(new SiteProbes.Position(method, insn, line, indices[i]), false);
-          barriers.weaveDynamicCall(call);
-        } else if (opcode == Opcodes.ARETURN) {
+          if (escape) {
+            barriers.weaveDynamicCall(call);
+          }
+        } else if (opcode == Opcodes.ARETURN && escape) {
           barriers.weaveReturn(insn);
         }
       }
-      if (isConstructor) {
+      if (isConstructor && escape) {
         new ConstructorWeaver(owner, calls).weave(method, other, uninitialized);
       }
-      barriers.weaveEntry();
+      if (escape) {
+        barriers.weaveEntry();
+      }
     }
   }
 }

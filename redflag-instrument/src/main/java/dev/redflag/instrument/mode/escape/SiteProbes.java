@@ -31,6 +31,8 @@ final class SiteProbes {
   /** An original instruction and its position. */
   record Position(MethodNode method, AbstractInsnNode insn, int line, int index) {}
 
+  private final boolean escape;
+  private final Set<String> methods = new HashSet<>();
   private final EscapeClass owner;
   private final EscapeWeaver.Chosen chosen;
   private final @Nullable Map<SiteName, Integer> counted;
@@ -45,15 +47,25 @@ final class SiteProbes {
       ClassReader reader,
       EscapeClass owner,
       EscapeWeaver.Chosen chosen,
-      @Nullable Map<SiteName, Integer> counted) {
+      @Nullable Map<SiteName, Integer> counted,
+      boolean escape) {
+    this.escape = escape;
+    for (SiteName site : chosen.numbers().keySet()) {
+      methods.add(site.method());
+    }
     this.owner = owner;
     this.chosen = chosen;
     this.counted = counted;
-    this.ambiguousLines = hasChosenSites() ? findAmbiguousLines(reader) : Set.of();
+    this.ambiguousLines = (escape && hasChosenSites()) ? findAmbiguousLines(reader) : Set.of();
   }
 
   void setSourceFile(@Nullable String file) {
     sourceFile = file;
+  }
+
+  /** Returns true if methods of this name may need a hook. */
+  boolean concerns(String method) {
+    return counted != null || methods.contains(method);
   }
 
   boolean hasChosenSites() {
@@ -107,7 +119,7 @@ final class SiteProbes {
       probeHeat(at, number);
     }
     int opcode = at.insn.getOpcode();
-    if (opcode != Opcodes.GETFIELD && opcode != Opcodes.PUTFIELD) {
+    if (!escape || (opcode != Opcodes.GETFIELD && opcode != Opcodes.PUTFIELD)) {
       InsnList code = new InsnList();
       code.add(new LdcInsnNode(number));
       code.add(hook("reached", "(I)V"));
