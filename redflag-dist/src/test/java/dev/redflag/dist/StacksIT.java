@@ -48,6 +48,16 @@ class StacksIT {
     assertPasses(Execution.of(sample.directory(), Maven.ENVIRONMENT, command));
     sample.replace("src/test/java/shop/AllTest.java", "TicketChecks", "QuoteChecks");
     assertRaces(sample, Execution.of(sample.directory(), Maven.ENVIRONMENT, command));
+
+    Sample seats = Sample.copy("junit-replay");
+    for (String file :
+        List.of("src/main/java/shop/SeatService.java", "src/test/java/shop/SeatTest.java")) {
+      sample.write(file, seats.read(file));
+    }
+    sample.replace("src/test/java/shop/AllTest.java", "QuoteChecks", "SeatTest");
+    command.addAll(List.of("-Dtest=AllTest", "-Dredflag.explore", "-Dredflag.seed=1"));
+    assertThat(Execution.of(sample.directory(), Maven.ENVIRONMENT, command).failed())
+        .contains("WARNING: FAILED SCHEDULE", "SeatService.book");
   }
 
   @Test
