@@ -40,8 +40,10 @@ public sealed interface Assignment {
    * @param run id of the run
    * @param pairs of the code
    * @param seen sites that earlier runs saw
+   * @param escape whether to run the escape analysis; without it, a site counts once it has run
    */
-  record Observe(String run, Pairs pairs, SortedSet<String> seen) implements Assignment {}
+  record Observe(String run, Pairs pairs, SortedSet<String> seen, boolean escape)
+      implements Assignment {}
 
   /**
    * To run as if nobody watched: there is nothing to look for.

@@ -92,12 +92,13 @@ public final class FleetLauncher implements Launcher<CommandException> {
   }
 
   @Override
-  public int observe(List<String> command, Path pairs, Listener listener)
+  public int observe(List<String> command, Path pairs, boolean escape, Listener listener)
       throws CommandException, IOException, InterruptedException {
     Map<Option, String> options = new EnumMap<>(given);
     options.keySet().removeAll(RACECHASER_ONLY);
     options.put(Option.DETECTOR, "caper");
     options.put(Option.PAIRS, pairs.toString());
+    options.put(Option.ESCAPE, escape ? "on" : "off");
     return new Launch(options, command).run(trial -> listener.onEnd(resultOf(trial)));
   }
 

@@ -37,6 +37,6 @@ public interface Launcher<E extends Exception> {
       throws E, IOException, InterruptedException;
 
   /** Runs a command with Caper, which records the sites that it sees next to the pairs file. */
-  int observe(List<String> command, Path pairs, Listener listener)
+  int observe(List<String> command, Path pairs, boolean escape, Listener listener)
       throws E, IOException, InterruptedException;
 }

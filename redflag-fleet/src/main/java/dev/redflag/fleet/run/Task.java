@@ -81,6 +81,7 @@ final class Task {
       return launcher.observe(
           command,
           pairs,
+          observe.escape(),
           result -> {
             Set<String> sites = readSeenSites(seen);
             sites.removeAll(observe.seen());

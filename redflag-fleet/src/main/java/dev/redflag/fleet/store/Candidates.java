@@ -69,12 +69,19 @@ final class Candidates {
     }
   }
 
+  /** Returns true once a version has been assigned more than its first observing runs. */
+  static boolean observesCheaply(Tables tables, VersionKey key) throws SQLException {
+    return tables.runs().countObservations(key, Policy.FIRST_OBSERVATIONS + 1)
+        > Policy.FIRST_OBSERVATIONS;
+  }
+
   /** Adds each pair whose sites have both been seen, and which has one of {@code newSites}. */
   private static void addPairs(
       Tables tables, VersionKey key, Pairs pairs, Set<String> newSites, Set<String> hotSites)
       throws SQLException {
     Set<String> seen = tables.pairs().seenSites(key);
     List<PairTable.Candidate> candidates = new ArrayList<>();
+    boolean escaped = seen.size() == newSites.size() || !observesCheaply(tables, key);
     Suspicion suspicion = Suspicion.of(tables.versions(), key, hotSites);
     for (PairGroup group : pairs.groups()) {
       List<PairSite> sites =
@@ -87,7 +94,7 @@ final class Candidates {
         for (int k = i; k < sites.size(); k++) {
           if ((isNew.get(i) || isNew.get(k)) && lockless.get(i).mayRaceWith(lockless.get(k))) {
             String variable = queueVariable(group, sites.get(i));
-            long weight = suspicion.weigh(variable, sites.get(i), sites.get(k), updaters);
+            long weight = suspicion.weigh(variable, sites.get(i), sites.get(k), updaters, escaped);
             candidates.add(
                 new PairTable.Candidate(new Sites(names.get(i), names.get(k)), variable, weight));
           }

@@ -58,8 +58,10 @@ final class Scheduler {
     if (pairs != null) {
       tables.runs().insert(run, key, Kind.OBSERVE, null, now);
       SortedSet<String> seen = tables.pairs().seenSites(key);
+      boolean escape = seen.isEmpty() || !Candidates.observesCheaply(tables, key);
       return () ->
-          new Assignment.Observe(run, Candidates.withoutLocks(Candidates.parse(pairs)), seen);
+          new Assignment.Observe(
+              run, Candidates.withoutLocks(Candidates.parse(pairs)), seen, escape);
     }
     tables.runs().insert(run, key, Kind.IDLE, null, now);
     return () -> new Assignment.Idle(run, true);

@@ -70,7 +70,10 @@ final class Spool {
       if (text.containsKey("pairs")) {
         String pairs = text.getProperty("pairs");
         return new Assignment.Observe(
-            run, PairsFile.read(pairs, "the last assignment"), new TreeSet<>(list(text, "seen")));
+            run,
+            PairsFile.read(pairs, "the last assignment"),
+            new TreeSet<>(list(text, "seen")),
+            list(text, "seen").isEmpty());
       }
     } catch (IOException | IllegalArgumentException | PairsFileException e) {
       return new Assignment.Idle(run, false); // there is none that can be read

@@ -71,8 +71,12 @@ final class Suspicion {
   /**
    * The weight falls with the number of pairs that a variable already has, so that one variable
    * cannot fill the queue.
+   *
+   * @param escaped whether the escape analysis has seen the pair. If not, it comes after all such
+   *     pairs, unless it is hot or has changed.
    */
-  long weigh(String variable, PairSite one, PairSite other, Set<String> updatingMethods) {
+  long weigh(
+      String variable, PairSite one, PairSite other, Set<String> updatingMethods, boolean escaped) {
     int level = 0;
     if (changedClasses.contains(one.name().className())
         || changedClasses.contains(other.name().className())) {
@@ -89,6 +93,9 @@ final class Suspicion {
     }
     if (one.isWrite() && other.isWrite()) {
       level += TWO_WRITES;
+    }
+    if (!escaped && level < HOT) {
+      level -= HOT;
     }
     int ordinal = weighed.merge(List.of(variable, level), 1, Integer::sum);
     return (long) level + Integer.numberOfLeadingZeros(ordinal);

@@ -110,6 +110,35 @@ abstract class StoreContract {
   }
 
   @Test
+  void laterRunsObserveCheaplyAndTheirPairsComeLast() throws Exception {
+    List<PairGroup> groups = new ArrayList<>();
+    List<String> locked = new ArrayList<>();
+    for (int i = 0; i <= Policy.CHASES_BETWEEN; i++) {
+      locked.add("shop.Desk.book(Desk.java:1)#write@" + i);
+      PairSite site = new PairSite(SiteName.parse(locked.get(i)), false, Set.of("shop.Desk.lock"));
+      groups.add(new PairGroup("shop.Desk.seat" + i, List.of(site)));
+    }
+    groups.add(pairs(WRITE).groups().get(0));
+    try (Store store = open()) {
+      store.addStaticPairs(ONE, new Pairs("shop.Main", groups), Map.of(), 1);
+      for (int i = 0; i < Policy.FIRST_OBSERVATIONS; i++) {
+        Assignment.Observe first = (Assignment.Observe) store.assign(ONE, 2);
+        assertThat(first.escape()).isTrue();
+        store.report(saw(first.run(), ONE, locked.toArray(new String[0])));
+      }
+      for (int i = 0; i < Policy.CHASES_BETWEEN; i++) {
+        store.report(chased((Assignment.Chase) store.assign(ONE, 3 + i), ONE, false));
+      }
+      Assignment.Observe later = (Assignment.Observe) store.assign(ONE, 20);
+      assertThat(later.escape()).isFalse();
+      store.report(saw(later.run(), ONE, WRITE));
+
+      assertThat(((Assignment.Chase) store.assign(ONE, 21)).first()).isIn(locked);
+      assertThat(((Assignment.Chase) store.assign(ONE, 22)).first()).isEqualTo(WRITE);
+    }
+  }
+
+  @Test
   void aRunTestsSeveralVariablesAndTheUnlockedOnesFirst() throws Exception {
     String locked = "shop.Desk.book(Desk.java:1)#write@1";
     List<PairGroup> groups =
