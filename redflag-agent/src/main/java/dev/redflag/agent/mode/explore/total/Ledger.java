@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore.total;
 
 import dev.redflag.analysis.explore.ExploredTest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,13 @@ final class Ledger {
    */
   record Entry(int seen, int explored, long costMillis, boolean hungry) {}
 
+  private record Reservation(String test, long millis) {}
+
   /** Not final, because Gson assigns it, and JDK 26 warns about such writes of final fields. */
   private Map<String, Entry> tests = new HashMap<>();
+
+  /** The time that is set aside for the searches that are running, in any JVM. Gson assigns it. */
+  private List<Reservation> running = new ArrayList<>();
 
   private int run = 1;
   private long spentMillis;
@@ -45,6 +51,7 @@ final class Ledger {
   void beginNextRun() {
     run++;
     spentMillis = 0;
+    running.clear();
     tests.values().removeIf(entry -> run - entry.seen() > MAX_ABSENCE);
   }
 
@@ -56,7 +63,7 @@ final class Ledger {
    * @param random a number from 0 to 1
    */
   Share shareOf(String test, long totalMillis, boolean marked, boolean warm, double random) {
-    long left = totalMillis - spentMillis;
+    long left = totalMillis - spentMillis - running.stream().mapToLong(Reservation::millis).sum();
     Entry known = tests.get(test);
     Entry mine = known == null ? new Entry(run, 0, averageCost(), true) : known;
     tests.put(test, new Entry(run, mine.explored(), mine.costMillis(), mine.hungry()));
@@ -77,13 +84,19 @@ final class Ledger {
             : spare / (1 + later.stream().filter(Entry::hungry).count());
     long first = FIRST_SHARE_MILLIS + (warm ? 0 : WARM_UP_MILLIS);
     // A failure at the end of the search must still be confirmed.
-    return new Share(
-        Math.min(left, first + Math.max(0, Math.min(extra, left * 3 / 4 - first))), left);
+    long search = Math.min(left, first + Math.max(0, Math.min(extra, left * 3 / 4 - first)));
+    running.add(
+        new Reservation(test, search + Math.max(0, mine.costMillis() - FIRST_SHARE_MILLIS)));
+    return new Share(search, left);
   }
 
   /** Records a test's exploration, which took this long with its JVMs and confirmations. */
   void record(String test, ExploredTest result, long millis) {
     spentMillis += millis;
+    running.stream()
+        .filter(held -> held.test().equals(test))
+        .findFirst()
+        .ifPresent(running::remove);
     boolean hungry = result.stopped() == ExploredTest.Stopped.TIME;
     long beyondFirstShare = Math.max(0, result.millis() - FIRST_SHARE_MILLIS);
     // A test that the deadline has cut off keeps its place in the queue.

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
@@ -72,5 +73,16 @@ class LedgerTest {
     night(100, 20_000, test -> true);
     assertThat(ledger.shareOf("T#t0", 20_000, false, true, 0).searchMillis()).isZero();
     assertThat(ledger.shareOf("T#t1", 20_000, true, true, 0).searchMillis()).isPositive();
+  }
+
+  @Test
+  void searchesThatRunAtOnceShareTheTotal() {
+    night(3, 40_000, test -> true);
+    List<Long> shares =
+        Stream.of("T#t0", "T#t1", "T#t2")
+            .map(test -> ledger.shareOf(test, 40_000, false, true, 0).searchMillis())
+            .toList();
+    assertThat(shares).allMatch(millis -> millis > 5_000);
+    assertThat(shares.stream().mapToLong(Long::longValue).sum()).isLessThanOrEqualTo(40_000);
   }
 }
