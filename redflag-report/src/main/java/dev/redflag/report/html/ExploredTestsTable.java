@@ -2,6 +2,7 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.report.text.FailureText;
+import dev.redflag.report.text.StopText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.Comparator;
@@ -38,20 +39,13 @@ final class ExploredTestsTable {
   }
 
   private static List<String> cellsOf(ExploredTest test) {
-    String stopped =
-        switch (test.stopped()) {
-          case FAILURE -> "at a failure";
-          case TIME -> "at the time limit";
-          case SCHEDULES -> "after all schedules";
-          case NOTHING_NEW -> "no new schedules";
-          case NOT_EXPLORED -> "not explored";
-        };
+
     return List.of(
         FailureText.withDisplayName(test.test(), test.displayName()),
         Long.toString(test.schedules()),
         Long.toString(test.distinct()),
         String.format(Locale.ROOT, "%.1f", test.millis() / 1000.0),
-        stopped + (test.reason() == null ? "" : ": " + test.reason()),
+        StopText.of(test),
         test.outside() == null
             ? ""
             : Plural.of(test.uncontrolled(), "schedule") + ": " + test.outside());

@@ -65,6 +65,7 @@ public final class FailureText {
         + listOf(late)
         + more
         + (tests.isEmpty() ? "" : "Redflag: " + tests + "\n")
+        + StopText.ofAll(exploration.tests())
         + "Redflag: "
         + summary(exploration)
         + "\n";
@@ -108,10 +109,9 @@ public final class FailureText {
 
   /** Returns the sentence that says how many tests were explored, or nothing for a program. */
   public static String ofTests(List<ExploredTest> tests) {
-    long exhausted =
-        tests.stream().filter(test -> test.stopped() == ExploredTest.Stopped.NOTHING_NEW).count();
+
     if (tests.stream().allMatch(ExploredTest::isProgram)) {
-      return exhausted == 0 ? "" : "the search stopped early, because it found no new schedules.";
+      return "";
     }
     long waiting =
         tests.stream()
@@ -123,7 +123,7 @@ public final class FailureText {
         + tests.size()
         + " tests"
         + (waiting == 0 ? "" : "; the total time left out " + waiting)
-        + (exhausted == 0 ? "." : "; " + exhausted + " stopped early, with no new schedules.");
+        + ".";
   }
 
   /** Returns the sentence that says how much was explored. */

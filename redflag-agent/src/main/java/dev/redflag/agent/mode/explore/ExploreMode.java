@@ -134,7 +134,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
   private ControlledJvm controlledJvm(
       Installed full, @Nullable ScheduleFile replay, RunContext context, ProjectCode project) {
     ExplorationLog log = context.explorations();
-    Explorer explorer = new Explorer(options.explore(), full.suppressions(), log);
+    Explorer explorer = new Explorer(options.explore(), full.suppressions(), log::findings);
     return new ControlledJvm(
         new Results(options, texts, log, context.printer(), full.suppressions()),
         explorer,

@@ -6,7 +6,7 @@ import dev.redflag.agent.mode.explore.search.SearchListener;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.search.Suspect;
 import dev.redflag.agent.mode.explore.worker.Investigation;
-import dev.redflag.agent.mode.explore.worker.Worker;
+import dev.redflag.agent.mode.explore.worker.OtherJvm;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
@@ -58,7 +58,7 @@ final class FreshJvms {
     for (Lessons lessons = Lessons.NONE; ; ) {
       long left = limits.millis() == 0 ? 0 : Math.max(1, limits.millis() - millis(first));
       SearchResult result;
-      try (Worker worker = workers.start()) {
+      try (OtherJvm worker = workers.start()) {
         result = worker.searchProgram(limits.inFreshJvm(schedules, left, lessons));
       }
       Suspect suspect = result.suspect();

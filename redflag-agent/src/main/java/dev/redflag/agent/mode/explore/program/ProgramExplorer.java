@@ -6,6 +6,7 @@ import dev.redflag.agent.mode.explore.search.SearchListener;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.Investigation;
+import dev.redflag.agent.mode.explore.worker.OtherJvm;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
@@ -145,7 +146,7 @@ public final class ProgramExplorer implements SearchListener {
   }
 
   /** Starts a JVM that runs the program. The findings of one that searches are reported here. */
-  private Worker startWorker(
+  private OtherJvm startWorker(
       Program program, List<String> arguments, ProgramInput input, boolean searches)
       throws IOException {
     return Worker.start(

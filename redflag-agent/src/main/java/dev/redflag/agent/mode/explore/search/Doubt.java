@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 enum Doubt {
   WORKS(
       "Its threads still change their data, so this may be long work, and is no failure.",
-      "it has schedules that may never end",
+      "it has schedules that may never end; the option for lets the search go on",
       2),
   SLEEPS(
       "No schedule has ended sooner, so this may be a long wait, and does not fail the run.",
-      "it has schedules that may never end",
+      "it has schedules that may never end; the option for lets the search go on",
       3),
   LISTENS(
       "A client in another process could end this wait, so this does not fail the run.",
-      "it waits for a client in another process",
+      "it waits for a client in another process; start the client in this JVM to go on",
       20);
 
   /** The sentence that the failure gets. */
@@ -24,7 +24,7 @@ enum Doubt {
   /** Why a search stops that has too many such schedules. */
   final String reason;
 
-  /** The number of such schedules at which a search stops. */
+  /** The number of such schedules at which a search stops that has the default limits. */
   final int limit;
 
   Doubt(String note, String reason, int limit) {

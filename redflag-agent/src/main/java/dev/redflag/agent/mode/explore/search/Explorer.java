@@ -1,13 +1,13 @@
 package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.suppress.Suppressions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Runs schedules in this JVM, for one subject at a time. Callers have the detector's hooks off. */
 public final class Explorer {
@@ -19,17 +19,18 @@ public final class Explorer {
   final RacyVariables racy = new RacyVariables();
 
   final Suppressions suppressions;
-  private final ExplorationLog log;
+  private final Supplier<List<Finding>> findings;
 
   /** The ids of the findings that have a schedule, or that occurred outside of one. */
   private final Set<String> knownFindings = new HashSet<>();
 
   private final Set<String> subjects = new HashSet<>();
 
-  public Explorer(ExploreOptions options, Suppressions suppressions, ExplorationLog log) {
+  public Explorer(
+      ExploreOptions options, Suppressions suppressions, Supplier<List<Finding>> findings) {
     this.options = options;
     this.suppressions = suppressions;
-    this.log = log;
+    this.findings = findings;
     this.store = new ScheduleStore(options.directory());
   }
 
@@ -48,7 +49,7 @@ public final class Explorer {
   List<String> takeNewFindings() {
     List<String> ids = new ArrayList<>();
     if (racy.update()) {
-      for (Finding finding : log.findings()) {
+      for (Finding finding : findings.get()) {
         if (!finding.suppressed() && knownFindings.add(finding.id())) {
           ids.add(finding.id());
         }

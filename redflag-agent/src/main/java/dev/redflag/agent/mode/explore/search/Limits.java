@@ -61,6 +61,16 @@ public record Limits(
     this(schedules, exact, extraSchedules, millis, seed, inSuite, earlier, stillAlive, null);
   }
 
+  /** Returns true if this JVM runs only one schedule of the search. */
+  boolean hasOwnJvm() {
+    return lessons != null;
+  }
+
+  /** Returns what the JVMs of the earlier schedules have handed on. */
+  Lessons learned() {
+    return lessons == null ? Lessons.NONE : lessons;
+  }
+
   /** Returns the limits for a JVM that runs only the next schedule of a search. */
   public Limits inFreshJvm(int total, long millisLeft, Lessons soFar) {
     return new Limits(total, exact, 0, millisLeft, seed, inSuite, earlier, stillAlive, soFar);

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.agent.mode.explore.story.Story;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
@@ -75,12 +76,39 @@ final class Shrinker {
     return best;
   }
 
+  /** Returns the indices of the steps whose switches a shrunk failure depends on. */
+  List<Integer> decisiveSteps(Outcome failed) {
+    List<Integer> verified =
+        Story.fewPreemptions(failed.trace()).stream()
+            .filter(step -> isAvoided(withoutPreemption(failed.trace(), step), failed))
+            .toList();
+    int found = verified.isEmpty() ? decisiveStep(failed) : -1;
+    return found < 0 ? verified : List.of(found);
+  }
+
+  /**
+   * Returns the turns of a trace, in which the thread that a step preempts runs until it blocks.
+   */
+  private static List<Turn> withoutPreemption(Trace trace, int step) {
+    List<Turn> turns = turnsOf(trace, Set.of());
+    int preempted = -1;
+    String running = "";
+    for (Step earlier : trace.steps().subList(0, step)) {
+      if (earlier.operation() != Operation.NOTIFIED && !earlier.thread().equals(running)) {
+        running = earlier.thread();
+        preempted++;
+      }
+    }
+    turns.add(preempted + 1, new Turn(preempted < 0 ? Roster.ROOT : running, Integer.MAX_VALUE));
+    return turns;
+  }
+
   /**
    * Returns the index of a step whose switch the failure depends on, or -1 if none is found. The
    * schedule passes if it is followed up to that switch and then runs without preemptions, and
    * fails if it is followed through it.
    */
-  int decisiveStep(Outcome failed) {
+  private int decisiveStep(Outcome failed) {
     Trace trace = failed.trace();
     List<Turn> turns = turnsOf(trace, Set.of());
     int passes = 0;

@@ -4,13 +4,14 @@ import dev.redflag.agent.mode.explore.search.Suspect.FailedSchedule;
 import dev.redflag.agent.mode.explore.story.Diagnosis;
 import dev.redflag.agent.mode.explore.story.Failures;
 import dev.redflag.agent.mode.explore.story.Lateness;
-import dev.redflag.agent.mode.explore.story.Story;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
+import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Replay;
 import dev.redflag.runtime.mode.explore.strategy.Stalling;
@@ -31,6 +32,9 @@ final class Verifier {
   private static final int SCHEDULES_TO_PASS = 20;
   private static final int COARSE_SCHEDULES = 30;
   private static final long COARSE_MILLIS = 2_000;
+  private static final int WEAKER_SCHEDULES = 40;
+  private static final long WEAKER_MILLIS = 10_000;
+  private static final long SHORT_STALL_MILLIS = 250;
   private static final int MAX_DELAY = 1 << 12;
 
   /** A failure with its evidence, and the simplest schedule that shows it. */
@@ -120,13 +124,14 @@ final class Verifier {
           new Run(plan, failed));
     }
     Run simplest = intact ? coarsen(new Run(plan, again), diagnosis) : new Run(plan, again);
+    simplest = intact ? weaken(simplest, diagnosis) : simplest;
     Plan simple = simplest.plan;
     Shrinker shrinker =
         new Shrinker(
             strategy -> run(simple, strategy, RUN_MILLIS), other -> failsAlike(other, diagnosis));
     Outcome shown = shrinker.shrink(simplest.outcome);
     List<FailedSchedule> schedules = new ArrayList<>(first.schedules());
-    int decisive = Story.needsDecisiveStep(shown.trace()) ? shrinker.decisiveStep(shown) : -1;
+    List<Integer> decisive = shrinker.decisiveSteps(shown);
     if (failsAlike(replay(simple, shown), diagnosis)) {
       schedules.add(
           0,
@@ -169,6 +174,38 @@ final class Verifier {
       }
     }
     return fine;
+  }
+
+  /**
+   * Looks for the same failure without a spurious wake-up: first by order alone, and then with a
+   * short stall. Waiting in a loop would not repair such a failure.
+   */
+  private Run weaken(Run failed, Diagnosis diagnosis) {
+    if (failed.outcome.trace().steps().stream()
+        .noneMatch(step -> step.operation() == Operation.SPURIOUS)) {
+      return failed;
+    }
+    Plan plan = failed.plan.reportingRaces(false);
+    Stalls stalls = new Stalls(plan.seed(), SHORT_STALL_MILLIS);
+    long end = millis() + WEAKER_MILLIS;
+    for (int i = 0; i < 2 * WEAKER_SCHEDULES && millis() < end; i++) {
+      Moment moment = i < WEAKER_SCHEDULES ? null : stalls.next();
+      Strategy unstalled =
+          i == 0 ? Guided.withoutPreemptions() : new PartialOrderSampling(plan.seed() + i);
+      Outcome outcome =
+          run(
+              plan,
+              moment == null ? unstalled : new Stalling(moment, SHORT_STALL_MILLIS),
+              RUN_MILLIS);
+      if (outcome != null && failsAlike(outcome, diagnosis)) {
+        return new Run(plan, outcome);
+      } else if (outcome == null || !(outcome.ending() instanceof Ending.Passed)) {
+        break;
+      } else if (i == 0) {
+        stalls.survey(outcome.trace());
+      }
+    }
+    return failed;
   }
 
   /** Returns a schedule that fails alike although no wait ends early, if the moment has one. */

@@ -5,31 +5,37 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.Failure.Need;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
 import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Turns a failed schedule into the failure that reports show. */
 public final class Failures {
+  private static final int MAX_THREADS = 3;
+
   private Failures() {}
 
   /** Describes a schedule. The failure has no schedule file yet. */
   public static Failure describe(String subject, Outcome outcome, List<String> output) {
-    return describe(subject, outcome, output, -1);
+    return describe(subject, outcome, output, Story.fewPreemptions(outcome.trace()));
   }
 
   /**
    * Describes a schedule on which experiments were made.
    *
-   * @param decisiveStep the index of a step whose switch the failure depends on, or -1
+   * @param decisiveSteps the indices of the steps whose switches the failure depends on
    */
   public static Failure describe(
-      String subject, Outcome outcome, List<String> output, int decisiveStep) {
+      String subject, Outcome outcome, List<String> output, List<Integer> decisiveSteps) {
     Diagnosis diagnosis = Diagnosis.of(subject, outcome);
     Trace trace = outcome.trace();
     ThreadNames names = new ThreadNames(outcome.threads());
@@ -55,7 +61,11 @@ public final class Failures {
         diagnosis.details(),
         null,
         false,
-        Story.of(outcome, (decisiveStep < 0 && late != null) ? late.last().step() : decisiveStep),
+        Story.of(
+            outcome,
+            late == null
+                ? decisiveSteps
+                : Stream.concat(decisiveSteps.stream(), Stream.of(late.last().step())).toList()),
         output,
         null,
         needsOf(trace).stream().map(Need::key).toList(),
@@ -66,6 +76,24 @@ public final class Failures {
             null,
             method.equals(subject) ? null : Diagnosis.of(method, outcome).id()),
         late == null ? null : late.margin(names));
+  }
+
+  /** Returns a sentence that says where the last threads of an abandoned schedule were. */
+  public static String describeUnfinished(String subject, Outcome outcome) {
+    ThreadNames names = new ThreadNames(outcome.threads());
+    List<Step> steps = outcome.trace().steps();
+    Map<String, String> places = new LinkedHashMap<>();
+    for (int i = steps.size() - 1; i >= 0 && places.size() < MAX_THREADS; i--) {
+      Step step = steps.get(i);
+      places.computeIfAbsent(
+          step.thread(), id -> names.quoted(id) + FailureText.at(step.location()));
+    }
+    return "a schedule of "
+        + subject
+        + " did not end."
+        + (places.isEmpty()
+            ? ""
+            : " Its last steps were those of " + String.join(", ", places.values()) + ".");
   }
 
   /** Returns true if a wait in test code has returned spuriously. */

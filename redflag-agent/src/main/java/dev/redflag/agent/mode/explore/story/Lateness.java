@@ -55,7 +55,30 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
     return List.of(
         "This " + FailureText.ofMargin(margin(names)) + ".",
         "Meanwhile, " + names.quoted(woken.thread()) + meanwhile,
-        "Fix: " + fix(woken, wait) + ".");
+        "Fix: "
+            + (splitsAnUpdate(trace)
+                ? "make that thread's check and its update one atomic step, because another thread can update between them"
+                : fix(woken, wait))
+            + ".");
+  }
+
+  /** Returns true if the thread stalls between a read and a write, and another writes meanwhile. */
+  private boolean splitsAnUpdate(Trace trace) {
+    List<Step> steps = trace.steps();
+    int check = last.step() - 1;
+    while (check >= 0 && !steps.get(check).thread().equals(stalled.thread())) {
+      check--;
+    }
+    Object target = (check >= 0 && steps.get(check).point().reads) ? trace.target(check) : null;
+    boolean intervenes = false;
+    for (int i = check + 1; target != null && i < steps.size(); i++) {
+      boolean writes = trace.target(i) == target && !steps.get(i).point().reads;
+      if (steps.get(i).thread().equals(stalled.thread())) {
+        return intervenes && writes;
+      }
+      intervenes |= writes;
+    }
+    return false;
   }
 
   private String fix(Step woken, String wait) {
@@ -68,7 +91,7 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
     if (wait.isEmpty()) {
       return "raise the delay that was scheduled on that thread, as by orTimeout or schedule, to a minute or more";
     }
-    return wait.contains(".sleep")
+    return (wait.contains(".sleep") || wait.endsWith(".parkNanos"))
         ? "wait for the event itself, with a latch, a future or a join, instead of sleeping"
         : "raise this timeout to a minute or more. It costs nothing when the event occurs";
   }

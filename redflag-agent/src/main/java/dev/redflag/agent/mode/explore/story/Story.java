@@ -49,29 +49,31 @@ public final class Story {
     this.episodes = Episodes.of(trace);
   }
 
-  /** Returns true if the preemptions of a shrunk schedule do not show which switches matter. */
-  public static boolean needsDecisiveStep(Trace trace) {
-    return trace.preemptions() == 0 || trace.preemptions() > MAX_CRITICAL;
+  /** Returns the indices of the steps that preempt a thread, unless they are too many to mark. */
+  public static List<Integer> fewPreemptions(Trace trace) {
+    return trace.preemptions() > MAX_CRITICAL
+        ? List.of()
+        : IntStream.range(0, trace.steps().size()).filter(trace::preempts).boxed().toList();
   }
 
   /**
    * Returns the steps that a report shows.
    *
-   * @param decisiveStep the index of a step whose switch the failure depends on, or -1
+   * @param decisiveSteps the indices of the steps whose switches the failure depends on
    */
-  public static List<Failure.Step> of(Outcome outcome, int decisiveStep) {
+  public static List<Failure.Step> of(Outcome outcome, List<Integer> decisiveSteps) {
     Story story = new Story(outcome.trace());
-    story.mark(decisiveStep);
+    decisiveSteps.forEach(story::mark);
     story.select(outcome.ending());
     return story.describe(new ThreadNames(outcome.threads()));
   }
 
   private void mark(int decisiveStep) {
-    boolean few = trace.preemptions() <= MAX_CRITICAL;
+
     for (int i = 1; i < episodes.size(); i++) {
-      boolean decisive =
-          episodes.get(i - 1).first() < decisiveStep && decisiveStep <= episodes.get(i).first();
-      critical.set(i, decisive || (few && episodes.get(i).preempts()));
+      if (episodes.get(i - 1).first() < decisiveStep && decisiveStep <= episodes.get(i).first()) {
+        critical.set(i);
+      }
     }
   }
 

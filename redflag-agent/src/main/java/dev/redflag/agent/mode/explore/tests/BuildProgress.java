@@ -25,6 +25,7 @@ final class BuildProgress implements Supervisor {
   private String test = "";
   private int tests;
   private long schedules;
+  private long runningSchedules;
   private int failures;
 
   BuildProgress(Consumer<String> console, LongSupplier clock) {
@@ -41,6 +42,7 @@ final class BuildProgress implements Supervisor {
   synchronized void onStart(String name, long leftMillis) {
     test = name.replace('#', '.'); // Only failures and warnings name a test as Class#method.
     limited = leftMillis > 0;
+    runningSchedules = 0;
     deadline = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(leftMillis);
   }
 
@@ -48,6 +50,7 @@ final class BuildProgress implements Supervisor {
   synchronized void onEnd(Exploration exploration) {
     tests += exploration.tests().get(0).isExplored() ? 1 : 0;
     schedules += exploration.schedules();
+    runningSchedules = 0;
     for (Failure failure : exploration.openFailures()) {
       failures++;
       console.accept(FailureText.announcement(failure));
@@ -65,6 +68,11 @@ final class BuildProgress implements Supervisor {
   }
 
   @Override
+  public synchronized void onSchedules(long count) {
+    runningSchedules = Math.max(runningSchedules, count); // A confirming JVM reports none.
+  }
+
+  @Override
   public synchronized void onWait() {
     long now = clock.getAsLong();
     if (now - lastLine >= INTERVAL_NANOS) {
@@ -79,7 +87,7 @@ final class BuildProgress implements Supervisor {
               + "; so far "
               + Plural.of(tests, "test")
               + ", "
-              + Plural.of(schedules, "schedule")
+              + Plural.of(schedules + runningSchedules, "schedule")
               + ", "
               + Plural.of(failures, "failure")
               + left

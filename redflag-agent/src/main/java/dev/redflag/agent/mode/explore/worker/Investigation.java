@@ -42,7 +42,7 @@ public final class Investigation {
 
   /** Starts the JVMs that confirm a failure. */
   public interface Workers {
-    Worker start() throws IOException;
+    OtherJvm start() throws IOException;
   }
 
   /** A test that workers explore. */
@@ -236,7 +236,7 @@ public final class Investigation {
     if (test == null || !suspect.contaminated() || (suspect.intact() && failsAgain(suspect))) {
       return true;
     }
-    try (Worker worker = workers.start()) {
+    try (OtherJvm worker = workers.start()) {
       Limits once =
           new Limits(
               1,
@@ -282,7 +282,7 @@ public final class Investigation {
     if (isOverdue()) {
       return false;
     }
-    try (Worker worker = workers.start()) {
+    try (OtherJvm worker = workers.start()) {
       Failure again =
           worker.replay(test == null ? null : test.target(), schedule, test != null && mayRunTwice);
       return again != null

@@ -17,4 +17,7 @@ public interface Supervisor {
 
   /** Reports, many times per second, that a worker is still busy. */
   default void onWait() {}
+
+  /** Reports how many schedules the running search has finished. */
+  default void onSchedules(long count) {}
 }

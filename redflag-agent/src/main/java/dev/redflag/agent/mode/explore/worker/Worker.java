@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * A worker JVM, seen from the JVM that has started it. This class starts no thread and trusts the
  * worker with no deadline. Callers have the detector's hooks off.
  */
-public final class Worker implements AutoCloseable {
+public final class Worker implements OtherJvm {
   /** The reason for a test that a worker has not reached in time. */
   private static final String SET_UP_TOO_LONG =
       "its set-up took more than two minutes in a worker JVM";
@@ -89,18 +89,18 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Searches the schedules of a test. If the worker fails to finish, its last result counts. */
+  @Override
   public Reply search(Target target, Limits limits) throws IOException {
     return ask(new Request(++requests, target, limits, null, false), target.test().name());
   }
 
-  /** Searches the schedules of the program that the worker runs. */
+  @Override
   public SearchResult searchProgram(Limits limits) throws IOException {
     return ask(new Request(++requests, null, limits, null, false), "the program").search();
   }
 
-  /** Replays a schedule of a test, or of the program, and returns its failure if it has one. */
-  @Nullable Failure replay(@Nullable Target target, String schedule, boolean mayRunTwice)
+  @Override
+  public @Nullable Failure replay(@Nullable Target target, String schedule, boolean mayRunTwice)
       throws IOException {
     Files.writeString(directory.schedule(), schedule);
     return ask(
@@ -134,6 +134,9 @@ public final class Worker implements AutoCloseable {
       }
       deadline = reply == null ? deadline : after(allowance(request, reply));
       last = reply == null ? last : reply;
+      if (reply != null) {
+        supervisor.onSchedules(reply.search().test().schedules());
+      }
     }
     if (alive && supervisor.isOverdue()) {
       SearchResult result =

@@ -36,4 +36,14 @@ class BuildProgressTest {
     seconds++;
     assertThat(progress.isOverdue()).isTrue();
   }
+
+  @Test
+  void theSchedulesOfTheRunningSearchCount() {
+    progress.onStart("a.T#t", 0);
+    progress.onSchedules(37);
+    progress.onSchedules(0);
+    seconds = 20;
+    progress.onWait();
+    assertThat(lines).singleElement().asString().contains("37 schedules");
+  }
 }

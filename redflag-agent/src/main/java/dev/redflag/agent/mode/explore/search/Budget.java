@@ -1,0 +1,144 @@
+package dev.redflag.agent.mode.explore.search;
+
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the schedules of a search, and decides when it stops. A result of null means that it goes
+ * on.
+ */
+final class Budget {
+  /** The time that the last schedule may take beyond the search's limit. */
+  private static final long GRACE_MILLIS = 1_000;
+
+  private static final int MAX_ABANDONED = 3;
+
+  /** Of the schedules that the user has asked for, one in this many may be doubtful. */
+  private static final int SCHEDULES_PER_DOUBT = 100;
+
+  private final Limits limits;
+  private final Novelty novelty;
+  private final LongSupplier millis;
+  private int schedules;
+  private int completed;
+  private int uncontrolled;
+  private int abandoned;
+  private int doubts;
+  private @Nullable String outside;
+
+  /**
+   * Creates the budget of one search.
+   *
+   * @param millis returns the time that the search has taken
+   */
+  Budget(Limits limits, Novelty novelty, LongSupplier millis) {
+    this.limits = limits;
+    this.novelty = novelty;
+    this.millis = millis;
+    this.schedules = limits.learned().schedules();
+  }
+
+  int schedules() {
+    return schedules;
+  }
+
+  /** Returns the real time after which the next schedule is abandoned. */
+  long scheduleMillis() {
+    return limits.millis() == 0
+        ? Limits.SCHEDULE_MILLIS
+        : limits.millis() - millis.getAsLong() + GRACE_MILLIS;
+  }
+
+  /** Counts a schedule that has run to its end, or one of the stalls. */
+  void onEnded(Attempt.Kind kind, Outcome outcome) {
+    count(outcome.outsideCause());
+    if (kind == Attempt.Kind.ORDINARY) {
+      completed++;
+      novelty.add(outcome);
+    } else {
+      novelty.addStall(outcome);
+    }
+  }
+
+  /** Counts a schedule that was given up, or cut off at its time limit. */
+  @Nullable Stop onAbandoned(Outcome outcome) {
+    String reason =
+        outcome.ending() instanceof Ending.Abandoned given
+            ? given.reason()
+            : Ending.Abandoned.TIME_LIMIT;
+    boolean overTime = reason.equals(Ending.Abandoned.TIME_LIMIT);
+    if (overTime && limits.millis() > 0) {
+      boolean othersWereShort = millis.getAsLong() / (schedules + 1) < GRACE_MILLIS / 10;
+      if (outcome.outsideCause() != null || completed == 0) {
+        count(outcome.outsideCause());
+      }
+      return othersWereShort ? Stop.LAST_WAS_ENDLESS : Stop.TIME;
+    }
+    count(reason);
+    abandoned++;
+    String remedy = overTime ? "; the option for gives them more time" : "; let them end to go on";
+    return abandoned < MAX_ABANDONED ? null : Stop.early("it has " + reason + remedy);
+  }
+
+  /** Counts a schedule that may hang. Each takes long, so without a time limit only a few may. */
+  @Nullable Stop onDoubtful(Doubt doubt, Outcome outcome, boolean hasPassed) {
+    count(outcome.outsideCause());
+    doubts++;
+    int allowed =
+        Math.max(doubt.limit, limits.exact() ? limits.schedules() / SCHEDULES_PER_DOUBT : 0);
+    boolean hopeless = doubt == Doubt.WORKS && !hasPassed;
+    return (limits.millis() == 0 && (hopeless || doubts >= allowed))
+        ? Stop.early(doubt.reason)
+        : null;
+  }
+
+  private void count(@Nullable String outsideCause) {
+    schedules++;
+    if (outsideCause != null) {
+      uncontrolled++;
+      outside = outside == null ? outsideCause : outside;
+      RunNotices.add(Notice.Kind.WARNING, "outside the scheduler's control: " + outsideCause + ".");
+    }
+  }
+
+  /** Returns the limit that the search has reached. */
+  @Nullable Stop check(boolean hasStallsLeft) {
+    boolean extended =
+        schedules < limits.schedules() + limits.extraSchedules() && novelty.showsNewOrders();
+    if (schedules >= limits.schedules() && !extended) {
+      return Stop.SCHEDULES;
+    } else if (!limits.exact() && novelty.isExhausted() && !hasStallsLeft) {
+      return Stop.NOTHING_NEW;
+    } else if (limits.millis() > 0 && millis.getAsLong() >= limits.millis()) {
+      return Stop.TIME;
+    }
+    return limits.hasOwnJvm() ? Stop.NEXT_SCHEDULE : null;
+  }
+
+  /** Returns what a report says about the subject if its search ends now. */
+  ExploredTest entry(String subject, Stop stop) {
+    if (stop.equals(Stop.SKIPPED) || stop.equals(Stop.ONE_THREAD)) {
+      return ExploredTest.notExplored(subject, Objects.requireNonNull(stop.reason()));
+    }
+    ExploredTest test =
+        new ExploredTest(
+            subject,
+            schedules,
+            novelty.distinct(),
+            uncontrolled,
+            millis.getAsLong(),
+            stop.kind(),
+            stop.reason(),
+            outside);
+    return completed > 0
+        ? test
+        : test.stoppedBy(Stopped.NOT_EXPLORED, "no schedule ended within its limits");
+  }
+}
