@@ -5,10 +5,12 @@ import dev.redflag.runtime.mode.explore.hook.ClockHooks;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
 import dev.redflag.runtime.mode.explore.hook.IdentityHashes;
 import dev.redflag.runtime.mode.explore.hook.InitializerHooks;
+import dev.redflag.runtime.mode.explore.hook.JdkPoints;
 import dev.redflag.runtime.mode.explore.hook.PointHooks;
 import dev.redflag.runtime.mode.explore.hook.ThreadHooks;
 import dev.redflag.runtime.mode.explore.hook.WaitHooks;
 import dev.redflag.runtime.mode.explore.hook.WakeHooks;
+import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.schedule.Changes;
 import dev.redflag.runtime.mode.explore.schedule.Progress;
 import dev.redflag.runtime.thread.Threads;
@@ -66,6 +68,31 @@ public final class ExploreHook {
     if (table[index] != null) {
       PointHooks.onElement();
     }
+  }
+
+  /** See {@link JdkPoints#onForked}. */
+  public static void forked() {
+    JdkPoints.onForked();
+  }
+
+  /** See {@link JdkPoints#onGrowing}. */
+  public static void growing(Object map) {
+    JdkPoints.onGrowing(map);
+  }
+
+  /** See {@link PointHooks#onLoopEntry}. */
+  public static void loopEntry() {
+    PointHooks.onLoopEntry();
+  }
+
+  /** Adds a variable to the hash for {@link #iteration}. */
+  public static long mix(long hash, long value) {
+    return Dice.mix(hash) + value;
+  }
+
+  /** See {@link PointHooks#onIteration}. */
+  public static void iteration(@Nullable Object reference, long numbers) {
+    PointHooks.onIteration(reference, numbers);
   }
 
   /** See {@link Progress#count}. */

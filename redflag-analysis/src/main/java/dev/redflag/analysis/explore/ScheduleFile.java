@@ -30,9 +30,9 @@ import java.util.TreeSet;
  * A "step" line numbers an operation at a point. An "in" line names the call of project code in
  * which that step lies, and an "enters" line does so for the first step of the call. A "turn" line
  * lists the consecutive steps of one thread, where {@code 2*3} repeats step 2 three times. The
- * "end" line holds the total number of steps. The lines "points", "must-end" and "tolerates" hold
- * the {@link Rules}. The lines "runs", "project-code" and "test-code" hold the {@link
- * ReplayContext}. Version 1 has neither rules nor calls.
+ * "end" line holds the total number of steps. The lines "points", "jdk-points", "carriers",
+ * "must-end" and "tolerates" hold the {@link Rules}. The lines "runs", "project-code" and
+ * "test-code" hold the {@link ReplayContext}. Version 1 has neither rules nor calls.
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points
@@ -99,6 +99,8 @@ public record ScheduleFile(
     if (!version1) {
       String points = rules.granularity().name().toLowerCase(Locale.ROOT);
       out.append("points " + points + " " + rules.endlessAfter() + "\n");
+      out.append(rules.jdkPoints() ? "jdk-points on\n" : "");
+      out.append(rules.carriers() > 0 ? "carriers " + rules.carriers() + "\n" : "");
       new TreeSet<>(rules.mustEnd()).forEach(key -> out.append("must-end " + key + "\n"));
       new TreeSet<>(rules.tolerated()).forEach(type -> out.append("tolerates " + type + "\n"));
     }

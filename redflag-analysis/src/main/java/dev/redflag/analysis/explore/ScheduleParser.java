@@ -36,6 +36,7 @@ final class ScheduleParser {
   private final Set<String> testCode = new HashSet<>();
   private Rules.Granularity granularity = Rules.Granularity.VERSION_1;
   private long endlessAfter = Long.MAX_VALUE;
+  private int carriers;
   private int version;
   private String subject = "";
   private long seed;
@@ -67,7 +68,14 @@ final class ScheduleParser {
             "the schedule file '" + file + "' is incomplete: it has no line '" + keyword + "'");
       }
     }
-    Rules rules = new Rules(granularity, endlessAfter, Set.copyOf(mustEnd), Set.copyOf(tolerated));
+    Rules rules =
+        new Rules(
+            granularity,
+            endlessAfter,
+            Set.copyOf(mustEnd),
+            Set.copyOf(tolerated),
+            keywords.contains("jdk-points"),
+            carriers);
     return new ScheduleFile(
         subject,
         seed,
@@ -112,6 +120,11 @@ final class ScheduleParser {
             "the points must be fine or coarse, or deep");
         granularity = Rules.Granularity.valueOf(parts[0].toUpperCase(Locale.ROOT));
         endlessAfter = Long.parseLong(parts[1]);
+      }
+      case "jdk-points" -> require(value.equals("on"), "the value must be on");
+      case "carriers" -> {
+        carriers = Integer.parseInt(value);
+        require(carriers > 0, "a count is out of range");
       }
       case "must-end" -> mustEnd.add(value);
       case "tolerates" -> tolerated.add(value);

@@ -125,11 +125,16 @@ final class AccessPoints {
   }
 
   void weave() {
-
+    LoopStates loops = null;
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
-      if (progress.counts(i)) {
+      if (sites.counts(i)) {
+        loops = loops == null ? new LoopStates(code) : loops;
+        if (!loops.tryWeave(i)) {
+          count(i);
+        }
+      } else if (progress.counts(i)) {
         count(i);
       }
       progress.weaveStore(i);

@@ -153,6 +153,8 @@ final class JdkEvents {
               new VarInsnNode(Opcodes.ALOAD, 0),
               new VarInsnNode(Opcodes.ILOAD, 1),
               call("bin", "([" + OBJECT + "I)V"));
+      case "java/util/concurrent/ConcurrentHashMap.transfer" ->
+          ExploreHooks.atEntry(code, self(), call("growing", "(" + OBJECT + ")V"));
       case "java/lang/Throwable.fillInStackTrace" ->
           ExploreHooks.atEntry(code, self(), call("created", "(" + THROWABLE + ")V"));
       case "java/lang/ClassLoader.loadClass",
@@ -178,6 +180,10 @@ final class JdkEvents {
   private static void weaveReturn(MethodCode code, String method, AbstractInsnNode insn) {
     switch (method) {
       case "java/lang/Thread.exit" -> code.before(insn, call("ended", "()V"));
+      case "java/util/concurrent/ForkJoinTask.fork",
+          "java/util/concurrent/ForkJoinPool.externalSubmit",
+          "java/util/concurrent/ForkJoinPool.poolSubmit" ->
+          code.before(insn, call("forked", "()V"));
       case "java/lang/System.gc" -> code.before(insn, call("collected", "()V"));
       case "java/lang/Thread.isInterrupted" ->
           code.before(insn, self(), call("isInterrupted", "(Z" + THREAD + ")Z"));

@@ -52,9 +52,9 @@ final class ProgressMarks {
     this.sites = sites;
   }
 
-  /** Returns true if an instruction ends a loop that computes, or stores a computed value. */
+  /** Returns true if an instruction stores a computed value. */
   boolean counts(int index) {
-    return sites.counts(index) || (isReportedStore(index) && Sites.isArithmetic(producerOf(index)));
+    return isReportedStore(index) && Sites.isArithmetic(producerOf(index));
   }
 
   /** Reports the value of a store, unless it is constant or {@linkplain #counts counts} anyway. */

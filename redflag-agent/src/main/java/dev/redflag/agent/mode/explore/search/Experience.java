@@ -53,7 +53,20 @@ final class Experience {
 
   Rules rules(Rules.Granularity granularity) {
     return new Rules(
-        granularity, Progress.WORK_FACTOR * endlessAfter, Set.copyOf(mustEnd), tolerated);
+        granularity,
+        Progress.WORK_FACTOR * endlessAfter,
+        Set.copyOf(mustEnd),
+        tolerated,
+        true,
+        carriers());
+  }
+
+  /** Returns the number of carriers that this JVM would give its virtual threads. */
+  private static int carriers() {
+    int parallelism =
+        Integer.getInteger(
+            "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors());
+    return Runtime.version().feature() < 21 ? 0 : Math.max(0, parallelism);
   }
 
   /** Returns the number of repeated steps after which work is taken to be endless. */

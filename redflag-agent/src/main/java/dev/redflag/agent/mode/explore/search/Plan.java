@@ -108,9 +108,7 @@ record Plan(
   }
 
   Plan coarse() {
-    Rules other =
-        new Rules(
-            Rules.Granularity.COARSE, rules.endlessAfter(), rules.mustEnd(), rules.tolerated());
+    Rules other = rules.with(Rules.Granularity.COARSE);
     return new Plan(
         subject,
         seed,

@@ -8,6 +8,7 @@ import dev.redflag.runtime.mode.explore.model.LockSites;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.model.Wait;
+import dev.redflag.runtime.mode.explore.schedule.Carriers;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
 import dev.redflag.runtime.mode.explore.schedule.Initializers;
@@ -36,14 +37,17 @@ final class HangText {
     for (Stuck thread : threads) {
       String at = thread.step().location();
       location = (location.isEmpty() || !(thread.awaited() instanceof Thread)) ? at : location;
-      if (shown++ < MAX_THREADS) {
-        details.add(names.quoted(thread.step().thread()) + " " + stateOf(thread, names));
+      // Every pinned thread is named, because all of them together are the cause.
+      if (shown < MAX_THREADS || thread.carrier().isPinned()) {
+        shown++;
+        details.add(
+            names.quoted(thread.step().thread()) + " " + stateOf(thread, names) + pinOf(thread));
         framesOf(thread).forEach(frame -> details.add("    at " + frame));
         thread.locks().forEach(held -> details.add("    " + describe(held)));
       }
     }
-    if (threads.size() > MAX_THREADS) {
-      details.add("and " + Plural.of(threads.size() - MAX_THREADS, "more thread"));
+    if (threads.size() > shown) {
+      details.add("and " + Plural.of(threads.size() - shown, "more thread"));
     }
     String advice = adviceFor(hang);
     if (!advice.isEmpty()) {
@@ -144,6 +148,9 @@ final class HangText {
     if (hang.cause() == Ending.Cause.LEFT_BEHIND) {
       return "Other schedules end this thread. Check that its signal to stop cannot be lost.";
     }
+    if (hang.threads().stream().anyMatch(t -> t.carrier() == Carriers.Use.NEEDS_ONE)) {
+      return "Pinned virtual threads keep all carriers. Do not block where they are pinned: initialize the class beforehand, or replace the monitor with a ReentrantLock.";
+    }
     boolean initializes =
         hang.threads().stream().anyMatch(t -> t.awaited() instanceof Initializers.Claim);
     return initializes
@@ -156,6 +163,8 @@ final class HangText {
     Thread owner = thread.owner();
     if (thread.kind() == Stuck.Kind.LOOP) {
       return "repeats the same steps";
+    } else if (thread.carrier() == Carriers.Use.NEEDS_ONE) {
+      return "waits for a free carrier";
     } else if (awaited instanceof Wait.Resource resource) {
       return "waits for "
           + resource.description()
@@ -175,6 +184,15 @@ final class HangText {
         + ", which "
         + names.quoted(owner)
         + (thread.ownerEnded() ? " did not release before it ended" : " holds");
+  }
+
+  private static String pinOf(Stuck thread) {
+    return switch (thread.carrier()) {
+      case NONE, NEEDS_ONE -> "";
+      case IN_INITIALIZER -> ", and is pinned because it runs a class initializer";
+      case HOLDS_MONITOR -> ", and is pinned because it holds a monitor";
+      case AWAITS_INITIALIZER, AWAITS_MONITOR -> ", and is pinned by that wait";
+    };
   }
 
   private static String typeOf(@Nullable Object object) {

@@ -132,6 +132,7 @@ public final class PointHooks {
     me.lockSites.onCall(me, receiver, point);
     Receivers.Kind kind = Receivers.kindOf(receiver.getClass());
     if (kind != Receivers.Kind.PLAIN || point.racy) {
+      JdkPoints.onCall(me, receiver);
       boolean locks = Receivers.takesMonitor(kind, point.subject);
       step(me, point, receiver, locks ? receiver : null);
       if (kind == Receivers.Kind.THREAD) {
@@ -151,6 +152,7 @@ public final class PointHooks {
         && receiver != null
         && me.call != Point.NONE
         && Receivers.kindOf(receiver.getClass()) == Receivers.Kind.CONCURRENT) {
+      JdkPoints.onCall(me, receiver);
       stepIfDeep(me, Points.of(text), receiver, null);
     }
   }
@@ -226,6 +228,22 @@ public final class PointHooks {
       me.point = Points.of(text);
       Turns.step(me, Operation.LOOP, null, null);
       Turns.checkExit(me, false);
+    }
+  }
+
+  /** Runs before a loop whose iterations call {@link #onIteration}. */
+  public static void onLoopEntry() {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null) {
+      me.cycle.reset();
+    }
+  }
+
+  /** Counts an iteration as progress, unless the loop's variables go round in a circle. */
+  public static void onIteration(@Nullable Object reference, long numbers) {
+    ProgramThread me = ProgramThreads.current();
+    if (me == null || !me.cycle.repeats(reference, numbers)) {
+      Progress.count();
     }
   }
 

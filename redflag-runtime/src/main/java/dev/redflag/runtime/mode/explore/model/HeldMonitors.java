@@ -40,6 +40,16 @@ public final class HeldMonitors {
     }
   }
 
+  /** Returns true if the thread holds any monitor. */
+  public boolean hasMonitor() {
+    for (Object monitor : monitors) {
+      if (monitor != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public boolean isEmpty() {
     return depth == 0;
   }

@@ -31,6 +31,7 @@ public final class Point {
    */
   private static final Prefixes IDLE_METHODS =
       Prefixes.of(
+          "length",
           "lock",
           "unlock",
           "tryLock",

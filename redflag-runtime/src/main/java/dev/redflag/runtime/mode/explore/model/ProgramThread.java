@@ -62,6 +62,15 @@ public final class ProgramThread {
 
   public final Repetitions repetitions = new Repetitions();
 
+  /** Written by the thread itself. */
+  public final LoopCycle cycle = new LoopCycle();
+
+  /** The concurrent maps that the thread has called last. Written by the thread itself. */
+  public final RecentObjects calledMaps = new RecentObjects(4);
+
+  /** Whether the program has created this thread as a virtual one. */
+  public final boolean virtual;
+
   /** Read without the lock. */
   public volatile boolean controlled;
 
@@ -179,6 +188,8 @@ public final class ProgramThread {
 
   public ProgramThread(Thread thread) {
     this.thread = thread;
+    this.virtual =
+        thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread");
   }
 
   /** Lets go of a thread that has ended, because the model outlives it. */

@@ -54,6 +54,7 @@ public sealed interface Ending {
    * @param ownerEnded whether that thread has ended
    * @param stack the frames of a blocked thread; may be empty
    * @param locks the locks that a blocked thread holds
+   * @param carrier its part in the hang if virtual threads have run out of carriers
    */
   record Stuck(
       Step step,
@@ -62,14 +63,19 @@ public sealed interface Ending {
       @Nullable Thread owner,
       boolean ownerEnded,
       List<StackTraceElement> stack,
-      List<LockSites.Held> locks) {
+      List<LockSites.Held> locks,
+      Carriers.Use carrier) {
     Stuck(
         Step step,
         Kind kind,
         @Nullable Object awaited,
         @Nullable Thread owner,
         boolean ownerEnded) {
-      this(step, kind, awaited, owner, ownerEnded, List.of(), List.of());
+      this(step, kind, awaited, owner, ownerEnded, List.of(), List.of(), Carriers.Use.NONE);
+    }
+
+    Stuck using(Carriers.Use use) {
+      return new Stuck(step, kind, awaited, owner, ownerEnded, stack, locks, use);
     }
 
     /** What a thread does instead of finishing. */

@@ -75,10 +75,14 @@ final class Hangs {
    *
    * @param runningSince the step after which a thread must have run to count as looping
    */
-  static Ending.Hang describe(Cause cause, List<ProgramThread> threads, long runningSince) {
+  static Ending.Hang describe(
+      Cause cause, List<ProgramThread> threads, Rules rules, long runningSince) {
     List<Stuck> stuck = new ArrayList<>();
+    boolean noCarrier = Carriers.areExhausted(rules.carriers(), threads);
     for (ProgramThread thread : threads) {
-      Stuck state = describe(thread, threads);
+      Stuck state =
+          describe(thread, threads)
+              .using(noCarrier ? Carriers.useOf(thread, threads) : Carriers.Use.NONE);
       boolean periodic = thread.awaitedTask != ProgramThread.Task.NONE;
       boolean bystander = thread.older && thread.steps == 0 && state.owner() == null;
       if (!thread.isIdleWorker() && !periodic && !bystander) {
@@ -124,7 +128,8 @@ final class Hangs {
           state.owner(),
           state.ownerEnded(),
           List.of(thread.thread.getStackTrace()),
-          thread.lockSites.heldBy(thread));
+          thread.lockSites.heldBy(thread),
+          state.carrier());
     } finally {
       me.inRuntime = outer;
     }

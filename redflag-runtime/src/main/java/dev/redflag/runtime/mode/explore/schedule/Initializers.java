@@ -79,6 +79,16 @@ public final class Initializers {
     }
   }
 
+  /** Returns true if a thread holds the lock of any class. */
+  static boolean isRunBy(ProgramThread thread) {
+    for (Claim claim : CLAIMS.values()) {
+      if (claim.owner == thread) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns true if a chain names a type other than as its first one. */
   public static boolean hasSupertype(String chain, String name) {
     return chain.contains(';' + name + ';') || chain.contains(INTERFACE + name + ';');

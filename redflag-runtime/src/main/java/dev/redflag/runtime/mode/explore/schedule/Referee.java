@@ -120,7 +120,7 @@ public final class Referee {
     long kept = Math.min(progress.lastNovelStep() + REPEATED_STEPS, Integer.MAX_VALUE);
     trace.close((int) kept, progress.longest());
     long since = Math.max(progress.lastNovelStep() + 1, steps - RECENT_STEPS);
-    end(Hangs.describe(cause, roster.living, since));
+    end(Hangs.describe(cause, roster.living, settings.rules(), since));
   }
 
   private boolean isFinished() {

@@ -8,9 +8,27 @@ import java.util.Set;
  * @param endlessAfter the number of steps without a new point after which a schedule is endless
  * @param mustEnd the {@linkplain #keyOf keys} of the threads that a test must not leave blocked
  * @param tolerated the classes of uncaught exceptions that are not failures, or {@link #ANY}
+ * @param jdkPoints whether threads also stop where the JDK forks a task or grows a concurrent map
+ * @param carriers the number of carriers of virtual threads, or 0 for no limit
  */
 public record Rules(
-    Granularity granularity, long endlessAfter, Set<String> mustEnd, Set<String> tolerated) {
+    Granularity granularity,
+    long endlessAfter,
+    Set<String> mustEnd,
+    Set<String> tolerated,
+    boolean jdkPoints,
+    int carriers) {
+  /** Creates rules without points in the JDK, and without a limit on carriers. */
+  public Rules(
+      Granularity granularity, long endlessAfter, Set<String> mustEnd, Set<String> tolerated) {
+    this(granularity, endlessAfter, mustEnd, tolerated, false, 0);
+  }
+
+  /** Returns these rules with other points. */
+  public Rules with(Granularity other) {
+    return new Rules(other, endlessAfter, mustEnd, tolerated, jdkPoints, carriers);
+  }
+
   /** Stands for every class of exceptions. */
   public static final String ANY = "*";
 

@@ -285,10 +285,12 @@ public final class Scheduler {
         owners.add(thread);
       }
     }
+    boolean noCarrier = Carriers.areExhausted(settings.rules().carriers(), living);
     for (int i = 0; i < living.size(); i++) {
       ProgramThread thread = living.get(i);
       Object monitor = thread.monitor;
-      if (monitor == null || Hangs.ownerOf(monitor, thread, owners) == null) {
+      boolean starves = noCarrier && Carriers.isUnmounted(thread);
+      if (!starves && (monitor == null || Hangs.ownerOf(monitor, thread, owners) == null)) {
         (thread.status == Status.READY ? ready : waiting).add(thread);
       }
     }
@@ -376,7 +378,7 @@ public final class Scheduler {
     if (outside.isInvolved()) {
       timekeeper.markHaste();
     }
-    referee.end(Hangs.describe(Cause.BLOCKED, living, Long.MAX_VALUE));
+    referee.end(Hangs.describe(Cause.BLOCKED, living, settings.rules(), Long.MAX_VALUE));
   }
 
   /** Returns true if only a client in another process can let the schedule go on. */
@@ -391,7 +393,7 @@ public final class Scheduler {
 
   /** Ends a schedule to which no client has come. */
   void endUnserved() {
-    referee.end(Hangs.describe(Cause.UNSERVED, living, Long.MAX_VALUE));
+    referee.end(Hangs.describe(Cause.UNSERVED, living, settings.rules(), Long.MAX_VALUE));
   }
 
   /** Ends a schedule at its time limit. */

@@ -1,0 +1,125 @@
+package dev.redflag.cli.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exploration passes no bug that needs a pool's worker, a growing map, a circle or a carrier. */
+@Tag("full")
+class PlainBugsIT {
+  @TempDir static Path classes;
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void compile() throws IOException {
+    Exploring.compile(Jdk.running(), "search", classes, classes.toString());
+  }
+
+  static List<Jdk> jdks() {
+    return Jdk.all();
+  }
+
+  private Exploring user(Jdk jdk) {
+    return new Exploring(jdk, directory, classes);
+  }
+
+  private static Failure assertFails(Exploring user, String program, String... texts)
+      throws IOException {
+    Outcome outcome = user.explore("--seed 1", "-ea " + program);
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
+    assertThat(outcome.stderr()).contains(texts);
+    assertThat(user.run().openFailures())
+        .as(outcome.stderr())
+        .singleElement()
+        .matches(Failure::replayable);
+    return user.run().openFailures().get(0);
+  }
+
+  private static void assertPasses(Exploring user, int schedules, String program)
+      throws IOException {
+    Outcome outcome = user.explore("--seed 1 --schedules " + schedules, "-ea " + program);
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(user.run().failures()).as(outcome.stderr()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("jdks")
+  void aParallelStreamLosesAnUpdate(Jdk jdk) throws IOException {
+    assertFails(user(jdk), "ParallelSum", "Variable: ParallelSum.sum");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"collect", "setAll", "invokeAll", "commonPool", "executor", "futures", "map"})
+  void everyHandOverShowsItsRace(String how) {
+    for (Jdk jdk : jdks()) {
+      assertThat(user(jdk).explore("--seed 1 --schedules 50", "HandOvers " + how).stderr())
+          .as("%s", jdk)
+          .contains("Variable: HandOvers.count");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EndlessProbe, a loop never ends",
+    "Circles links, a loop never ends",
+    "GrowingMap 14, a bin of a ConcurrentHashMap"
+  })
+  void aHangIsFound(String program, String text) throws IOException {
+    assertFails(user(Jdk.running()), program, text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ParallelSum fixed, 30",
+    "EndlessProbe fixed, 50",
+    "Circles finite, 2",
+    "GrowingMap 8, 50",
+    "PauseBlamed fixed, 50"
+  })
+  void aCorrectProgramPasses(String program, int schedules) throws IOException {
+    assertPasses(user(Jdk.running()), schedules, program);
+  }
+
+  @Test
+  void aSpuriousWakeUpIsNotBlamedIfAShortStallSuffices() throws IOException {
+    assertThat(
+            assertFails(user(Jdk.running()), "PauseBlamed", "2 ms late", "one atomic step").needs())
+        .containsExactly("early-timeout");
+  }
+
+  @ParameterizedTest
+  @MethodSource("jdks")
+  void virtualThreadsRunOutOfCarriersAsOnTheirJdk(Jdk jdk, @TempDir Path newer) throws IOException {
+    assumeTrue(jdk.feature() >= 21 && jdk.feature() <= 25);
+    Exploring.compile(jdk, "search21", newer, newer.toString());
+    Exploring user = new Exploring(jdk, directory, newer);
+    String two = "-XX:ActiveProcessorCount=2 ";
+    assertFails(
+        user,
+        two + "NoCarrierLeft",
+        "waits for a free carrier",
+        "pinned because it runs a class initializer");
+    assertPasses(user, 50, two + "NoCarrierLeft fixed");
+    assertPasses(user, 50, "-Djdk.virtualThreadScheduler.parallelism=3 PinnedByMonitors");
+    if (jdk.feature() < 24) {
+      assertFails(user, two + "PinnedByMonitors", "pinned because it holds a monitor");
+    } else {
+      assertPasses(user, 50, two + "PinnedByMonitors");
+    }
+  }
+}

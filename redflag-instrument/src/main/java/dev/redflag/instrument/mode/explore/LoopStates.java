@@ -1,0 +1,174 @@
+package dev.redflag.instrument.mode.explore;
+
+import dev.redflag.instrument.schedule.MethodCode;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Reports the local variables of a loop that may go round in a circle, such as a probe of a table
+ * or a walk along links. Any other loop that computes counts as progress in every iteration.
+ */
+final class LoopStates {
+  private final MethodCode code;
+
+  /** The jumps and the switches of the method. */
+  private final List<Edge> edges = new ArrayList<>();
+
+  private record Edge(int from, int to) {}
+
+  LoopStates(MethodCode code) {
+    this.code = code;
+    Map<AbstractInsnNode, Integer> labels = new HashMap<>();
+    for (int i = 0; i < code.original.length; i++) {
+      if (code.original[i] instanceof LabelNode) {
+        labels.put(code.original[i], i);
+      }
+    }
+    for (int i = 0; i < code.original.length; i++) {
+      for (LabelNode target : targetsOf(code.original[i])) {
+        edges.add(new Edge(i, labels.getOrDefault(target, i)));
+      }
+    }
+  }
+
+  private static List<LabelNode> targetsOf(AbstractInsnNode insn) {
+    List<LabelNode> targets = new ArrayList<>();
+    if (insn instanceof JumpInsnNode jump) {
+      targets.add(jump.label);
+    } else if (insn instanceof TableSwitchInsnNode table) {
+      targets.addAll(table.labels);
+      targets.add(table.dflt);
+    } else if (insn instanceof LookupSwitchInsnNode lookup) {
+      targets.addAll(lookup.labels);
+      targets.add(lookup.dflt);
+    }
+    return targets;
+  }
+
+  /** Instruments a backward jump, and returns false if its loop is not of this kind. */
+  boolean tryWeave(int jump) {
+    int head = jump;
+    int end = jump;
+    for (Edge edge : edges) {
+      head = edge.from == jump ? edge.to : head;
+      end = (edge.from > jump && edge.to == head) ? edge.from : end;
+    }
+    FrameNode frame = frameAt(head);
+    BitSet variables = variablesOf(head, end);
+    AbstractInsnNode[] report = frame == null ? null : reportOf(frame, variables, head);
+    if (report == null) {
+      return false;
+    }
+    code.before(code.original[jump], report);
+    if (jump == end) {
+      weaveEntries(head, end);
+    }
+    return true;
+  }
+
+  private @Nullable FrameNode frameAt(int label) {
+    for (int i = label; code.original[i].getOpcode() < 0; i++) {
+      if (code.original[i] instanceof FrameNode frame && frame.stack.isEmpty()) {
+        return frame;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the variables that a loop changes, or none if it has a counter or stores into the heap.
+   */
+  private BitSet variablesOf(int head, int end) {
+    BitSet stored = new BitSet();
+    BitSet counters = new BitSet();
+    BitSet read = new BitSet();
+    for (int i = head; i < end; i++) {
+      AbstractInsnNode insn = code.original[i];
+      int opcode = insn.getOpcode();
+      if (insn instanceof IincInsnNode increment) {
+        counters.set(increment.var);
+      } else if (insn instanceof VarInsnNode local) {
+        (opcode >= Opcodes.ISTORE ? stored : read).set(local.var);
+      } else if (opcode == Opcodes.PUTFIELD
+          || opcode == Opcodes.PUTSTATIC
+          || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)
+          || (insn instanceof MethodInsnNode call && call.name.startsWith("set"))) {
+        return new BitSet();
+      }
+    }
+    counters.andNot(stored);
+    return counters.intersects(read) ? new BitSet() : stored;
+  }
+
+  /** Returns the call of the hook, if the loop carries integers and at most one reference. */
+  private AbstractInsnNode @Nullable [] reportOf(FrameNode frame, BitSet variables, int head) {
+    List<AbstractInsnNode> numbers = new ArrayList<>();
+    AbstractInsnNode reference = null;
+    int slot = 0;
+    for (Object type : frame.local) {
+      boolean carried = variables.get(slot) && !Opcodes.TOP.equals(type);
+      if (carried && Opcodes.INTEGER.equals(type)) {
+        Collections.addAll(
+            numbers, new VarInsnNode(Opcodes.ILOAD, slot), new InsnNode(Opcodes.I2L), mix());
+      } else if (carried && Opcodes.LONG.equals(type)) {
+        Collections.addAll(numbers, new VarInsnNode(Opcodes.LLOAD, slot), mix());
+      } else if (carried && type instanceof String && reference == null) {
+        reference = new VarInsnNode(Opcodes.ALOAD, slot);
+      } else if (carried) {
+        return null;
+      }
+      slot += (Opcodes.LONG.equals(type) || Opcodes.DOUBLE.equals(type)) ? 2 : 1;
+    }
+    if (reference == null && numbers.isEmpty()) {
+      return null;
+    }
+    List<AbstractInsnNode> report = new ArrayList<>();
+    report.add(reference == null ? new InsnNode(Opcodes.ACONST_NULL) : reference);
+    report.add(new LdcInsnNode(((long) code.method.name.hashCode() << 32) + head));
+    report.addAll(numbers);
+    report.add(ExploreHooks.call("iteration", "(" + ExploreHooks.OBJECT + "J)V"));
+    return report.toArray(new AbstractInsnNode[0]);
+  }
+
+  private static AbstractInsnNode mix() {
+    return ExploreHooks.call("mix", "(JJ)J");
+  }
+
+  /** A loop that runs again passes through the same states, and that is no circle. */
+  private void weaveEntries(int head, int end) {
+    BitSet entries = new BitSet();
+    for (Edge edge : edges) {
+      if ((edge.from < head || edge.from > end) && edge.to >= head && edge.to <= end) {
+        entries.set(edge.from);
+      }
+    }
+    int first = head;
+    while (first > 0 && code.original[first - 1].getOpcode() < 0) {
+      first--;
+    }
+    int before = first == 0 ? Opcodes.NOP : code.original[first - 1].getOpcode();
+    if ((before < Opcodes.GOTO || before > Opcodes.RETURN) && before != Opcodes.ATHROW) {
+      entries.set(first);
+    }
+    for (int i = entries.nextSetBit(0); i >= 0; i = entries.nextSetBit(i + 1)) {
+      code.before(code.original[i], ExploreHooks.call("loopEntry", "()V"));
+    }
+  }
+}
