@@ -104,7 +104,7 @@ public record ChaseOptions(
       if (texts.containsKey(option)
           && !detector.equals(DataColliderDetector.NAME)
           && !detector.equals(CaperDetector.NAME) // All runs of a fleet share their options.
-          && !(option == Option.SEED && ExploreOptions.isRequested(texts))
+          && !(option == Option.SEED && ExploreOptions.takesLimits(texts))
           && !(isBudget && FastOptions.isFast(texts.get(Option.MODE)))) {
         throw new OptionException(
             "option '"
@@ -114,7 +114,9 @@ public record ChaseOptions(
                 + "detector 'racechaser' or 'datacollider', but the detector is '"
                 + detector
                 + "'"
-                + (option == Option.SEED ? "; for tests with @Explore, add 'schedules'" : ""));
+                + (option == Option.SEED
+                    ? "; exploration needs the default detector in precise mode"
+                    : ""));
       }
     }
   }

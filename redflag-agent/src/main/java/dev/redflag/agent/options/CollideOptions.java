@@ -35,7 +35,7 @@ public record CollideOptions(
   static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
     if (!detector.equals(DataColliderDetector.NAME)) {
       refuse(List.of(Option.RATE, Option.SITES), "detector 'datacollider'", detector, texts);
-      if (!detector.equals(RaceChaserDetector.NAME) && !ExploreOptions.isRequested(texts)) {
+      if (!detector.equals(RaceChaserDetector.NAME) && !ExploreOptions.takesLimits(texts)) {
         String those = "detector 'racechaser' or 'datacollider'";
         refuse(List.of(Option.FOR), those, detector, texts);
       }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param all whether every test that uses a second thread is explored
  * @param program whether the main class is explored, unless it is a test runner
  * @param worker whether this JVM runs schedules for another one
+ * @param inPlace whether tests are explored in the test JVM itself
  * @param supported whether the detector and the mode allow exploration
  * @param schedules the number of schedules, or 0 for the default
  * @param millis the time budget of a program or of one test, or 0 for the default
@@ -35,6 +36,7 @@ public record ExploreOptions(
     boolean all,
     boolean program,
     boolean worker,
+    boolean inPlace,
     boolean supported,
     int schedules,
     long millis,
@@ -51,20 +53,19 @@ public record ExploreOptions(
 
   static ExploreOptions of(Map<Option, String> texts) throws OptionException {
     boolean all = Options.flag(Option.EXPLORE, texts);
-    boolean supported =
-        texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT).equals(DetectorCatalog.DEFAULT)
-            && !FastOptions.isFast(texts.getOrDefault(Option.MODE, "precise"))
-            && !texts.containsKey(Option.PAIRS);
+    boolean supported = isSupported(texts);
+    boolean inPlace = Options.flag(Option.IN_PLACE, texts);
     Path replay = Options.path(Option.REPLAY, texts.get(Option.REPLAY));
-    if (!supported && (all || replay != null)) {
+    if (!supported && (all || inPlace || replay != null)) {
       throw new OptionException("exploration needs the default detector in precise mode");
     }
     Path cache = Options.path(Option.CACHE_DIR, texts.get(Option.CACHE_DIR));
-    boolean limited = isRequested(texts);
+    boolean limited = takesLimits(texts);
     return new ExploreOptions(
         all && replay == null,
         Options.flag(Option.EXPLORE_MAIN, texts),
         Options.flag(Option.WORKER, texts),
+        inPlace && replay == null,
         supported,
         count(Option.SCHEDULES, texts.get(Option.SCHEDULES)),
         (limited && texts.containsKey(Option.FOR))
@@ -106,9 +107,21 @@ public record ExploreOptions(
     return (millis == 0 || totalMillis == 0) ? millis + totalMillis : Math.min(millis, totalMillis);
   }
 
-  /** Returns true if an option is given with which a seed and a time limit apply to exploration. */
-  static boolean isRequested(Map<Option, String> texts) {
-    return texts.containsKey(Option.EXPLORE)
+  private static boolean isSupported(Map<Option, String> texts) throws OptionException {
+    return texts
+            .getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT)
+            .equals(DetectorCatalog.DEFAULT)
+        && !FastOptions.isFast(texts.getOrDefault(Option.MODE, "precise"))
+        && !texts.containsKey(Option.PAIRS);
+  }
+
+  /**
+   * Returns true if a seed and a time limit apply to exploration, which any marked test may ask
+   * for.
+   */
+  static boolean takesLimits(Map<Option, String> texts) throws OptionException {
+    return isSupported(texts)
+        || texts.containsKey(Option.EXPLORE)
         || texts.containsKey(Option.REPLAY)
         || texts.containsKey(Option.SCHEDULES);
   }

@@ -50,6 +50,12 @@ public enum Option {
       Place.BOTH,
       "1000; 100 for each test of a suite",
       "For exploration: the number of schedules. By default, a search stops earlier if it finds no new ones."),
+  IN_PLACE(
+      "in-place",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "For exploration: run the schedules of JUnit tests in the test JVM itself, if a second JVM cannot set them up."),
   EARLY_TIMEOUTS(
       "early-timeouts",
       Type.FLAG,

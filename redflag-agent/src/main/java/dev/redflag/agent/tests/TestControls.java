@@ -246,7 +246,10 @@ final class TestControls implements TestControl {
 
   /** Adds the hint for the first test that fails without a finding, and returns true if it did. */
   private boolean hint(@Nullable String test, @Nullable Object thrown) {
-    if (test == null || thrown instanceof RaceFailure || hinted.getAndSet(true)) {
+    if (test == null
+        || thrown instanceof RaceFailure
+        || extension.hasExplained(test)
+        || hinted.getAndSet(true)) {
       return false;
     }
     notices.accept(

@@ -62,6 +62,11 @@ public interface TestExtension {
     return false;
   }
 
+  /** Returns true if the extension has reported what is known about the failure of a test. */
+  default boolean hasExplained(String test) {
+    return false;
+  }
+
   /** Reports an invocation or a dynamic test of the JUnit Platform, in the order of creation. */
   default void onRegister(Object descriptor) {}
 

@@ -204,7 +204,7 @@ class OptionReaderTest {
         "detector=datacollider,budget=200%|option 'budget' is '200%', but must be a"
             + " percentage from 0 to 100, like 5%",
         "detector=datacollider,sites=a.C|option 'sites': site 'a.C' is not of the form",
-        "for=60s|option 'for' requires detector 'racechaser' or 'datacollider', but the",
+        "mode=fast,for=60s|option 'for' requires detector 'racechaser' or 'datacollider', but the",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),for=1h|option 'for' is '1h'",
         "detector=datacollider,for=1h|option 'for' is '1h', but must be a time like 60s or 5m",
         "detector=caper|detector 'caper' needs the option 'pairs'",

@@ -92,6 +92,7 @@ final class RunHelp {
             Option.SCHEDULES,
             Option.MAX_STALL,
             Option.EARLY_TIMEOUTS,
+            Option.IN_PLACE,
             Option.REPLAY,
             Option.SCHEDULE_DIR));
     groups.put(

@@ -172,6 +172,57 @@ class WorkerContextIT {
   }
 
   @Test
+  void aTestThatFailsOrdinarilyIsExploredAndCalledFlaky() throws IOException {
+    Outcome outcome = user().test("--explore --seed 1", "LeftOut$FailsOrdinarily");
+    assertThat(outcome.stdout()).contains("flaky() FAILED");
+    assertThat(outcome.stderr())
+        .contains("#flaky failed in its ordinary run, and is flaky", "other schedules pass")
+        .doesNotContain("DisabledUnderRedflag");
+    assertThat(user().run().failures()).singleElement().matches(Failure::replayable);
+  }
+
+  @Test
+  void aTestThatAlwaysFailsIsNotCalledFlaky() throws IOException {
+    Outcome outcome = user().test("--explore --seed 1", "LeftOut$AlwaysFails");
+    assertThat(outcome.stdout()).contains("broken() FAILED");
+    assertThat(outcome.stderr()).contains("under every schedule").doesNotContain("flaky");
+    assertThat(user().run().failures()).isEmpty();
+  }
+
+  @Test
+  void earlierTestsRunAgainOnlyIfNeededAndNotExcluded() throws IOException {
+    assertThat(assertStatus(0, "--explore", "OrderedStepsTest").stderr())
+        .contains("explored 1 of 3 tests");
+    assertThat(user().test("", "LeftOut$Steps").stderr())
+        .contains("d_counts failed after a worker JVM had repeated earlier tests");
+    assertThat(Files.readAllLines(directory.resolve("events.log")))
+        .contains("worker row")
+        .doesNotContain("worker excluded");
+  }
+
+  @Test
+  void aClassThatNoWorkerCanSetUpIsExploredInPlace() throws IOException {
+    assertThat(assertStatus(0, "--seed 1 --for 1m", "-Dfixed=true LeftOut$OnlyOnce").stderr())
+        .contains("add --in-place", "option 'for' had no effect");
+    assertThat(
+            assertStatus(0, "--in-place --seed 7 --for 1m", "-Dfixed=true LeftOut$OnlyOnce")
+                .stderr())
+        .contains("explored 1 of 1 tests", "20 schedules", "with seed 7");
+    assertThat(assertStatus(66, "--explore --in-place --seed 1", "LeftOut$OnlyOnce").stdout())
+        .contains(
+            "a_correct() SUCCESSFUL",
+            "b_racy() FAILED",
+            "c_sequential() SUCCESSFUL",
+            "d_skips() ABORTED",
+            "e_unrepeatable() SUCCESSFUL");
+    assertThat(
+            assertStatus(
+                    66, "--replay=" + user().run().failures().get(0).schedule(), "LeftOut$OnlyOnce")
+                .stdout())
+        .contains("b_racy() FAILED");
+  }
+
+  @Test
   void anExcludedTestStillRuns() throws IOException {
     Outcome outcome =
         assertStatus(0, "--explore --not-explored *Excluded#byPat*", "Contexts$Excluded");

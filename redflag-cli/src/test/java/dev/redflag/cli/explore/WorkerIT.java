@@ -141,7 +141,7 @@ class WorkerIT {
     Outcome outcome = user.test("--explore --seed 1", "VirtualSuiteTest");
     assertThat(outcome.stdout())
         .contains("a_virtual() FAILED", "b_virtual() FAILED", "c_platformAndCorrect() SUCCESSFUL");
-    // The ordinary run of such a test may lose its update too, and is then not explored.
+    // The ordinary run of such a test may lose its update too.
     assertThat(user.tests()).noneMatch(test -> "it uses no second thread".equals(test.reason()));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.testkit.jvm.Jdk;
@@ -31,9 +32,6 @@ class ExploredRealIT {
   private static final Path TABLES = Path.of("src/real");
   private static final String ORDINARY_FAILURE = "its ordinary run did not pass";
 
-  /** A test with a known bug may fail in its ordinary run, and is then not explored. */
-  private static final int ATTEMPTS = 3;
-
   private final Judgements judgements = Judgements.read(TABLES.resolve("failures.tsv"));
 
   @TestFactory
@@ -53,12 +51,7 @@ class ExploredRealIT {
     Set<String> missed = new TreeSet<>(result.tests().stream().map(ExploredTest::test).toList());
     assertThat(missed).isNotEmpty();
     missed.removeAll(failedSchedules(subject, result));
-    for (int attempt = 2;
-        attempt <= ATTEMPTS && !missed.isEmpty() && failedOrdinaryRuns(result).containsAll(missed);
-        attempt++) {
-      result = explore(subject);
-      missed.removeAll(failedSchedules(subject, result));
-    }
+
     assertThat(missed).as("tests in which exploration found no failure").isEmpty();
   }
 
@@ -73,8 +66,8 @@ class ExploredRealIT {
       options.add("project-code=" + jarsOfLibrary(subject));
     }
     RealRun.watched(subject, jdk, "explored", options.toArray(new String[0]));
-    Exploration result =
-        JsonInput.read(RealRun.left(subject, jdk, "explored", "findings.json")).exploration();
+    Run run = JsonInput.read(RealRun.left(subject, jdk, "explored", "findings.json"));
+    Exploration result = run.exploration();
     System.out.println(
         subject.name()
             + ": "
@@ -85,7 +78,7 @@ class ExploredRealIT {
     assertThat(result.schedules()).isPositive();
     assertThat(
             Stream.concat(
-                failedSchedules(subject, result).stream(), failedOrdinaryRuns(result).stream()))
+                failedSchedules(subject, result).stream(), failedOrdinaryRuns(run).stream()))
         .as("tests without a verdict")
         .allMatch(test -> judgements.accepts(subject.name(), test));
     return result;
@@ -97,10 +90,15 @@ class ExploredRealIT {
         .toList();
   }
 
-  private static List<String> failedOrdinaryRuns(Exploration result) {
-    return result.tests().stream()
-        .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
-        .map(ExploredTest::test)
+  private static List<String> failedOrdinaryRuns(Run run) {
+    return Stream.concat(
+            run.exploration().tests().stream()
+                .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
+                .map(ExploredTest::test),
+            run.notices().stream()
+                .map(notice -> notice.text().split(" failed in its ordinary run", 2))
+                .filter(parts -> parts.length == 2)
+                .map(parts -> parts[0]))
         .toList();
   }
 

@@ -48,10 +48,14 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
   /** The JVM shows no transformer the classes that a transformation loads. */
   private static final int ROUNDS = 3;
 
-  /** Returns true if this JVM runs schedules itself: of a program, a replay, or for another JVM. */
+  /**
+   * Returns true if this JVM runs schedules itself: of a program, of tests in place, of a replay,
+   * or for another JVM.
+   */
   public static boolean isNeeded(Options options) throws IOException {
     ExploreOptions explore = options.explore();
     return explore.worker()
+        || explore.inPlace()
         || explore.replay() != null
         || (explore.all()
             && (Steering.isScheduled(options.launch())

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.explore;
 import dev.redflag.agent.mode.explore.frameworks.Launchers;
 import dev.redflag.agent.mode.explore.program.ProgramExplorer;
 import dev.redflag.agent.mode.explore.tests.ControlledTests;
+import dev.redflag.agent.mode.explore.tests.InPlaceTests;
 import dev.redflag.agent.mode.explore.tests.ReplayedTests;
 import dev.redflag.agent.mode.explore.tests.WorkerTests;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
@@ -14,10 +15,17 @@ import org.jspecify.annotations.Nullable;
 /** Routes the calls of the JVM's launcher and of the test frameworks. */
 record Runners(ProgramExplorer program, ControlledTests tests) implements Takeover {
   static Runners of(ControlledJvm jvm, @Nullable Path launch) {
+    return new Runners(new ProgramExplorer(jvm, launch), testsOf(jvm));
+  }
+
+  private static ControlledTests testsOf(ControlledJvm jvm) {
     WorkerChannel channel = jvm.channel();
-    return new Runners(
-        new ProgramExplorer(jvm, launch),
-        channel == null ? new ReplayedTests(jvm) : new WorkerTests(jvm, channel));
+    if (channel != null) {
+      return new WorkerTests(jvm, channel);
+    }
+    return (jvm.results().options().inPlace() && jvm.steering() == null)
+        ? new InPlaceTests(jvm)
+        : new ReplayedTests(jvm);
   }
 
   @Override

@@ -16,6 +16,7 @@ final class ClassContext {
   private final Map<String, String> properties = new HashMap<>();
   private final List<TestId> earlier = new ArrayList<>();
   private @Nullable Boolean ordered;
+  private boolean repeatsEarlier;
 
   /** Notes the system properties, before the tests of the class change them. */
   ClassContext() {
@@ -39,6 +40,16 @@ final class ClassContext {
 
   /** Returns the tests that a worker must run before the present one. */
   synchronized List<TestId> earlier() {
-    return List.copyOf(earlier);
+    return repeatsEarlier ? List.copyOf(earlier) : List.of();
+  }
+
+  /** Returns true if workers leave out earlier tests, whose side effects would occur twice. */
+  synchronized boolean omitsEarlier() {
+    return !repeatsEarlier && !earlier.isEmpty();
+  }
+
+  /** Makes workers run the earlier tests from now on. */
+  synchronized void repeatEarlier() {
+    repeatsEarlier = true;
   }
 }

@@ -12,7 +12,10 @@ import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.worker.Supervisor;
 import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -35,8 +38,8 @@ final class ClassWorkers {
   private final Supervisor supervisor;
   private final String classPath;
 
-  /** The findings of the workers that no test has taken yet. */
-  private final List<Finding> findings = new ArrayList<>();
+  /** The reports of the workers that no test has taken yet. */
+  private final List<Run> reports = new ArrayList<>();
 
   /** By class, why a worker cannot set it up. */
   private final Map<String, String> refusals = new HashMap<>();
@@ -105,12 +108,37 @@ final class ClassWorkers {
 
   /** Returns the findings since the last call. */
   List<Finding> takeFindings() {
-    List<Finding> taken = List.copyOf(findings);
-    findings.clear();
+    List<Finding> taken = new ArrayList<>();
+    reports.forEach(report -> taken.addAll(results.takeNew(report)));
+    reports.clear();
     return taken;
   }
 
+  /**
+   * A test that passes on its own spares the earlier ones. Any other result may be due to their
+   * absence.
+   */
   private SearchResult search(Job job, Limits limits) throws IOException {
+    int known = reports.size();
+    SearchResult alone = searchOnce(job, limits);
+    boolean passes =
+        alone.test().isExplored()
+            && alone.suspect() == null
+            && alone.raceSchedules().isEmpty()
+            && alone.settled().stream()
+                .allMatch(failure -> failure.isOnlyLate() || failure.suppressed());
+    if (passes
+        || !job.context.omitsEarlier()
+        || refusals.containsKey(TestId.classOf(job.test.id().name()))) {
+      return alone;
+    }
+    close();
+    reports.subList(known, reports.size()).clear();
+    job.context.repeatEarlier();
+    return searchOnce(job, limits);
+  }
+
+  private SearchResult searchOnce(Job job, Limits limits) throws IOException {
     TestId id = job.test.id();
     String refusal = refusals.get(TestId.classOf(id.name()));
     if (refusal != null) {
@@ -127,6 +155,16 @@ final class ClassWorkers {
     }
     if (reply.state() == Reply.State.SET_UP_FAILED) {
       refusals.put(TestId.classOf(id.name()), String.valueOf(reply.search().test().reason()));
+    }
+    if (reply.state() != Reply.State.DONE && InPlaceTests.supports(id)) {
+      String type = id.className();
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "a worker JVM cannot set up "
+              + type
+              + ". To explore it in the test JVM, add --in-place to the redflag command, or run: mvn verify -Dredflag.explore -Dredflag.inPlace -Dtest='"
+              + type
+              + "' (in Gradle, -Predflag.explore -Predflag.inPlace).");
     }
     return reply.search();
   }
@@ -150,9 +188,7 @@ final class ClassWorkers {
     List<String> main = new ArrayList<>(type.desiredAssertionStatus() ? List.of("-ea") : List.of());
     main.addAll(List.of("-cp", classPathOf(type), ExploreMain.class.getName()));
     return Worker.start(
-        results.command(main, job.context.properties(), new byte[0]),
-        run -> findings.addAll(results.takeNew(run)),
-        supervisor);
+        results.command(main, job.context.properties(), new byte[0]), reports::add, supervisor);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.explore.tests;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
 import dev.redflag.agent.mode.explore.frameworks.TestFinder;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.total.Share;
 import dev.redflag.agent.mode.explore.total.TotalTime;
@@ -16,6 +17,7 @@ import dev.redflag.agent.tests.TestExtension.Addition;
 import dev.redflag.agent.tests.TestExtension.Result;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Explores the tests of a test JVM one at a time, within their limits, and reports the results. */
 final class Explorations {
+  static final String EXCLUDED = "it is excluded from exploration";
+
   private static final int SCHEDULES_OF_MARKED_TEST = 1_000;
   private static final int SCHEDULES_IN_SUITE = 100;
   private static final long MILLIS_IN_SUITE = 10_000;
@@ -63,6 +67,13 @@ final class Explorations {
     JvmEnd.beforeReport(workers::close);
   }
 
+  static boolean isExcluded(FoundTest test, ExploreOptions options) {
+    TestId id = test.id();
+    return test.mark().excluded()
+        || Stream.of(id.className(), TestId.classOf(id.name()), id.method(), id.name())
+            .anyMatch(options::excludes);
+  }
+
   Supervisor supervisor() {
     return progress;
   }
@@ -89,7 +100,8 @@ final class Explorations {
   /**
    * Explores a test. Call this in the framework's own call.
    *
-   * @param hasPassed whether the test's ordinary run has passed; otherwise it is yet to come
+   * @param hasPassed whether the test's ordinary run has passed; otherwise it has failed or is yet
+   *     to come
    * @param stillAlive the stems of the names of the threads that this run has left behind
    */
   Explored explore(
@@ -104,6 +116,11 @@ final class Explorations {
       RunNotices.add(Notice.Kind.WARNING, who + " run only once, because " + unsupported + ".");
       return notExplored(test, unsupported);
     }
+    return explore(test, workers.investigation(test, context, hasPassed), stillAlive);
+  }
+
+  /** Runs the investigation of a test, unless the total time leaves it out. */
+  Explored explore(FoundTest test, Investigation investigation, Set<String> stillAlive) {
     exploring.lock();
     try {
       String name = test.id().method() + ' ' + test.id().position();
@@ -115,7 +132,7 @@ final class Explorations {
       long start = System.nanoTime();
       progress.onStart(test.id().name(), share == null ? 0 : share.leftMillis());
       Limits limits = limitsOf(test, share, stillAlive);
-      Investigation investigation = workers.investigation(test, context, hasPassed);
+
       Exploration exploration = results.run(test.id().name(), investigation, limits);
       ExploredTest entry = exploration.tests().get(0);
       if (total != null) {
@@ -160,6 +177,34 @@ final class Explorations {
     } finally {
       exploring.unlock();
     }
+  }
+
+  /** Says what exploration has shown about a test whose ordinary run has failed before it. */
+  Explored explainFailure(Explored explored) {
+    Exploration exploration = explored.exploration();
+    ExploredTest entry = exploration.tests().get(0);
+    String conclusion = "";
+    if (entry.isExplored() && exploration.failures().isEmpty()) {
+      conclusion =
+          ", but under no schedule. It may depend on another test, on real time, or on a rarer order";
+    } else if (entry.isExplored()
+        && exploration.failures().stream().noneMatch(Failure::suppressed)) {
+      conclusion =
+          ", and is flaky: other schedules pass. Failure "
+              + exploration.failures().get(0).id()
+              + " shows one that fails";
+    }
+    RunNotices.add(
+        Notice.Kind.WARNING, entry.test() + " failed in its ordinary run" + conclusion + ".");
+    if (explored.undecided() == null) {
+      return explored;
+    }
+    ExploredTest broken =
+        entry.stoppedBy(Stopped.NOT_EXPLORED, "it fails under every schedule that was tried");
+    Exploration result =
+        Exploration.of(broken, exploration.seed(), List.of(), exploration.raceSchedules());
+    return new Explored(
+        explored.test(), record(explored.test(), result), explored.findings(), null);
   }
 
   private Exploration record(FoundTest test, Exploration exploration) {

@@ -7,21 +7,23 @@ import dev.redflag.agent.mode.explore.frameworks.TestIds;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.thread.TestCase;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Has worker JVMs explore the tests of this one, which itself has no scheduling points. A marked
  * Jupiter test is explored before its ordinary run, which is left out if it might fail or hang. Any
- * other test is explored after its ordinary run has passed.
+ * other test is explored after its ordinary run.
  */
 public final class TestExplorer implements TestExtension {
   private final Results results;
@@ -37,8 +39,16 @@ public final class TestExplorer implements TestExtension {
   private final Map<Object, Explored> exploredEarly =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
+  /** The tests whose failure needs no hint that the agent may be its cause. */
+  private final Set<String> explained = Collections.synchronizedSet(new HashSet<>());
+
   /** By outermost class. */
   private final Map<String, ClassContext> contexts = Collections.synchronizedMap(new HashMap<>());
+
+  /**
+   * By name, the running tests of a suite. JUnit 4 reports a failure before the end of its test.
+   */
+  private final Map<String, TestCase> executions = Collections.synchronizedMap(new HashMap<>());
 
   /** Exists from the first test that may need exploration. */
   private volatile @Nullable Explorations explorations;
@@ -117,6 +127,7 @@ public final class TestExplorer implements TestExtension {
     contextOf(execution.name());
     if (options.all()) {
       running.put(test, new ThreadUse());
+      executions.put(execution.name(), execution);
     }
   }
 
@@ -126,6 +137,7 @@ public final class TestExplorer implements TestExtension {
       return Addition.NONE;
     }
     ThreadUse use = running.remove(source);
+    executions.remove(execution.name());
     if (!TestFinder.isTest(source)) {
       if (TestFinder.isOutermostClass(source)) {
         contexts.remove(outermostClassOf(execution.name()));
@@ -135,11 +147,20 @@ public final class TestExplorer implements TestExtension {
     }
     Explored early = exploredEarly.remove(source);
     FoundTest test = early == null ? finder.find(source, execution.name()) : early.test();
+    if (result == Result.FAILED && !contextOf(test.id().name()).earlier().isEmpty()) {
+      explained.add(execution.name());
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          test.id().name()
+              + " failed after a worker JVM had repeated earlier tests of its class. If one of them changes a file or a database, mark it with @NotExplored, so that it runs only once.");
+    }
     Explored explored =
         early == null
             ? exploreLate(test, execution, result, use)
             : explorations().decide(early, result);
-    if (result == Result.SUCCESSFUL && (explored == null || explored.canRunInWorker())) {
+    if (result == Result.SUCCESSFUL
+        && !isExcluded(test)
+        && (explored == null || explored.canRunInWorker())) {
       contextOf(test.id().name()).onPassed(test);
     }
     return explored == null ? Addition.NONE : explorations().report(explored, execution.name());
@@ -151,25 +172,37 @@ public final class TestExplorer implements TestExtension {
     if (use == null && !test.isMarked()) {
       return null;
     } else if (isExcluded(test)) {
-      reason = "it is excluded from exploration";
-    } else if (result != Result.SUCCESSFUL) {
+      reason = Explorations.EXCLUDED;
+    } else if (result == Result.ABORTED
+        || (result == Result.FAILED && !test.isMarked() && !execution.contacts.usedThread)) {
       reason = "its ordinary run did not pass";
     } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
       reason = Explorer.NO_SECOND_THREAD;
     } else {
-      return explorations()
-          .explore(
-              test, contextOf(test.id().name()), true, use == null ? Set.of() : use.stillAlive());
+      Explored explored =
+          explorations()
+              .explore(
+                  test,
+                  contextOf(test.id().name()),
+                  result == Result.SUCCESSFUL,
+                  use == null ? Set.of() : use.stillAlive());
+      if (result == Result.FAILED && explored.exploration().tests().get(0).isExplored()) {
+        explained.add(execution.name());
+      }
+      return result == Result.FAILED ? explorations().explainFailure(explored) : explored;
     }
     results.addQuietly(
         ExploredTest.notExplored(test.id().name(), reason).withDisplayName(test.displayName()));
     return null;
   }
 
+  @Override
+  public boolean hasExplained(String test) {
+    TestCase execution = executions.get(test);
+    return explained.remove(test) || (execution != null && execution.contacts.usedThread);
+  }
+
   private boolean isExcluded(FoundTest test) {
-    TestId id = test.id();
-    return test.mark().excluded()
-        || Stream.of(id.className(), TestId.classOf(id.name()), id.method(), id.name())
-            .anyMatch(options::excludes);
+    return Explorations.isExcluded(test, options);
   }
 }

@@ -8,6 +8,7 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.hook.FailureHooks;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
@@ -26,6 +27,7 @@ final class TestSubject implements Subject {
   private final Schedules.Test body;
   private final CapturedOutput output;
   private @Nullable RuntimeException skip;
+  private boolean hasPassed;
 
   TestSubject(String name, List<TestPath> tests, Schedules.Test body, CapturedOutput output) {
     this.name = name;
@@ -53,7 +55,21 @@ final class TestSubject implements Subject {
   @Override
   public Outcome run(Settings settings, Strategy strategy) {
     output.clear();
-    return Schedules.runTest(settings, strategy, this::runUnlessSkipped);
+    Outcome outcome = Schedules.runTest(settings, strategy, this::runUnlessSkipped);
+    hasPassed |= outcome.ending() instanceof Ending.Passed;
+    return outcome;
+  }
+
+  /** Returns true if any schedule has passed. */
+  boolean hasPassed() {
+    return hasPassed;
+  }
+
+  /** Throws the exception by which the test has skipped itself, if it has. */
+  void rethrowSkip() {
+    if (skip != null) {
+      throw skip;
+    }
   }
 
   private void runUnlessSkipped() throws Throwable {

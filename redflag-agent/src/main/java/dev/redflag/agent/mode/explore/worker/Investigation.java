@@ -50,7 +50,9 @@ public final class Investigation {
     /** Returns what a worker needs to reach the test. It may change during the first search. */
     Target target();
 
-    /** Returns true if its ordinary run has passed, and false if that run is yet to come. */
+    /**
+     * Returns true if its ordinary run has passed, and false if it has failed or is yet to come.
+     */
     boolean hasPassed();
 
     Supervisor supervisor();
@@ -58,7 +60,7 @@ public final class Investigation {
 
   private final @Nullable Test test;
   private final Searcher searcher;
-  private final Workers workers;
+  private final @Nullable Workers workers;
   private final ScheduleStore store;
   private final ExplorationLog log;
   private final List<Failure> failures = new ArrayList<>();
@@ -71,11 +73,12 @@ public final class Investigation {
    * Creates an investigation.
    *
    * @param test the test, or null for the program, which only this JVM searches
+   * @param workers null if the test runs only in this JVM
    */
   public Investigation(
       @Nullable Test test,
       Searcher searcher,
-      Workers workers,
+      @Nullable Workers workers,
       ScheduleStore store,
       ExplorationLog log) {
     this.test = test;
@@ -114,7 +117,8 @@ public final class Investigation {
       boolean loaderMayMatter =
           test == null && searches == 1 && suspect != null && suspect.passes() == 0;
       boolean mayRestart =
-          (test != null || loaderMayMatter)
+          workers != null
+              && (test != null || loaderMayMatter)
               && !isOverdue()
               && searches < MAX_SEARCHES
               && limits.after(result.test(), List.of()) != null;
@@ -156,13 +160,21 @@ public final class Investigation {
     boolean onlyFirstRunFails = search.schedules() == 1 && !failsAgain(suspect);
     Map<Fact, Boolean> facts =
         Map.of(
-            Fact.NEVER_PASSED, test != null && (suspect.passes() == 0 || onlyFirstRunFails),
-            Fact.PASSED_ORDINARILY, test != null && test.hasPassed(),
-            Fact.CONTAMINATED, suspect.contaminated(),
-            Fact.MAY_RESTART, mayRestart,
+            Fact.IN_PLACE,
+            workers == null,
+            Fact.NEVER_PASSED,
+            test != null && (suspect.passes() == 0 || onlyFirstRunFails),
+            Fact.PASSED_ORDINARILY,
+            test != null && test.hasPassed(),
+            Fact.CONTAMINATED,
+            suspect.contaminated(),
+            Fact.MAY_RESTART,
+            mayRestart,
             // A program that fails in its first schedule has no earlier run to blame.
-            Fact.FOLLOWS_SCHEDULE, suspect.repeats() && (suspect.intact() || suspect.passes() == 0),
-            Fact.PASSED_ONLY_ONCE, suspect.passes() == 1 && !suspect.intact());
+            Fact.FOLLOWS_SCHEDULE,
+            suspect.repeats() && (suspect.intact() || suspect.passes() == 0),
+            Fact.PASSED_ONLY_ONCE,
+            suspect.passes() == 1 && !suspect.intact());
     return facts.entrySet().stream()
         .filter(Map.Entry::getValue)
         .map(Map.Entry::getKey)
@@ -205,7 +217,9 @@ public final class Investigation {
           entry.stoppedBy(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM" + message);
       case SUSPECTED -> {
         String why =
-            isOverdue() ? "No time was left to confirm it" : "A new JVM did not fail in this way";
+            isOverdue()
+                ? "No time was left to confirm it"
+                : (workers == null ? "A replay" : "A new JVM") + " did not fail in this way";
         failures.add(
             store
                 .save(entry.test(), simplest, false)
@@ -233,7 +247,10 @@ public final class Investigation {
    * fails under every schedule, and its replay proves nothing.
    */
   private boolean passesInNewJvm(Suspect suspect, Limits limits) throws IOException {
-    if (test == null || !suspect.contaminated() || (suspect.intact() && failsAgain(suspect))) {
+    if (test == null
+        || workers == null
+        || !suspect.contaminated()
+        || (suspect.intact() && failsAgain(suspect))) {
       return true;
     }
     try (OtherJvm worker = workers.start()) {
@@ -279,7 +296,7 @@ public final class Investigation {
 
   private boolean failsInNewJvm(Failure first, String schedule, boolean mayRunTwice)
       throws IOException {
-    if (isOverdue()) {
+    if (workers == null || isOverdue()) {
       return false;
     }
     try (OtherJvm worker = workers.start()) {

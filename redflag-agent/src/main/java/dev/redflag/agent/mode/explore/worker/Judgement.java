@@ -23,6 +23,8 @@ enum Judgement {
   enum Fact {
     /** The subject is a test, and no schedule has shown that it can pass in that worker. */
     NEVER_PASSED,
+    /** The schedules have run in the test JVM, and no other JVM can run the test. */
+    IN_PLACE,
     /** The test has passed in the test JVM. */
     PASSED_ORDINARILY,
     /** The cause may be other tests, aborted schedules, or the class loader of a schedule. */
@@ -43,11 +45,13 @@ enum Judgement {
 
   private static final List<Row> TABLE =
       List.of(
+          new Row(Set.of(Fact.IN_PLACE, Fact.NEVER_PASSED), Set.of(), FAILS),
+          new Row(Set.of(Fact.IN_PLACE, Fact.FOLLOWS_SCHEDULE), Set.of(), FAILS),
           new Row(
               Set.of(Fact.NEVER_PASSED, Fact.CONTAMINATED, Fact.MAY_RESTART), Set.of(), RESTART),
           new Row(Set.of(Fact.NEVER_PASSED, Fact.PASSED_ORDINARILY), Set.of(), NEEDS_TEST_JVM),
           new Row(Set.of(Fact.NEVER_PASSED), Set.of(), ASK_TEST_JVM),
-          new Row(Set.of(), Set.of(Fact.REPLAYED), CONFIRM),
+          new Row(Set.of(), Set.of(Fact.REPLAYED, Fact.IN_PLACE), CONFIRM),
           new Row(Set.of(Fact.CONFIRMED), Set.of(), FAILS),
           new Row(Set.of(Fact.FOLLOWS_SCHEDULE), Set.of(Fact.CONTAMINATED), FAILS),
           new Row(Set.of(Fact.CONTAMINATED, Fact.MAY_RESTART), Set.of(), RESTART),

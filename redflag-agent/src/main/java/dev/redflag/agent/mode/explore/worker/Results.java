@@ -60,6 +60,8 @@ public final class Results {
     this.seed = options.explore().chooseSeed();
     if (options.explore().all() || options.explore().replay() != null) {
       JvmEnd.beforeReport(this::reportIfIdle);
+    } else if (options.explore().millis() > 0 && !options.explore().worker()) {
+      JvmEnd.beforeReport(this::reportIfUnlimited);
     }
   }
 
@@ -95,7 +97,7 @@ public final class Results {
   public Investigation investigation(
       Investigation.@Nullable Test test,
       Investigation.Searcher searcher,
-      Investigation.Workers workers) {
+      Investigation.@Nullable Workers workers) {
     return new Investigation(
         test, searcher, workers, new ScheduleStore(options().directory()), log());
   }
@@ -197,6 +199,14 @@ public final class Results {
         .toList();
   }
 
+  private void reportIfUnlimited() {
+    if (!log().hasExplored()) {
+      RunNotices.add(
+          Notice.Kind.UNUSED,
+          "option 'for' had no effect: with this detector it limits only exploration, and no test was explored.");
+    }
+  }
+
   private void reportIfIdle() {
     if (log().hasExplored() || options().worker()) {
       return;
@@ -205,6 +215,6 @@ public final class Results {
         options().replay() != null
             ? "the schedule in '" + options().replay() + "' could not be replayed."
             : "nothing could be explored. Exploration needs a main class on the class path, or a test"
-                + " that passes and uses a second thread, and must be able to repeat it.");
+                + " that uses a second thread, and must be able to repeat it.");
   }
 }

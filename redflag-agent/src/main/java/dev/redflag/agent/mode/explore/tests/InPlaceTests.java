@@ -1,0 +1,167 @@
+package dev.redflag.agent.mode.explore.tests;
+
+import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.agent.mode.explore.frameworks.Repeaters;
+import dev.redflag.agent.mode.explore.frameworks.TestFinder;
+import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.mode.explore.frameworks.TestIds;
+import dev.redflag.agent.mode.explore.search.CapturedOutput;
+import dev.redflag.agent.mode.explore.search.SearchListener;
+import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.mode.explore.worker.Investigation;
+import dev.redflag.agent.mode.explore.worker.Supervisor;
+import dev.redflag.agent.mode.explore.worker.Target;
+import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.thread.TestCase;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explores tests in the test JVM itself, for classes that a worker cannot set up. The schedules
+ * take the place of a test's ordinary run, and no new JVM confirms a failure.
+ */
+public final class InPlaceTests implements ControlledTests {
+  private final ControlledJvm jvm;
+  private final ExploreOptions options;
+  private final Repeaters repeaters = new Repeaters(this);
+
+  /** It has ids of its own, because creating an id counts an invocation. */
+  private final TestFinder finder = new TestFinder(new TestIds());
+
+  private final Explorations explorations;
+
+  /** The only thread whose tests are explored, because a JVM runs one schedule at a time. */
+  private volatile @Nullable Thread runner;
+
+  /** The tests that should be explored and have not been taken yet, by their threads. */
+  private final Map<Thread, FoundTest> pending = Collections.synchronizedMap(new HashMap<>());
+
+  private record Job(Target target, boolean hasPassed, Supervisor supervisor)
+      implements Investigation.Test {}
+
+  public InPlaceTests(ControlledJvm jvm) {
+    this.jvm = jvm;
+    this.options = jvm.results().options();
+    this.explorations = new Explorations(jvm.results(), "");
+    System.setProperty("junit.jupiter.execution.parallel.enabled", "false");
+  }
+
+  /** TestNG would report each schedule as a result of its own. */
+  static boolean supports(TestId test) {
+    return test.framework() != TestId.Framework.TESTNG;
+  }
+
+  @Override
+  public Repeaters repeaters() {
+    return repeaters;
+  }
+
+  @Override
+  public boolean isWorker() {
+    return false;
+  }
+
+  @Override
+  public void onClassEnd(@Nullable Throwable failure) {}
+
+  @Override
+  public synchronized void onTestsBegin() {
+    if (Turns.active() == null) {
+      runner = Thread.currentThread();
+      Schedules.beginSetUp(0);
+    }
+  }
+
+  @Override
+  public void onStart(Object source, TestCase execution) {
+    FoundTest test = TestFinder.isTest(source) ? finder.find(source, execution.name()) : null;
+    if (test == null || !(options.all() || test.isMarked())) {
+      return;
+    }
+    if (Explorations.isExcluded(test, options)) {
+      jvm.results().addQuietly(ExploredTest.notExplored(test.id().name(), Explorations.EXCLUDED));
+    } else {
+      pending.put(Thread.currentThread(), test);
+    }
+  }
+
+  @Override
+  public Addition onFinish(Object source, TestCase execution, Result result) {
+    FoundTest missed = pending.remove(Thread.currentThread());
+    if (missed != null) {
+      jvm.results()
+          .add(
+              Exploration.of(
+                  ExploredTest.notExplored(
+                      missed.id().name(),
+                      "the option in-place needs JUnit tests that run one at a time"),
+                  jvm.results().seed(),
+                  List.of(),
+                  Map.of()));
+    }
+    return Addition.NONE;
+  }
+
+  @Override
+  public Admission admit(TestId test) {
+    Thread me = Thread.currentThread();
+    return (supports(test)
+            && me.equals(runner)
+            && ControlledJvm.unobserved(() -> pending.containsKey(me)))
+        ? Admission.TAKE
+        : Admission.RUN;
+  }
+
+  @Override
+  public void run(TestId id, Schedules.Test body) throws Throwable {
+    TestSubject subject =
+        new TestSubject(id.name(), List.of(id.path()), body, new CapturedOutput());
+    Exploration result;
+    Schedules.endSetUp();
+    try {
+      result = ControlledJvm.unobserved(() -> explore(id, subject));
+    } finally {
+      Schedules.beginSetUp(0);
+    }
+    ExploredTest entry = result.tests().get(0);
+    if (!result.openFailures().isEmpty() && options.failsTests()) {
+      throw TestSubject.errorOf(result.openFailures().get(0));
+    } else if (!entry.isExplored()) {
+      subject.rethrowSkip();
+    }
+    if (!subject.hasPassed()) {
+      body.run(); // A test passes only if it has run to its end.
+    }
+  }
+
+  private Exploration explore(TestId id, TestSubject subject) {
+    FoundTest found = Objects.requireNonNull(pending.remove(Thread.currentThread()));
+    Supervisor supervisor = explorations.supervisor();
+    SearchListener progress =
+        soFar -> {
+          supervisor.onSchedules(soFar.test().schedules());
+          supervisor.onWait();
+        };
+    Investigation investigation =
+        jvm.results()
+            .investigation(
+                new Job(new Target(id, List.of(), Map.of()), false, supervisor),
+                limits -> jvm.explorer().search(subject, limits, progress),
+                null);
+    return explorations
+        .explore(
+            new FoundTest(id, found.source(), found.type(), found.displayName(), found.mark()),
+            investigation,
+            Set.of())
+        .exploration();
+  }
+}
