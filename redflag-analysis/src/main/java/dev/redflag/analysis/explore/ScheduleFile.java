@@ -36,6 +36,8 @@ import java.util.TreeSet;
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points
+ * @param decisive the indices of the steps whose switches the failure was shown to depend on; the
+ *     line "decisive" holds them
  */
 public record ScheduleFile(
     String subject,
@@ -45,7 +47,27 @@ public record ScheduleFile(
     Rules rules,
     List<String> racy,
     List<Entry> steps,
-    ReplayContext context) {
+    ReplayContext context,
+    List<Integer> decisive) {
+  /** Creates a file that marks no step. */
+  public ScheduleFile(
+      String subject,
+      long seed,
+      long startNanos,
+      long startMillis,
+      Rules rules,
+      List<String> racy,
+      List<Entry> steps,
+      ReplayContext context) {
+    this(subject, seed, startNanos, startMillis, rules, racy, steps, context, List.of());
+  }
+
+  /** Returns this file with other decisive steps. */
+  public ScheduleFile marking(List<Integer> indices) {
+    return new ScheduleFile(
+        subject, seed, startNanos, startMillis, rules, racy, steps, context, indices);
+  }
+
   /** Creates a file without a context. */
   public ScheduleFile(
       String subject,
@@ -83,6 +105,7 @@ public record ScheduleFile(
   public ScheduleFile {
     racy = List.copyOf(racy);
     steps = List.copyOf(steps);
+    decisive = List.copyOf(decisive);
   }
 
   /** Reads a file. The message of an exception names the file, the line and the cause. */
@@ -105,6 +128,7 @@ public record ScheduleFile(
       new TreeSet<>(rules.tolerated()).forEach(type -> out.append("tolerates " + type + "\n"));
     }
     out.append(context.text());
+    decisive.forEach(index -> out.append("decisive " + index + "\n"));
     racy.forEach(name -> out.append("racy " + name + "\n"));
     Map<Entry, Integer> numbers = new LinkedHashMap<>();
     steps.forEach(step -> numbers.putIfAbsent(step.by(""), numbers.size() + 1));

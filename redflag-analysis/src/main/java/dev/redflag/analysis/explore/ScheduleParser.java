@@ -36,6 +36,7 @@ final class ScheduleParser {
   private final Set<String> testCode = new HashSet<>();
   private Rules.Granularity granularity = Rules.Granularity.VERSION_1;
   private long endlessAfter = Long.MAX_VALUE;
+  private final List<Integer> decisive = new ArrayList<>();
   private int carriers;
   private int version;
   private String subject = "";
@@ -84,7 +85,8 @@ final class ScheduleParser {
         rules,
         racy,
         steps,
-        new ReplayContext(tests, projectCode, testCode));
+        new ReplayContext(tests, projectCode, testCode),
+        decisive);
   }
 
   private void parseLine(Line line, String text) throws IOException {
@@ -126,6 +128,7 @@ final class ScheduleParser {
         carriers = Integer.parseInt(value);
         require(carriers > 0, "a count is out of range");
       }
+      case "decisive" -> decisive.add(Integer.parseInt(value));
       case "must-end" -> mustEnd.add(value);
       case "tolerates" -> tolerated.add(value);
       case "in", "enters" -> addCall(fields(value, 2), keyword.equals("enters"));

@@ -9,6 +9,7 @@ import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.strategy.Replay;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +64,9 @@ public record FileReplay(Subject subject, ScheduleFile file) {
             outside);
     if (failed) {
       Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
-      Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+      Failure failure =
+          Failures.describe(
+              subject.name(), outcome, subject.output(), decisiveSteps(outcome.trace()));
       Doubt doubt = Doubt.of(outcome.ending(), true);
       return new Result(
           test, doubt == null ? failure : failure.asSuspected(doubt.note), error, null);
@@ -73,6 +76,18 @@ public record FileReplay(Subject subject, ScheduleFile file) {
       text = "the replay did not end, because it has " + given.reason() + ".";
     }
     return new Result(test, null, null, text);
+  }
+
+  /**
+   * A replay makes no experiments. It keeps the file's marks if it has switched at the same steps.
+   */
+  private List<Integer> decisiveSteps(Trace trace) {
+    boolean same =
+        trace.steps().stream()
+            .map(Step::thread)
+            .toList()
+            .equals(file.steps().stream().map(ScheduleFile.Entry::thread).toList());
+    return (same && !file.decisive().isEmpty()) ? file.decisive() : Story.fewPreemptions(trace);
   }
 
   private static String describe(Replay.Difference difference, int length, Outcome outcome) {

@@ -136,7 +136,10 @@ final class Verifier {
       schedules.add(
           0,
           scheduleOf(
-              simple, shown, Failures.describe(subject.name(), shown, subject.output(), decisive)));
+              simple,
+              shown,
+              Failures.describe(subject.name(), shown, subject.output(), decisive),
+              decisive));
     }
     Set<String> harmful =
         shrinker.harmfulRaces(shown, plan.racy(), Diagnosis.of(subject.name(), shown).threadId());
@@ -271,8 +274,16 @@ final class Verifier {
   }
 
   static FailedSchedule scheduleOf(Plan plan, Outcome outcome, Failure failure) {
+    return scheduleOf(plan, outcome, failure, List.of());
+  }
+
+  private static FailedSchedule scheduleOf(
+      Plan plan, Outcome outcome, Failure failure, List<Integer> decisive) {
     return new FailedSchedule(
-        failure, outcome.trace().isTruncated() ? null : plan.fileOf(outcome.trace()).text());
+        failure,
+        outcome.trace().isTruncated()
+            ? null
+            : plan.fileOf(outcome.trace()).marking(decisive).text());
   }
 
   private boolean passesAgain(long seed) {
