@@ -202,7 +202,11 @@ class ExploreTestsIT {
     String log = Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.seed=1").failed();
     assertThat(log)
         .contains("Tests run: 4, Failures: 1, Errors: 0", "Test: com.acme.CounterTest#flaky")
-        .contains("CounterTest#once was not explored", "; 1 failure.", "Redflag: 0 findings")
+        .contains(
+            "explored 2 of 4 tests",
+            "CounterTest#once was not explored",
+            "; 1 failure.",
+            "Redflag: 0 findings")
         .doesNotContain("#correct", "#alone");
   }
 }

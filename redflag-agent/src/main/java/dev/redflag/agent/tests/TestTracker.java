@@ -87,6 +87,7 @@ final class TestTracker implements TestListener {
 
   @Override
   public void junit4Started(Object description) {
+    controls.takeJunit4Failure(); // It belongs to an earlier test, or to its class.
     if (!onPlatform) {
       unobserved(t -> start(t, t, description, FrameworkObjects.junit4Name(description), false));
     }
