@@ -11,6 +11,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -100,6 +101,15 @@ final class JdkEvents {
           "java/util/concurrent/ConcurrentSkipList",
           "java/util/concurrent/LinkedTransferQueue");
 
+  /**
+   * Closing an executor waits one day at a time, without end. It gets one wait without a deadline
+   * instead, because the loop would disguise a hang as work.
+   */
+  private static final Set<String> DAILY_WAITS =
+      Set.of(
+          "java/util/concurrent/ExecutorService.close",
+          "java/util/concurrent/ThreadPerTaskExecutor.awaitTermination");
+
   private JdkEvents() {}
 
   static boolean concerns(String name) {
@@ -136,6 +146,11 @@ final class JdkEvents {
         weaveReturn(code, method, insn);
       } else if (insn instanceof MethodInsnNode called) {
         weaveCall(code, method, called);
+      } else if (DAILY_WAITS.contains(method)
+          && insn instanceof FieldInsnNode unit
+          && unit.name.equals("DAYS")
+          && insn.getPrevious().getOpcode() == Opcodes.LCONST_1) {
+        code.before(insn, new InsnNode(Opcodes.POP2), new LdcInsnNode(Long.MAX_VALUE));
       } else if (method.equals("java/util/concurrent/ThreadPoolExecutor.getTask")
           && insn instanceof FieldInsnNode field
           && field.name.equals("workQueue")) {
