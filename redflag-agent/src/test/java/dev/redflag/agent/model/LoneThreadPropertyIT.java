@@ -112,7 +112,7 @@ class LoneThreadPropertyIT {
     List<String> racy = new ArrayList<>();
     for (Case c : shuffledCases(random).stream().limit(limit).toList()) {
       String name = "Case" + (1000 + sources.size());
-      Partner partner = Partner.values()[random.nextInt(Partner.values().length)];
+      Partner partner = List.of(Partner.values()).get(random.nextInt(Partner.values().length));
       sources.put(
           name,
           CASE.replace("NAME", name)
