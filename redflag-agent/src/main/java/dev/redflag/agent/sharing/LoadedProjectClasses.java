@@ -52,7 +52,10 @@ public final class LoadedProjectClasses implements ProjectPass {
     String className = name.replace('/', '.');
     Path root = rootOf(domain);
     ClassRecord record = root == null ? null : ClassRecords.classRecord(className, loader);
-    if (root == null || record == null || !isChecked(className) || isGenerated(root, name)) {
+    if (root == null
+        || record == null
+        || !isChecked(className)
+        || (record.use == null && isGenerated(root, name))) {
       return woven;
     }
     ClassSummary summary = ClassSummary.of(original);
