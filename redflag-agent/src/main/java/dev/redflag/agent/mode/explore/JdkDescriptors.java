@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore;
 
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.lang.reflect.Method;
 import java.net.SocketOption;
@@ -10,16 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls and configures file descriptors with the JDK's internal methods. */
 final class JdkDescriptors implements IoHooks.Descriptors {
-  /** The value of {@code Net.SHUT_RDWR}. */
-  private static final int BOTH_DIRECTIONS = 2;
-
   private @Nullable Methods methods;
 
   /** The methods are looked up on first use, because most programs need none of them. */
   private record Methods(
       Method poll,
       Method localPort,
-      Method shutdown,
+      Method release,
       Method setOption,
       Method configure,
       Method newDescriptor,
@@ -34,7 +32,7 @@ final class JdkDescriptors implements IoHooks.Descriptors {
             new Methods(
                 find(net, "poll", FileDescriptor.class, int.class, long.class),
                 find(net, "localPort", FileDescriptor.class),
-                find(net, "shutdown", FileDescriptor.class, int.class),
+                findRelease(),
                 find(
                     net, "setSocketOption", FileDescriptor.class, SocketOption.class, Object.class),
                 find(util, "configureBlocking", FileDescriptor.class, boolean.class),
@@ -45,6 +43,23 @@ final class JdkDescriptors implements IoHooks.Descriptors {
       }
     }
     return methods;
+  }
+
+  /**
+   * Finds the method that closes a socket so that a second close cannot hit another file. Only
+   * Linux frees a listening port at a mere {@code shutdown}.
+   */
+  private static Method findRelease() throws ReflectiveOperationException {
+    if (File.separatorChar == '\\') {
+      return find(
+          Class.forName("sun.nio.ch.SocketDispatcher"), "invalidateAndClose", FileDescriptor.class);
+    }
+    try {
+      return find(Class.forName("sun.nio.ch.UnixDispatcher"), "preClose0", FileDescriptor.class);
+    } catch (ClassNotFoundException olderJdk) {
+      return find(
+          Class.forName("sun.nio.ch.FileDispatcherImpl"), "preClose0", FileDescriptor.class);
+    }
   }
 
   private static Method find(Class<?> type, String name, Class<?>... parameters)
@@ -92,7 +107,9 @@ final class JdkDescriptors implements IoHooks.Descriptors {
 
   @Override
   public void stopListening(Object descriptor) {
-    call(methods().shutdown(), descriptor, BOTH_DIRECTIONS);
+    if (isOpen(descriptor)) {
+      call(methods().release(), descriptor);
+    }
   }
 
   /**
