@@ -63,10 +63,11 @@ final class PointTransformer implements ClassFileTransformer {
   public byte @Nullable [] transform(
       Module module,
       @Nullable ClassLoader loader,
-      @Nullable String name,
+      @Nullable String given,
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] bytes) {
+    String name = CodeOrigin.nameOf(given, loader, bytes);
     if (name == null
         || loader instanceof AgentLoader
         || CodeOrigin.isJdk(name, module, loader) != forJdk
