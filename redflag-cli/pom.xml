@@ -14,6 +14,7 @@
 
   <properties>
     <excluded>postgresql</excluded>
+    <frameworks>${project.build.directory}/frameworks</frameworks>
   </properties>
 
   <dependencies>
@@ -79,6 +80,43 @@
 
   <build>
     <plugins>
+      <!-- The test frameworks under which the tests of twins run their samples. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>frameworks</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <artifactItems>
+                <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>3.8.2</version><outputDirectory>${frameworks}/junit3</outputDirectory></artifactItem>
+                <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.11</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.hamcrest</groupId><artifactId>hamcrest-core</artifactId><version>1.3</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.4.2</version><outputDirectory>${frameworks}/junit5-old</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>6.1.3</version><outputDirectory>${frameworks}/junit6</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>6.14.3</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.beust</groupId><artifactId>jcommander</artifactId><version>1.72</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>7.11.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jcommander</groupId><artifactId>jcommander</artifactId><version>1.83</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.20.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-junit-jupiter</artifactId><version>5.20.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.17.8</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.17.8</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.3</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.google.inject</groupId><artifactId>guice</artifactId><version>7.0.0</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>31.0.1-jre</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.1</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
+                <artifactItem><groupId>jakarta.inject</groupId><artifactId>jakarta.inject-api</artifactId><version>2.0.1</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
+                <artifactItem><groupId>aopalliance</groupId><artifactId>aopalliance</artifactId><version>1.0</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -38,7 +38,6 @@ import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.lone.IdleWorkers;
 import dev.redflag.runtime.race.FinalFieldRaces;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.TestThreads;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
@@ -1027,14 +1026,14 @@ public final class Hook {
   /** Returns the first user of the object that the current thread constructs. */
   @Hidden
   @ForceInline
-  public static int creator() {
-    return Threads.currentId();
+  public static long creator() {
+    return SharingHooks.creator();
   }
 
   /** Runs at the start of an instance method, given the last user of its receiver. */
   @Hidden
   @ForceInline
-  public static void using(Object instance, int user, int classId) {
+  public static void using(Object instance, long user, int classId) {
     SharingHooks.onUse(instance, user, classId);
   }
 
@@ -1042,6 +1041,12 @@ public final class Hook {
   @Hidden
   public static void using(Object instance, int classId) {
     SharingHooks.onUse(instance, classId);
+  }
+
+  /** Runs before a method reference calls the concurrent object that it has captured. */
+  @Hidden
+  public static void usingCaptured(Object captured, int classId) {
+    SharingHooks.onCapturedUse(captured, classId);
   }
 
   /** Runs before code uses the static state of a class. */

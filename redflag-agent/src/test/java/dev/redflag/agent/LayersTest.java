@@ -104,6 +104,8 @@ class LayersTest {
           .orShould()
           .haveSimpleName("TestHook")
           .orShould()
+          .haveSimpleName("TwinHook")
+          .orShould()
           .haveSimpleNameStartingWith("Explore");
 
   @ArchTest

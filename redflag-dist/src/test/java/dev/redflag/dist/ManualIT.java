@@ -34,31 +34,61 @@ class ManualIT {
         "src/test/java/com/acme/CartTest.java", Manual.block(START, "java", "class CartTest"));
     List<String> commands = Manual.blocks(START, "sh");
 
-    String log = run(sample, commands.get(1)).failed();
-    for (String page : List.of("README.md", START)) {
-      // The other lines depend on which thread came first.
-      List<String> lines =
-          Manual.block(page, "text", "DATA RACE")
-              .lines()
-              .filter(
-                  line -> line.matches("(WARNING|Variable|Test|Fix|Finding).*|.*\\(Cart.java.*"))
-              .toList();
-      assertThat(lines).hasSizeGreaterThan(4);
-      assertThat(log).contains(lines);
-    }
+    String log = run(sample, commands.get(2)).failed();
+    assertShows(log, Manual.block(START, "text", "Variable: com.acme.Cart"));
 
     sample.write("races.txt", Manual.block(START, "text", "[cart-total]"));
-    assertThat(run(sample, commands.get(3)).passed())
+    assertThat(run(sample, commands.get(4)).passed())
         .contains("Redflag: 0 findings (1 suppressed)");
 
     sample.replace(
         cart, "  public void add(int price) {\n", Manual.block(START, "java", "synchronized"));
-    assertThat(run(sample, commands.get(1)).passed())
+    assertThat(run(sample, commands.get(2)).passed())
         .contains("Redflag: 0 findings (0 suppressed) in 1 JVM");
 
     sample.write(cart, racy);
-    run(sample, commands.get(2)).passed();
+    run(sample, commands.get(3)).passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("com.acme.Cart.total");
+  }
+
+  @Test
+  @Tag("full")
+  void twinsFindTheFirstRaceWithAnOrdinaryTest() throws Exception {
+    Sample sample = Maven.withPlugin("junit5");
+    Distribution.delete(sample.file("src"));
+    String prices = "src/main/java/com/acme/Prices.java";
+    sample.write(prices, Manual.block(START, "java", "class Prices {"));
+    sample.write(
+        "src/test/java/com/acme/PricesTest.java",
+        "package com.acme; class PricesTest { @org.junit.jupiter.api.Test void showsAPrice() { Prices.show(3); } }");
+    String command = Manual.block(START, "sh", "twins");
+
+    String log = run(sample, command).failed();
+    for (String page : List.of("README.md", START)) {
+      assertShows(log, Manual.block(page, "text", "DATA RACE"));
+    }
+
+    sample.replace(
+        prices,
+        "    return FORMAT.format(price);\n",
+        Manual.block(START, "java", "return new DecimalFormat"));
+    assertThat(run(sample, command).passed()).contains("1 of 1 test ran as twins");
+    assertThat(run(sample, command.strip() + " -Dredflag.notTwinned=PricesTest").failed())
+        .contains("no test ran as twins");
+  }
+
+  /** The other lines of a finding depend on which thread came first. */
+  private static void assertShows(String log, String finding) {
+    List<String> lines =
+        finding
+            .lines()
+            .filter(
+                line ->
+                    line.matches(
+                        "(WARNING|Variable|Shared|Test|Fix|Finding).*|.*\\((Cart|Prices).java.*"))
+            .toList();
+    assertThat(lines).hasSizeGreaterThan(4);
+    assertThat(log).contains(lines);
   }
 
   private static Execution run(Sample sample, String command) throws IOException {

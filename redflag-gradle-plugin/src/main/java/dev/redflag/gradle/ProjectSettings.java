@@ -46,6 +46,9 @@ public record ProjectSettings(
     put(given, "baseline", extension.getBaseline().getAsFile());
     putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");
     putAll(given, "notExplored", extension.getNotExplored().get(), ":");
+    put(given, "twins", extension.getTwins());
+    putAll(given, "threadSafe", extension.getThreadSafe().get(), ":");
+    putAll(given, "notTwinned", extension.getNotTwinned().get(), ":");
     putAll(given, "includes", extension.getIncludes().get(), ":");
     putAll(given, "excludes", extension.getExcludes().get(), ":");
     putAll(
@@ -54,8 +57,10 @@ public record ProjectSettings(
         List.copyOf(extension.getSuppressions().getFiles()),
         File.pathSeparator);
     putAll(given, "rules", List.copyOf(extension.getRules().getFiles()), File.pathSeparator);
-    // A failure prints one replay line for Maven, Gradle and IDEs.
-    put(given, "replay", project.getProviders().systemProperty(PREFIX + "replay"));
+    // Messages name these options in one form for Maven, Gradle and IDEs.
+    for (String name : List.of("replay", "twins", "threadSafe", "notTwinned")) {
+      put(given, name, project.getProviders().systemProperty(PREFIX + name));
+    }
     new TreeMap<>(project.getProviders().gradlePropertiesPrefixedBy(PREFIX).get())
         .forEach((key, value) -> given.put(key.substring(PREFIX.length()), value));
     given.keySet().removeAll(NOT_OPTIONS);

@@ -53,6 +53,15 @@ public interface RedflagExtension {
   /** Returns the patterns of the tests that run, but are left out of exploration. */
   public abstract ListProperty<String> getNotExplored();
 
+  /** Returns whether each test runs in two threads at once. */
+  Property<Boolean> getTwins();
+
+  /** Returns the patterns of more classes that are meant to be shared. */
+  ListProperty<String> getThreadSafe();
+
+  /** Returns the patterns of the tests that run once, and not as twins. */
+  ListProperty<String> getNotTwinned();
+
   /** Returns the suppression files. */
   ConfigurableFileCollection getSuppressions();
 

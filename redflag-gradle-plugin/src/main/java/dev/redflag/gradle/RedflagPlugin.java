@@ -46,6 +46,9 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getBaseline().convention(parent.getBaseline());
     child.getDisabledTests().addAll(parent.getDisabledTests());
     child.getNotExplored().addAll(parent.getNotExplored());
+    child.getTwins().convention(parent.getTwins());
+    child.getThreadSafe().addAll(parent.getThreadSafe());
+    child.getNotTwinned().addAll(parent.getNotTwinned());
     child.getIncludes().addAll(parent.getIncludes());
     child.getExcludes().addAll(parent.getExcludes());
     child.getOptions().putAll(parent.getOptions());

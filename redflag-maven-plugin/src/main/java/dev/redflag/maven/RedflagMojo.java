@@ -88,6 +88,14 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.notExplored")
   @Nullable List<String> notExplored;
 
+  /** Patterns of more classes that are meant to be shared, so that twins use one instance. */
+  @Parameter(property = "redflag.threadSafe")
+  @Nullable List<String> threadSafe;
+
+  /** Patterns of the tests that run once, and not as twins. */
+  @Parameter(property = "redflag.notTwinned")
+  @Nullable List<String> notTwinned;
+
   /** How many runs in a row must add nothing before the baseline is written. The default is 5. */
   @Parameter(property = "redflag.stableRuns")
   @Nullable String stableRuns;
@@ -159,6 +167,8 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "baseline", baseline);
     put(given, "disabledTests", joined(disabledTests, ":"));
     put(given, "notExplored", joined(notExplored, ":"));
+    put(given, "threadSafe", joined(threadSafe, ":"));
+    put(given, "notTwinned", joined(notTwinned, ":"));
     put(given, "stableRuns", stableRuns);
     put(given, "includes", joined(includes, ":"));
     put(given, "excludes", joined(excludes, ":"));

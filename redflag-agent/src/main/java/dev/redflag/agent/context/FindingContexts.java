@@ -12,6 +12,7 @@ import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.race.SharedPath;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
@@ -44,6 +45,10 @@ public final class FindingContexts {
    * the finding counts as the project's.
    */
   public synchronized Finding findingOf(RaceRecord record) {
+    return withRoot(record, classify(record));
+  }
+
+  private Finding classify(RaceRecord record) {
     Finding finding = Findings.of(record, 0);
     Attribution attribution = record.attribution();
     List<String> tests = attribution.tests().stream().map(TestCase::name).toList();
@@ -69,10 +74,23 @@ public final class FindingContexts {
    */
   public synchronized Finding attribute(RaceRecord record, Finding finding) {
     try {
-      return new Causes(classes).explain(record, withScope(jdkMisuse.attribute(record, finding)));
+      Finding explained =
+          new Causes(classes).explain(record, withScope(jdkMisuse.attribute(record, finding)));
+      return withRoot(record, explained);
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return finding;
     }
+  }
+
+  /** Adds the path of a race between twins, and the advice for its root. */
+  private static Finding withRoot(RaceRecord record, Finding finding) {
+    SharedPath path = record.sharedPath();
+    if (path == null) {
+      return finding;
+    }
+    FindingContext context = finding.context().withSharedThrough(path.fields());
+    return finding.withContext(
+        context.fix() == null ? context.withFix(Advice.ofRoot(finding, path)) : context);
   }
 
   private FindingContext contextOf(
@@ -147,6 +165,10 @@ public final class FindingContexts {
       Finding finding, RaceRecord record, AccessPath current, AccessPath earlier) {
     if (isField(finding) || finding.kind() == Finding.Kind.DEADLOCK) {
       return null;
+    }
+    if (record.sharedPath() != null) {
+      List<String> fields = record.sharedPath().fields();
+      return new SharedObject(finding.variable(), fields.get(fields.size() - 1), true);
     }
     SharedObject named = objects.get(record.object());
     if (named != null && named.held() && named.type().equals(finding.variable())) {

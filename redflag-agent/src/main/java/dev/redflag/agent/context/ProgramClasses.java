@@ -5,7 +5,6 @@ import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.Frames;
 import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
@@ -17,8 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
@@ -156,17 +153,6 @@ final class ProgramClasses {
     }
     CodeLocation location = locationOf(className);
     Path path = location == null ? null : location.path();
-    if (path == null) {
-      return null;
-    }
-    if (path.toFile().isDirectory()) {
-      try (InputStream in = new FileInputStream(new File(path.toFile(), name))) {
-        return in.readAllBytes();
-      }
-    }
-    try (ZipFile jar = new ZipFile(path.toFile())) {
-      ZipEntry entry = jar.getEntry(name);
-      return entry == null ? null : jar.getInputStream(entry).readAllBytes();
-    }
+    return path == null ? null : new ClassRoot(path.toFile()).read(name);
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.instrument.sharing.SharedByDesign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,23 +22,6 @@ enum ThreadSafety {
   /** Nothing in the class suggests that it was written for several threads. */
   NO_SIGN;
 
-  /** The annotations of thread-safe classes, and of those that a container shares among threads. */
-  private static final Set<String> SHARED =
-      Set.of(
-          "ThreadSafe",
-          "Immutable",
-          "Sharable",
-          "Singleton",
-          "ApplicationScoped",
-          "Component",
-          "Service",
-          "Repository",
-          "Controller",
-          "RestController",
-          "Configuration",
-          "WebServlet",
-          "WebFilter");
-
   private static final Set<String> SYNCHRONIZING =
       Set.of("java/lang/ThreadLocal", "java/lang/invoke/VarHandle", "sun/misc/Unsafe");
   private static final Set<String> NOT_SYNCHRONIZING =
@@ -54,7 +38,7 @@ enum ThreadSafety {
       return DECLARED_UNSAFE;
     }
     boolean intended =
-        annotations.stream().anyMatch(SHARED::contains)
+        annotations.stream().anyMatch(SharedByDesign.ANNOTATIONS::contains)
             || code.fields.stream().anyMatch(ThreadSafety::synchronizes)
             || code.methods.stream().anyMatch(ThreadSafety::synchronizes);
     return intended ? INTENDED : NO_SIGN;

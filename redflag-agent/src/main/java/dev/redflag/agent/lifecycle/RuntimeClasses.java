@@ -25,7 +25,10 @@ public final class RuntimeClasses {
   /** The prefix of the hook classes that only exploration needs. */
   public static final String EXPLORE_HOOKS = "java/redflag/Explore";
 
-  private static final String[] OPTIONAL = {SAMPLING, FAST, EXPLORE, EXPLORE_HOOKS};
+  /** Needed only for twins. */
+  public static final String TWINS = "dev/redflag/runtime/mode/twins/";
+
+  private static final String[] OPTIONAL = {TWINS, SAMPLING, FAST, EXPLORE, EXPLORE_HOOKS};
 
   private RuntimeClasses() {}
 

@@ -98,8 +98,7 @@ public record ExploreOptions(
 
   /** Returns true if a pattern leaves this class or test out of exploration. */
   public boolean excludes(String name) {
-    return notExplored.stream()
-        .anyMatch(pattern -> Glob.matches(pattern, name) || Glob.matches("*." + pattern, name));
+    return Glob.matchesTest(notExplored, name);
   }
 
   /** Returns the time for the search of a program, or 0 for no limit. */

@@ -38,6 +38,24 @@ public enum Option {
       Place.BOTH,
       "off",
       "Also report check-then-act on thread-safe containers and atomic variables."),
+  TWINS(
+      "twins",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Run each test in two threads at once, and report the races on what the product shares. Side effects happen twice, and only findings decide the run."),
+  THREAD_SAFE(
+      "thread-safe",
+      Type.PATTERNS,
+      Place.BOTH,
+      "singleton beans, servlets and annotated classes",
+      "More classes that are meant to be shared, so that twins use one instance: packages, or class names with * and ?."),
+  NOT_TWINNED(
+      "not-twinned",
+      Type.PATTERNS,
+      Place.BOTH,
+      "none",
+      "Run these tests once, and not as twins: a class or Class#method, with or without the package, with * and ?."),
   EXPLORE(
       "explore",
       Type.FLAG,

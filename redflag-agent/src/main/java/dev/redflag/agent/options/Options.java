@@ -53,6 +53,7 @@ import java.util.TreeMap;
  * @param fast the options of fast mode; null in precise mode
  * @param schedule the analyses that look beyond the observed schedule
  * @param explore the options of schedule exploration
+ * @param twins the options of running tests as twins
  * @param reporting which findings matter, and how they are reported
  * @param exitCode exit status of {@code redflag run} where a race was found
  */
@@ -85,13 +86,14 @@ public record Options(
     FastOptions fast,
     ScheduleOptions schedule,
     ExploreOptions explore,
+    TwinOptions twins,
     ReportingOptions reporting,
     int exitCode) {
   /** Exit status where a race was found, unless the user wants another. */
   public static final int RACE_FOUND = 66;
 
   /** The detectors that do not see all events; they have a weave of their own. */
-  private static final List<String> OF_SOME_EVENTS =
+  static final List<String> OF_SOME_EVENTS =
       List.of(
           RaceChaserDetector.NAME,
           DataColliderDetector.NAME,
@@ -137,6 +139,7 @@ public record Options(
         FastOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         schedule,
         ExploreOptions.of(texts),
+        TwinOptions.of(texts),
         ReportingOptions.of(texts),
         exitCode(texts.get(Option.EXIT_CODE)));
   }
@@ -147,7 +150,7 @@ public record Options(
       case DETECTOR -> detector(text);
       case MODE -> FastOptions.isFast(text);
       case RETIRE_AFTER -> FastOptions.retireAfter(text);
-      case INCLUDES, EXCLUDES -> patterns(option, text);
+      case INCLUDES, EXCLUDES, THREAD_SAFE -> patterns(option, text);
       case JSON, RECORD, SESSION -> file(option, text);
       case SUPPRESSIONS -> files(option, "suppression file", text);
       case RULES -> files(option, "rule file", text);
@@ -227,7 +230,7 @@ public record Options(
     }
   }
 
-  private static String patterns(Option option, String text) throws OptionException {
+  static String patterns(Option option, String text) throws OptionException {
     for (String pattern : text.split(":")) {
       for (int i = 0; i < pattern.length(); i++) {
         char c = pattern.charAt(i);

@@ -43,7 +43,7 @@ public final class CoverageReport {
   /** Returns what several threads have used. This may read the project's class files. */
   static Sharing sharing() {
     return sharing == null
-        ? new Sharing(0, 0, List.of(), "only the default detector records it")
+        ? new Sharing(0, 0, 0, List.of(), "only the default detector records it", null)
         : sharing.get();
   }
 

@@ -1,10 +1,13 @@
 package dev.redflag.agent.sharing;
 
+import dev.redflag.agent.context.ClassRoot;
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.ProjectPass;
+import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.sharing.ClassSummary;
+import dev.redflag.instrument.sharing.SharedByDesign;
 import dev.redflag.instrument.sharing.SharingWeaver;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
@@ -26,16 +29,19 @@ import org.objectweb.asm.MethodTooLargeException;
 public final class LoadedProjectClasses implements ProjectPass {
   private final List<BuildLayout.Output> outputs;
   private final Scope scope;
+  private final NamePattern threadSafe;
 
   /** Guarded by this object, like the other collections. */
   private final Map<String, ClassSummary> classes = new HashMap<>();
 
   private final Map<ProtectionDomain, CodeLocation> locations = new WeakHashMap<>();
+  private final Map<Path, SharedByDesign> designs = new HashMap<>();
   private final Set<Path> roots = new HashSet<>();
   private final Set<String> testedModules = new HashSet<>();
 
   /** Creates the record. This loads what {@link #apply} needs, which must not load classes. */
-  public LoadedProjectClasses(BuildLayout layout, Scope scope) {
+  public LoadedProjectClasses(BuildLayout layout, Scope scope, NamePattern threadSafe) {
+    this.threadSafe = threadSafe;
     this.outputs = layout.outputs();
     this.scope = scope;
     CodeLocation.among(LoadedProjectClasses.class.getProtectionDomain(), outputs);
@@ -58,13 +64,13 @@ public final class LoadedProjectClasses implements ProjectPass {
         || (record.use == null && isGenerated(root, name))) {
       return woven;
     }
-    ClassSummary summary = ClassSummary.of(original);
+    ClassSummary summary = ClassSummary.of(original, designOf(root));
     boolean hasUserField =
         redefined == null
-            ? summary.synchronizes()
+            ? summary.isForSeveralThreads()
             : ClassRecords.hasMember(redefined, ClassUse.USER_FIELD);
     byte[] result = woven;
-    if (hasUserField || summary.synchronizes() || summary.usesOthers()) {
+    if (hasUserField || summary.isForSeveralThreads() || summary.usesOthers()) {
       try {
         result = SharingWeaver.weave(woven == null ? original : woven, summary, hasUserField);
       } catch (MethodTooLargeException | ClassTooLargeException e) {
@@ -74,12 +80,23 @@ public final class LoadedProjectClasses implements ProjectPass {
     if (record.use == null) {
       record.fieldUses = new byte[record.fields.length];
       record.use = ClassUse.of(className);
+      String parent = summary.superName();
+      record.use.parent = parent.startsWith("java/") ? null : ClassUse.of(parent.replace('/', '.'));
     }
     record.use.hasUserField |= hasUserField;
     synchronized (this) {
       classes.put(className, summary);
     }
     return result;
+  }
+
+  synchronized SharedByDesign designOf(Path root) {
+    SharedByDesign design = designs.get(root);
+    if (design == null) {
+      design = new SharedByDesign(new ClassRoot(root.toFile()), threadSafe);
+      designs.put(root, design);
+    }
+    return design;
   }
 
   boolean isChecked(String className) {

@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
 import dev.redflag.analysis.run.Sharing.Use;
+import dev.redflag.analysis.run.Twinning;
 import dev.redflag.instrument.sharing.ClassSummary;
 import dev.redflag.runtime.site.ClassUse;
 import java.io.IOException;
@@ -24,6 +25,7 @@ public final class SharingReport implements Supplier<Sharing> {
   private final @Nullable LoadedProjectClasses loaded;
   private final @Nullable String unknown;
   private final @Nullable Path shared;
+  private final Supplier<@Nullable Twinning> twins;
   private final Map<Path, List<ClassSummary>> unloaded = new HashMap<>();
 
   /**
@@ -37,7 +39,9 @@ public final class SharingReport implements Supplier<Sharing> {
       TestCounts tests,
       @Nullable LoadedProjectClasses loaded,
       @Nullable String unknown,
-      @Nullable Path shared) {
+      @Nullable Path shared,
+      Supplier<@Nullable Twinning> twins) {
+    this.twins = twins;
     this.tests = tests;
     this.loaded = loaded;
     this.unknown = unknown;
@@ -60,7 +64,8 @@ public final class SharingReport implements Supplier<Sharing> {
         classes.add(describe(summary));
       }
     }
-    return new Sharing(tests.total(), tests.concurrent(), classes, unknown);
+    return new Sharing(
+        tests.total(), tests.concurrent(), tests.sharing(), classes, unknown, twins.get());
   }
 
   private void addUnloaded(LoadedProjectClasses project, Map<String, ClassSummary> summaries) {
@@ -69,7 +74,9 @@ public final class SharingReport implements Supplier<Sharing> {
         unloaded.put(
             root,
             UnloadedClasses.in(
-                root, name -> !summaries.containsKey(name) && project.isChecked(name)));
+                root,
+                project.designOf(root),
+                name -> !summaries.containsKey(name) && project.isChecked(name)));
       }
       for (ClassSummary summary : unloaded.getOrDefault(root, List.of())) {
         summaries.putIfAbsent(summary.name(), summary);
@@ -108,6 +115,7 @@ public final class SharingReport implements Supplier<Sharing> {
         use.isShared(),
         fields,
         use.tests(),
-        summary.location());
+        summary.location(),
+        summary.isNamed() ? summary.sharedState() : List.of());
   }
 }

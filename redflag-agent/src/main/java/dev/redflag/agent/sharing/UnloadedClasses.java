@@ -3,6 +3,7 @@ package dev.redflag.agent.sharing;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.sharing.ClassSummary;
+import dev.redflag.instrument.sharing.SharedByDesign;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,18 +23,20 @@ final class UnloadedClasses {
   /** A class path may name a directory that holds much more than classes. */
   private static final int MAX_FILES = 100_000;
 
+  private final SharedByDesign design;
   private final Predicate<String> wanted;
   private final List<ClassSummary> found = new ArrayList<>();
 
-  private UnloadedClasses(Predicate<String> wanted) {
+  private UnloadedClasses(SharedByDesign design, Predicate<String> wanted) {
+    this.design = design;
     this.wanted = wanted;
   }
 
   /**
    * Returns the classes of a directory or a jar whose names are wanted, as far as they can be read.
    */
-  static List<ClassSummary> in(Path root, Predicate<String> wanted) {
-    UnloadedClasses reader = new UnloadedClasses(wanted);
+  static List<ClassSummary> in(Path root, SharedByDesign design, Predicate<String> wanted) {
+    UnloadedClasses reader = new UnloadedClasses(design, wanted);
     try {
       if (Files.isDirectory(root)) {
         reader.readDirectory(root);
@@ -80,7 +83,7 @@ final class UnloadedClasses {
 
   private void add(String name, byte[] bytes) {
     try {
-      ClassSummary summary = ClassSummary.of(bytes);
+      ClassSummary summary = ClassSummary.of(bytes, design);
       if (summary.name().equals(name)) {
         found.add(summary);
       }

@@ -2,16 +2,17 @@ package dev.redflag.agent.tests;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and creates objects of test frameworks through their public API. It uses reflection,
  * because the agent cannot see the class loader of the tests.
  */
-final class FrameworkObjects {
+public final class FrameworkObjects {
   static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
   static final String METHOD_SOURCE = "org.junit.platform.engine.support.descriptor.MethodSource";
   static final String CLASS_SOURCE = "org.junit.platform.engine.support.descriptor.ClassSource";
@@ -28,7 +29,8 @@ final class FrameworkObjects {
   }
 
   /** Returns the name of a descriptor of the JUnit Platform, or null if it is an engine. */
-  static @Nullable String platformName(Object descriptor) throws ReflectiveOperationException {
+  public static @Nullable String platformName(Object descriptor)
+      throws ReflectiveOperationException {
     Object parent = orNull(call(descriptor, DESCRIPTOR, "getParent"));
     if (parent == null) {
       return null;
@@ -48,13 +50,13 @@ final class FrameworkObjects {
   }
 
   /** Returns the name of a JUnit 4 description. */
-  static String junit4Name(Object description) throws ReflectiveOperationException {
+  public static String junit4Name(Object description) throws ReflectiveOperationException {
     Object method = call(description, DESCRIPTION, "getMethodName");
     return call(description, DESCRIPTION, "getClassName") + (method == null ? "" : "#" + method);
   }
 
   /** Returns the name of the method of a TestNG result, or null if it has none yet. */
-  static @Nullable String testNgName(Object result) throws ReflectiveOperationException {
+  public static @Nullable String testNgName(Object result) throws ReflectiveOperationException {
     Object method = call(result, TESTNG_RESULT, "getMethod");
     if (method == null || !(call(method, TESTNG_METHOD, "getRealClass") instanceof Class<?> c)) {
       return null;
@@ -68,12 +70,12 @@ final class FrameworkObjects {
   }
 
   /** Returns the Java method of an {@code ITestNGMethod}, or null if it is a constructor. */
-  static @Nullable Method javaMethodOf(Object method) throws ReflectiveOperationException {
+  public static @Nullable Method javaMethodOf(Object method) throws ReflectiveOperationException {
     Object member = Objects.requireNonNull(call(method, TESTNG_METHOD, "getConstructorOrMethod"));
     return (Method) member.getClass().getMethod("getMethod").invoke(member);
   }
 
-  static boolean testNgPassed(Object result) throws ReflectiveOperationException {
+  public static boolean testNgPassed(Object result) throws ReflectiveOperationException {
     return Boolean.TRUE.equals(call(result, TESTNG_RESULT, "isSuccess"))
         || testNgThrewAsExpected(result);
   }
@@ -86,15 +88,17 @@ final class FrameworkObjects {
     Object thrown = call(result, TESTNG_RESULT, "getThrowable");
     Object method = call(result, TESTNG_RESULT, "getMethod");
     Method declared = (thrown == null || method == null) ? null : javaMethodOf(method);
-    if (declared == null) {
-      return false;
-    }
+    return declared != null
+        && expectedExceptions(declared).stream().anyMatch(type -> type.isInstance(thrown));
+  }
+
+  /** Returns the exceptions of which a TestNG method must throw one. */
+  public static List<Class<?>> expectedExceptions(Method method) {
     Annotation test =
-        declared.getAnnotation(type(result, TESTNG_TEST).asSubclass(Annotation.class));
-    return test != null
-        && test.annotationType().getMethod("expectedExceptions").invoke(test)
-            instanceof Class<?>[] expected
-        && Stream.of(expected).anyMatch(type -> type.isInstance(thrown));
+        TestAnnotations.nearest(Set.of(TESTNG_TEST), method.getDeclaringClass(), method);
+    return test == null
+        ? List.of()
+        : List.of((Class<?>[]) Reflective.get(test, "expectedExceptions"));
   }
 
   /**
@@ -137,7 +141,7 @@ final class FrameworkObjects {
     return method.invoke(receiver);
   }
 
-  static Class<?> type(Object near, String name) throws ClassNotFoundException {
+  public static Class<?> type(Object near, String name) throws ClassNotFoundException {
     return Class.forName(name, false, near.getClass().getClassLoader());
   }
 

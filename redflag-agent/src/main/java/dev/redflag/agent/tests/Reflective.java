@@ -77,16 +77,29 @@ public final class Reflective {
 
   /** Returns the value of a field of any visibility, or null if the object has no such field. */
   public static @Nullable Object field(Object holder, String name) {
+    long offset = offsetOf(holder, name);
+    return offset < 0 ? null : Memory.U.getReference(holder, offset);
+  }
+
+  /** Sets a field of any visibility, if the object has it. The value must have its type. */
+  public static void set(Object holder, String name, @Nullable Object value) {
+    long offset = offsetOf(holder, name);
+    if (offset >= 0) {
+      Memory.U.putReference(holder, offset, value);
+    }
+  }
+
+  private static long offsetOf(Object holder, String name) {
     for (Class<?> owner = holder.getClass(); owner != null; owner = owner.getSuperclass()) {
       for (Field field : owner.getDeclaredFields()) {
         if (field.getName().equals(name)
             && !field.getType().isPrimitive()
             && !Modifier.isStatic(field.getModifiers())) {
-          return Memory.U.getReference(holder, Memory.U.objectFieldOffset(field));
+          return Memory.U.objectFieldOffset(field);
         }
       }
     }
-    return null;
+    return -1;
   }
 
   /** Returns the content of an {@code Optional}. */

@@ -236,8 +236,7 @@ final class TestControls implements TestControl {
   }
 
   private boolean matches(String name) {
-    return patterns.stream()
-        .anyMatch(pattern -> Glob.matches(pattern, name) || Glob.matches("*." + pattern, name));
+    return Glob.matchesTest(patterns, name);
   }
 
   private void noteSkipped(@Nullable String test) {

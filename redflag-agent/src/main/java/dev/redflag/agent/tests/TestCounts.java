@@ -19,6 +19,7 @@ public final class TestCounts {
 
   private long total;
   private long concurrent;
+  private long sharing;
 
   /** Notes the start of a test or a class of tests. */
   synchronized void onStart(String name) {
@@ -40,6 +41,7 @@ public final class TestCounts {
     }
     total++;
     concurrent += test.contacts.usedThread ? 1 : 0;
+    sharing += test.contacts.sharedAClass ? 1 : 0;
   }
 
   private boolean worksForTests(ThreadState thread) {
@@ -54,6 +56,11 @@ public final class TestCounts {
 
   public synchronized long concurrent() {
     return concurrent;
+  }
+
+  /** Returns the number of tests in which two threads shared a class of the project. */
+  public synchronized long sharing() {
+    return sharing;
   }
 
   /** Returns true if a class has tests, or is nested in one that has. */

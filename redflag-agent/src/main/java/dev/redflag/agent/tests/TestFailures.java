@@ -11,6 +11,7 @@ import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.session.TestJvmMark;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.runtime.race.RaceRecord;
+import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.text.Plural;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +106,7 @@ public final class TestFailures {
   /** Adds a finding that fails the run to each of its tests that is still running. */
   public synchronized void add(RaceRecord record, Finding finding) {
     for (TestCase test : record.attribution().tests()) {
-      List<Race> races = ofRunning.get(test);
+      List<Race> races = ofRunning.get(test.whole());
       if (races != null) {
         races.add(new Race(record, finding));
       }
@@ -153,7 +155,8 @@ public final class TestFailures {
     Finding first = groups.get(0).lead();
     out.append(first.kind().title()).append(" on ");
     SharedObject object = first.context().object();
-    out.append(object == null ? first.variable() : object.type() + " in " + object.place());
+    String name = object == null ? first.variable() : object.type() + " in " + object.place();
+    out.append(Objects.requireNonNullElse(first.context().root(), name));
     if (groups.size() > 1) {
       out.append(" and ").append(Plural.of(groups.size() - 1, "more variable"));
     }
@@ -185,7 +188,9 @@ public final class TestFailures {
     String[] name = test.name().split("#", 2);
     List<StackTraceElement> trace = new ArrayList<>();
     for (StackTraceElement frame : record.current().stack()) {
-      if (!Frames.isFramework(frame.getClassName()) && !frame.getClassName().equals(name[0])) {
+      if (!Frames.isFramework(frame.getClassName())
+          && !OwnPackages.contains(frame.getClassName())
+          && !frame.getClassName().equals(name[0])) {
         trace.add(frame);
       }
     }

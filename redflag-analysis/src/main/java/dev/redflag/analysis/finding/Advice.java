@@ -2,9 +2,11 @@ package dev.redflag.analysis.finding;
 
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
+import dev.redflag.runtime.race.SharedPath;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Says how to fix a finding, with advice that fits the type of the shared object. */
 @NullMarked
@@ -92,6 +94,30 @@ public final class Advice {
             + " does not synchronize. If it is not meant to be shared, "
             + remedy
             + ". If its documentation says that it is, the race is the library's: upgrade it, or report the race to its authors";
+  }
+
+  /** Returns the fix for a race between twins, or null if the usual one fits its root. */
+  public static @Nullable String ofRoot(Finding finding, SharedPath path) {
+    String root = path.root();
+    boolean isRoot = root.equals(finding.variable());
+    boolean holdsJdkObject = finding.kind() == Finding.Kind.OBJECT && path.fields().size() == 1;
+    boolean isLazy =
+        finding.raceClass() == RaceClass.LAZY_INITIALIZATION
+            || finding.raceClass() == RaceClass.DOUBLE_CHECKED_LOCKING;
+    if (holdsJdkObject || finding.raceClass().benign() || (isRoot && isLazy)) {
+      return null;
+    }
+    String remedy =
+        isRoot
+            ? "if the value belongs to one call, keep it in a local variable; otherwise "
+                + finding.raceClass().repair()
+            : "create that object for each call and keep it in a local variable, or make it thread-safe";
+    String cause = "all callers share " + (isRoot ? "" : "the object in ") + root + "; ";
+    return cause
+        + remedy
+        + (path.isStatic()
+            ? ""
+            : ". A bean with state for one caller can also get the request or prototype scope");
   }
 
   /** Returns the fix as a clause, without a capital letter or a full stop. */

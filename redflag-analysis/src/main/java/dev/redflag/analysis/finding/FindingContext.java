@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence what supports the finding, unless it is simply a race that was observed
  * @param inTestCode whether the variable and both accesses are in test code
  * @param fix advice for the cause of the race, which replaces the usual advice of its pattern
+ * @param sharedThrough for a race between twins, the fields from the root to the object; else empty
  */
 @NullMarked
 public record FindingContext(
@@ -32,7 +33,8 @@ public record FindingContext(
     @Nullable String doubt,
     @Nullable Evidence evidence,
     boolean inTestCode,
-    @Nullable String fix) {
+    @Nullable String fix,
+    List<String> sharedThrough) {
   /** The scope, as files name it, of a finding that lies wholly in test code. */
   public static final String TEST_SCOPE = "test";
 
@@ -44,7 +46,7 @@ public record FindingContext(
       List<String> tests,
       @Nullable SharedObject object,
       @Nullable String doubt) {
-    this(origin, jar, module, tests, object, doubt, null, false, null);
+    this(origin, jar, module, tests, object, doubt, null, false, null, List.of());
   }
 
   /** The context of a finding about which nothing more is known. It counts as the project's. */
@@ -81,6 +83,7 @@ public record FindingContext(
   public record SharedObject(String type, String place, boolean held) {}
 
   public FindingContext {
+    sharedThrough = List.copyOf(sharedThrough);
     tests = new TreeSet<>(tests).stream().limit(MAX_TESTS).map(Printable::wellFormed).toList();
   }
 
@@ -97,7 +100,16 @@ public record FindingContext(
     TreeSet<String> all = new TreeSet<>(tests);
     all.addAll(more);
     return new FindingContext(
-        origin, jar, module, List.copyOf(all), object, doubt, evidence, inTestCode, fix);
+        origin,
+        jar,
+        module,
+        List.copyOf(all),
+        object,
+        doubt,
+        evidence,
+        inTestCode,
+        fix,
+        sharedThrough);
   }
 
   /** Returns this context with other names for its tests. */
@@ -111,29 +123,44 @@ public record FindingContext(
         doubt,
         evidence,
         inTestCode,
-        fix);
+        fix,
+        sharedThrough);
   }
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
     return new FindingContext(
-        origin, jar, module, tests, object, newDoubt, evidence, inTestCode, fix);
+        origin, jar, module, tests, object, newDoubt, evidence, inTestCode, fix, sharedThrough);
   }
 
   /** Returns this context with other evidence. */
   public FindingContext withEvidence(@Nullable Evidence newEvidence) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, newEvidence, inTestCode, fix);
+        origin, jar, module, tests, object, doubt, newEvidence, inTestCode, fix, sharedThrough);
   }
 
   /** Returns this context for a finding that does or does not lie wholly in test code. */
   public FindingContext withTestCode(boolean test) {
-    return new FindingContext(origin, jar, module, tests, object, doubt, evidence, test, fix);
+    return new FindingContext(
+        origin, jar, module, tests, object, doubt, evidence, test, fix, sharedThrough);
   }
 
   /** Returns this context with another fix. */
   public FindingContext withFix(@Nullable String newFix) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, inTestCode, newFix);
+        origin, jar, module, tests, object, doubt, evidence, inTestCode, newFix, sharedThrough);
+  }
+
+  /**
+   * Returns the field through which the product shares what twins raced on; null for other races.
+   */
+  public @Nullable String root() {
+    return sharedThrough.isEmpty() ? null : sharedThrough.get(0);
+  }
+
+  /** Returns this context for a race between twins. */
+  public FindingContext withSharedThrough(List<String> fields) {
+    return new FindingContext(
+        origin, jar, module, tests, object, doubt, evidence, inTestCode, fix, fields);
   }
 }

@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
+import dev.redflag.runtime.race.SharedPath;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayList;
@@ -57,7 +58,12 @@ public final class Findings {
 
   /** Returns the id of a record's finding. */
   public static String idOf(RaceRecord record) {
-    return FindingId.of(record.variable(), record.current().site(), record.earlier().site());
+    String id = FindingId.of(record.variable(), record.current().site(), record.earlier().site());
+    SharedPath path = record.sharedPath();
+    // One line of code can race on the objects of several roots, which are separate problems.
+    return (path == null || path.root().equals(record.variable()))
+        ? id
+        : FindingId.hash(id, path.root(), "");
   }
 
   /** Returns the id of the finding that stands for all races inside one object of a JDK library. */

@@ -40,8 +40,14 @@ public record RaceGroup(List<Finding> findings) {
         + (finding.kind().isRace() ? subject(finding) : finding.id());
   }
 
-  /** Returns the variable, the field that holds the object, or the object with its method. */
+  /**
+   * Returns the root, the variable, the field that holds the object, or the object with its method.
+   */
   public static String subject(Finding finding) {
+    String root = finding.context().root();
+    if (root != null) {
+      return root;
+    }
     SharedObject object = finding.context().object();
     if (object != null) {
       return object.held() ? object.place() : kindOfObject(finding) + " in " + object.place();

@@ -15,12 +15,19 @@ import org.jspecify.annotations.Nullable;
  * Which of the project's code was used by more than one thread. Only there can a run find a race.
  *
  * @param concurrentTests the number of tests that used a second thread
+ * @param sharingTests the number of tests in which two threads shared a class of the project
  * @param classes the project's classes without its tests, sorted by name
  * @param unknown why some or all of the run's JVMs could not record their classes
+ * @param twins what became of the tests that were to run as twins; null if there were none
  */
 @NullMarked
 public record Sharing(
-    long tests, long concurrentTests, List<ProjectClass> classes, @Nullable String unknown) {
+    long tests,
+    long concurrentTests,
+    long sharingTests,
+    List<ProjectClass> classes,
+    @Nullable String unknown,
+    @Nullable Twinning twins) {
   private static final int MAX_TESTS = 20;
 
   /** How threads have used a field. If several apply, the last one counts. */
@@ -44,6 +51,7 @@ public record Sharing(
    * @param fields the use of each field that is not final, or that holds an object that raced
    * @param tests the first tests that shared it
    * @param location a stack frame for the first line of a typical method; may be empty
+   * @param sharedState if it is meant to be shared, the fields whose value or contents it changes
    */
   public record ProjectClass(
       String name,
@@ -51,15 +59,24 @@ public record Sharing(
       boolean shared,
       Map<String, Use> fields,
       List<String> tests,
-      String location) {
+      String location,
+      List<String> sharedState) {
     public ProjectClass {
       fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
       tests = List.copyOf(tests);
+      sharedState = List.copyOf(sharedState);
+    }
+
+    /**
+     * Returns true if the class synchronizes, or if it is meant to be shared and changes its state.
+     */
+    public boolean isForSeveralThreads() {
+      return synchronizes || !sharedState.isEmpty();
     }
 
     /** Returns true if the class is written for several threads, and no two have used it. */
     public boolean isUntested() {
-      return synchronizes && !shared;
+      return isForSeveralThreads() && !shared;
     }
 
     private ProjectClass merge(ProjectClass other) {
@@ -72,7 +89,8 @@ public record Sharing(
           shared || other.shared,
           uses,
           Stream.concat(tests.stream(), other.tests.stream()).distinct().limit(MAX_TESTS).toList(),
-          location.isEmpty() ? other.location : location);
+          location.isEmpty() ? other.location : location,
+          sharedState.isEmpty() ? other.sharedState : sharedState);
     }
   }
 
@@ -105,10 +123,12 @@ public record Sharing(
             field.substring(0, dot),
             (name, known) ->
                 known.merge(
-                    new ProjectClass(name, false, true, raced, finding.context().tests(), "")));
+                    new ProjectClass(
+                        name, false, true, raced, finding.context().tests(), "", List.of())));
       }
     }
-    return new Sharing(tests, concurrentTests, List.copyOf(byName.values()), unknown);
+    return new Sharing(
+        tests, concurrentTests, sharingTests, List.copyOf(byName.values()), unknown, twins);
   }
 
   private Map<String, ProjectClass> byName() {
@@ -127,7 +147,9 @@ public record Sharing(
     return new Sharing(
         one.tests + other.tests,
         one.concurrentTests + other.concurrentTests,
+        one.sharingTests + other.sharingTests,
         List.copyOf(byName.values()),
-        one.unknown == null ? other.unknown : one.unknown);
+        one.unknown == null ? other.unknown : one.unknown,
+        Twinning.merge(one.twins, other.twins));
   }
 }

@@ -21,9 +21,10 @@ import org.jspecify.annotations.NullMarked;
 final class ObjectNames {
   private ObjectNames() {}
 
-  /** Returns true if a finding is about an array or an object, not about one field. */
+  /** Returns true if a finding is about an array, an object or a root, not about one field. */
   static boolean apply(Finding finding) {
     return finding.context().object() != null
+        || finding.context().root() != null
         || finding.kind() == Finding.Kind.ARRAY
         || finding.kind() == Finding.Kind.OBJECT;
   }
@@ -33,11 +34,19 @@ final class ObjectNames {
     String holder = finding.context().holder();
     List<String> names = users(finding, true);
     names.addAll(holder == null ? users(finding, false) : List.of(holder));
+    String root = finding.context().root();
+    if (root != null) {
+      names.add(root);
+    }
     return names;
   }
 
   /** Returns the names that a baseline records for a finding. */
   static List<String> recorded(Finding finding) {
+    String root = finding.context().root();
+    if (root != null) {
+      return List.of(root);
+    }
     String holder = finding.context().holder();
     List<String> names = users(finding, holder == null);
     if (holder != null) {

@@ -31,6 +31,7 @@ final class RunHelp {
       Examples:
         redflag run -- java -cp app.jar com.acme.Main
         redflag run --fail-on project --report out -- mvn test
+        redflag run --twins -- mvn test
         redflag run --includes com.acme --suppressions races.txt -- gradle test
         redflag run --mode fast -- java -jar load-test.jar
         redflag run --detector datacollider --budget 2%% -- java -jar server.jar
@@ -85,6 +86,7 @@ final class RunHelp {
             Option.AIM,
             Option.NO_VALUES,
             Option.MBEAN));
+    groups.put("Twins", EnumSet.of(Option.TWINS, Option.THREAD_SAFE, Option.NOT_TWINNED));
     groups.put(
         "Exploration",
         EnumSet.of(

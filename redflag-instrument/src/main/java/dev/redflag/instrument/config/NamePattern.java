@@ -8,7 +8,7 @@ import java.util.List;
  * A list of patterns on fully qualified class names, {@code a.b.*:c.?d}: an asterisk stands for any
  * number of characters, dots included, a question mark for one.
  */
-final class NamePattern {
+public final class NamePattern {
   private final List<String> patterns;
 
   /** For each pattern, a text that all its matches contain, which is quicker to look for. */
@@ -36,7 +36,7 @@ final class NamePattern {
   }
 
   /** Parses patterns separated by colons; empty ones are dropped. */
-  static NamePattern of(String list) {
+  public static NamePattern of(String list) {
     List<String> patterns = new ArrayList<>();
     for (String pattern : list.split(":")) {
       String trimmed = pattern.trim();
@@ -88,7 +88,7 @@ final class NamePattern {
    * Returns true if a user's pattern selects the class, and notes every pattern that does. A
    * pattern without wildcards also selects the package of that name, with its subpackages.
    */
-  boolean selects(String className) {
+  public boolean selects(String className) {
     boolean selected = false;
     for (int i = 0; i < matched.length; i++) {
       String pattern = patterns.get(i);
@@ -106,7 +106,7 @@ final class NamePattern {
   }
 
   /** Returns the patterns that have selected no class so far. */
-  List<String> unmatched() {
+  public List<String> unmatched() {
     List<String> unmatched = new ArrayList<>();
     synchronized (matched) {
       for (int i = 0; i < matched.length; i++) {

@@ -7,6 +7,8 @@ import org.objectweb.asm.ClassReader;
 /**
  * What a class file shows about the use of its class by several threads.
  *
+ * @param superName the internal name of its superclass
+ * @param declared the names of all fields that it declares
  * @param synchronizes whether it has code or fields that are meant for several threads
  * @param isNamed false for an anonymous or synthetic class, which no test can use by itself
  * @param location a stack frame for the first line of a typical method; may be empty
@@ -14,21 +16,36 @@ import org.objectweb.asm.ClassReader;
  * @param staticState the names of the static fields that hold state, as opposed to constants
  * @param isStateless whether it has neither instance fields nor static state
  * @param usesOthers whether it accesses what may be the shared state of another class
+ * @param sharedState if the class is meant to be shared, the fields whose value or contents its
+ *     methods change
  */
 public record ClassSummary(
     String name,
+    String superName,
+    Set<String> declared,
     boolean synchronizes,
     boolean isNamed,
     String location,
     List<String> fields,
     Set<String> staticState,
     boolean isStateless,
-    boolean usesOthers) {
+    boolean usesOthers,
+    List<String> sharedState) {
 
   /** Reads a class file. */
-  public static ClassSummary of(byte[] bytes) {
+  public static ClassSummary of(byte[] bytes, SharedByDesign design) {
     SummaryReader reader = new SummaryReader();
-    new ClassReader(bytes).accept(reader, ClassReader.SKIP_FRAMES);
-    return reader.summary();
+    ClassReader file = new ClassReader(bytes);
+    file.accept(reader, ClassReader.SKIP_FRAMES);
+    boolean isShared =
+        reader.mayBeSharedByDesign
+            ? design.intentOf(file) != SharedByDesign.Intent.NONE
+            : design.isDeclared(file.getClassName());
+    return reader.summary(isShared ? StateChanges.in(file) : List.of());
+  }
+
+  /** Returns true if a test with two threads should use this class. */
+  public boolean isForSeveralThreads() {
+    return synchronizes || !sharedState.isEmpty();
   }
 }

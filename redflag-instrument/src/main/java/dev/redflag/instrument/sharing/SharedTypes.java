@@ -18,10 +18,17 @@ final class SharedTypes {
           PACKAGE + "CountDownLatch",
           PACKAGE + "CyclicBarrier",
           PACKAGE + "Phaser",
-          PACKAGE + "Exchanger");
+          PACKAGE + "Exchanger",
+          "kotlinx/coroutines/sync/");
 
   private static final Set<String> COLLECTIONS =
-      Set.of("Ljava/util/Map;", "Ljava/util/Set;", "Ljava/util/List;", "Ljava/util/Queue;");
+      Set.of(
+          "Ljava/util/Map;",
+          "Ljava/util/Set;",
+          "Ljava/util/List;",
+          "Ljava/util/Queue;",
+          "Ljava/util/Deque;",
+          "Ljava/util/Collection;");
 
   private SharedTypes() {}
 
@@ -51,15 +58,16 @@ final class SharedTypes {
       String accessor, int opcode, String owner, String name, String descriptor) {
     if (owner.equals(accessor) || owner.startsWith("java/") || name.indexOf('$') >= 0) {
       return false;
-    } else if (opcode == Opcodes.GETSTATIC) {
-      return holdsConcurrent(descriptor)
-          || (COLLECTIONS.contains(descriptor) && outermost(owner).equals(outermost(accessor)));
     }
-    return opcode == Opcodes.GETFIELD
-        && (holdsConcurrent(descriptor) || accessor.startsWith(owner + '$'));
+    return (opcode == Opcodes.GETSTATIC && mayHoldConcurrent(descriptor))
+        || (opcode == Opcodes.GETFIELD
+            && (mayHoldConcurrent(descriptor) || accessor.startsWith(owner + '$')));
   }
 
-  private static String outermost(String type) {
-    return type.indexOf('$') < 0 ? type : type.substring(0, type.indexOf('$'));
+  /**
+   * Returns true for the descriptor of a concurrent type, or of an interface that one implements.
+   */
+  static boolean mayHoldConcurrent(String descriptor) {
+    return holdsConcurrent(descriptor) || COLLECTIONS.contains(descriptor);
   }
 }

@@ -11,17 +11,25 @@ import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Builds a {@link ClassSummary}. */
 final class SummaryReader extends ClassVisitor {
   private final List<String> fields = new ArrayList<>();
   private final Set<String> staticState = new HashSet<>();
+  private final Set<String> declared = new HashSet<>();
   private String name = "";
+  private String parent = "java/lang/Object";
   private String file = "Unknown Source";
   private String location = "";
   private int locationRank;
   private boolean isInterface;
   private boolean isNamed;
+  private boolean isContinuation;
+
+  /** False if the class has neither annotations nor supertypes that could declare it as shared. */
+  boolean mayBeSharedByDesign;
+
   private boolean synchronizes;
   private boolean usesOthers;
   private boolean hasInstanceFields;
@@ -30,16 +38,19 @@ final class SummaryReader extends ClassVisitor {
     super(Opcodes.ASM9);
   }
 
-  ClassSummary summary() {
+  ClassSummary summary(List<String> sharedState) {
     return new ClassSummary(
         name.replace('/', '.'),
+        parent,
+        Set.copyOf(declared),
         synchronizes && !isInterface,
         isNamed,
         location,
         List.copyOf(fields),
         Set.copyOf(staticState),
         staticState.isEmpty() && !hasInstanceFields,
-        usesOthers);
+        usesOthers,
+        sharedState);
   }
 
   @Override
@@ -51,8 +62,13 @@ final class SummaryReader extends ClassVisitor {
       @Nullable String superName,
       String @Nullable [] interfaces) {
     name = className;
+    parent = superName == null ? parent : superName;
     isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
     isNamed = (access & Opcodes.ACC_SYNTHETIC) == 0;
+    isContinuation = superName != null && superName.startsWith("kotlin/coroutines/jvm/internal/");
+    mayBeSharedByDesign =
+        (superName != null && !superName.startsWith("java/"))
+            || (interfaces != null && interfaces.length > 0);
   }
 
   @Override
@@ -68,6 +84,7 @@ final class SummaryReader extends ClassVisitor {
 
   @Override
   public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+    mayBeSharedByDesign = true;
     return onAnnotation(descriptor);
   }
 
@@ -87,7 +104,8 @@ final class SummaryReader extends ClassVisitor {
       String descriptor,
       @Nullable String signature,
       @Nullable Object value) {
-    if ((access & Opcodes.ACC_SYNTHETIC) != 0) {
+    declared.add(field);
+    if ((access & Opcodes.ACC_SYNTHETIC) != 0 || isContinuation) {
       return null;
     }
     hasInstanceFields |= (access & Opcodes.ACC_STATIC) == 0;
@@ -97,7 +115,8 @@ final class SummaryReader extends ClassVisitor {
     if (!isFinal) {
       fields.add(field);
     }
-    if ((access & Opcodes.ACC_STATIC) != 0 && (concurrent || !isFinal)) {
+    if ((access & Opcodes.ACC_STATIC) != 0
+        && (concurrent || (access & Opcodes.ACC_VOLATILE) != 0)) {
       staticState.add(field);
     }
     return new FieldVisitor(Opcodes.ASM9) {
@@ -125,6 +144,8 @@ final class SummaryReader extends ClassVisitor {
     private int firstLine = -1;
     private boolean locks;
     private boolean usesFields;
+    private boolean loadedClass;
+    private boolean locksClass;
 
     /** Whether a concurrent object was created since the last access to a field or local. */
     private boolean hasCreated;
@@ -153,13 +174,20 @@ final class SummaryReader extends ClassVisitor {
     @Override
     public void visitInsn(int opcode) {
       locks |= opcode == Opcodes.MONITORENTER;
+      locksClass |= opcode == Opcodes.MONITORENTER && loadedClass;
       if (opcode == Opcodes.MONITORENTER && loadedStatic != null) {
         staticState.add(loadedStatic);
       }
     }
 
     @Override
+    public void visitLdcInsn(Object value) {
+      loadedClass = value instanceof Type;
+    }
+
+    @Override
     public void visitVarInsn(int opcode, int local) {
+      loadedClass &= opcode == Opcodes.ASTORE;
       hasCreated = false;
       loadedStatic = opcode == Opcodes.ASTORE ? loadedStatic : null;
     }
@@ -178,11 +206,14 @@ final class SummaryReader extends ClassVisitor {
       boolean own = owner.equals(name);
       boolean stores = opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC;
       synchronizes |= own && stores && hasCreated;
-      if (own && hasCreated && opcode == Opcodes.PUTSTATIC) {
+      boolean isAssigned =
+          opcode == Opcodes.PUTSTATIC && (hasCreated || !method.equals("<clinit>"));
+      if (own && (isAssigned || (opcode == Opcodes.GETSTATIC && locksClass))) {
         staticState.add(field);
       }
       usesFields |= own;
-      usesOthers |= SharedTypes.isStateOfOther(name, opcode, owner, field, descriptor);
+      String declaring = (own && !declared.contains(field)) ? parent : owner;
+      usesOthers |= SharedTypes.isStateOfOther(name, opcode, declaring, field, descriptor);
       hasCreated = false;
       loadedStatic = (own && opcode == Opcodes.GETSTATIC) ? field : null;
     }

@@ -13,9 +13,8 @@ import org.objectweb.asm.Type;
  * frameworks report their tests. Nothing has to be on the tests' class path for this.
  */
 public final class TestFrameworkWeaver {
-  private static final String PLATFORM =
-      "org/junit/platform/launcher/core/ExecutionListenerAdapter";
-  private static final String JUNIT4 = "org/junit/runner/notification/RunNotifier";
+  static final String PLATFORM = "org/junit/platform/launcher/core/ExecutionListenerAdapter";
+  static final String JUNIT4 = "org/junit/runner/notification/RunNotifier";
   private static final String TESTNG = "org/testng/Reporter";
 
   private static final String DESCRIPTOR = "Lorg/junit/platform/engine/TestDescriptor;";
@@ -41,7 +40,7 @@ public final class TestFrameworkWeaver {
           "org/testng/internal/BaseInvoker",
           "org/testng/internal/Invoker" ->
           true;
-      default -> false;
+      default -> Interceptions.concerns(className);
     };
   }
 
@@ -50,7 +49,7 @@ public final class TestFrameworkWeaver {
     ClassReader reader = new ClassReader(bytes);
     WovenClassWriter writer = new WovenClassWriter(reader);
     reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
+        new ClassVisitor(Opcodes.ASM9, new Interceptions(writer, reader.getClassName())) {
           @Override
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] exceptions) {

@@ -39,6 +39,10 @@ final class ContextRecords {
       return new Read(finding.withFix(fix), current, earlier);
     }
 
+    Read withSharedThrough(List<String> fields) {
+      return new Read(finding.withSharedThrough(fields), current, earlier);
+    }
+
     Finding applyTo(Finding f) {
       return f.withContext(finding, current, earlier);
     }
@@ -73,6 +77,8 @@ final class ContextRecords {
       addAll(numbers, access.submittedAt(), text);
     }
     int fix = text.applyAsInt(context.fix());
+    List<Integer> path = new ArrayList<>();
+    addAll(path, context.sharedThrough(), text);
     out.begin(SessionFormat.CONTEXT);
     numbers.forEach(out::number);
     if (context.inTestCode()) {
@@ -81,6 +87,10 @@ final class ContextRecords {
     if (context.fix() != null) {
       out.begin(SessionFormat.FIX);
       out.number(fix);
+    }
+    if (context.root() != null) {
+      out.begin(SessionFormat.SHARED_THROUGH);
+      path.forEach(out::number);
     }
   }
 

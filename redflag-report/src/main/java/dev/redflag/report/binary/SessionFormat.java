@@ -48,6 +48,9 @@ final class SessionFormat {
   /** A text. Follows the context of a finding that has its own fix. Since release 0.3.0. */
   static final int FIX = 10;
 
+  /** A number of texts. Follows the context of a race between twins. Since release 0.6.0. */
+  static final int SHARED_THROUGH = 11;
+
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 

@@ -138,6 +138,10 @@ public final class SessionReader {
           String fix = text();
           context = context == null ? null : context.withFix(fix);
         }
+        case SessionFormat.SHARED_THROUGH -> {
+          List<String> fields = ContextRecords.list(in, this::text);
+          context = context == null ? null : context.withSharedThrough(fields);
+        }
         case SessionFormat.SHARING -> coverage = coverage.withSharing(sharing());
         case SessionFormat.EXPLORATION -> exploration = exploration();
         case SessionFormat.NOTICE ->

@@ -76,6 +76,11 @@ final class FindingSection {
 
   private void body(Finding f, boolean open) throws IOException {
     html.markup("<div class=\"body\">\n");
+    if (f.context().root() != null) {
+      html.element(
+          "p",
+          f.variable() + " is shared through " + String.join(" → ", f.context().sharedThrough()));
+    }
     List<String> tests = f.context().tests();
     if (tests.size() > 3) {
       html.markup("<details class=\"tail\"><summary>" + tests.size() + " tests</summary>\n");
@@ -146,6 +151,10 @@ final class FindingSection {
   }
 
   private static String variable(Finding f) {
+    String root = f.context().root();
+    if (root != null) {
+      return root;
+    }
     SharedObject object = f.context().object();
     return object == null ? f.variable() : object.type() + " in " + object.place();
   }

@@ -41,6 +41,9 @@ final class SharingSection {
   }
 
   void write(@Nullable Sharing sharing) throws IOException {
+    if (sharing != null && sharing.twins() != null) {
+      new TwinsSection(html).write(sharing.twins());
+    }
     html.markup("<h2 id=\"sharing\">Sharing</h2>\n");
     html.element(
         "p", "A race can be found only in code that two threads ran. " + SharingText.of(sharing));
@@ -68,6 +71,13 @@ final class SharingSection {
     html.markup("<details class=\"untested\"><summary><code>")
         .text(type.name())
         .markup("</code></summary>\n<div class=\"body\">\n");
+    if (!type.sharedState().isEmpty()) {
+      html.element(
+          "p",
+          "It is meant to be shared, and changes "
+              + String.join(", ", type.sharedState())
+              + ". The option twins checks it with the existing tests.");
+    }
     Frame frame = Frame.of(type.location());
     Excerpt excerpt = sources.excerpt(frame, SOURCE_CONTEXT);
     if (excerpt != null) {
@@ -114,7 +124,10 @@ final class SharingSection {
     if (type.shared()) {
       return "yes";
     }
-    return type.synchronizes() ? "never, although it synchronizes" : "not seen";
+    if (type.synchronizes()) {
+      return "never, although it synchronizes";
+    }
+    return type.isUntested() ? "never, although it is meant to be" : "not seen";
   }
 
   private static String fieldsOf(ProjectClass type) {

@@ -59,12 +59,13 @@ final class Totals {
     if (sharing == null || sharing.classes().isEmpty()) {
       tile(html, "sharing", "–", "sharing is not known", false);
     } else {
-      long total = sharing.classes().stream().filter(Sharing.ProjectClass::synchronizes).count();
+      long total =
+          sharing.classes().stream().filter(Sharing.ProjectClass::isForSeveralThreads).count();
       tile(
           html,
           "sharing",
           sharing.untested().size() + " of " + total,
-          "synchronizing classes never shared",
+          "classes for several threads never shared",
           false);
     }
     html.markup("</nav>\n");

@@ -32,6 +32,9 @@ final class ContextJson {
       out.name(object.held() ? "holder" : "usedIn").value(object.place());
       out.endObject();
     }
+    if (context.root() != null) {
+      JsonReport.strings(out.name("sharedThrough"), context.sharedThrough());
+    }
     optional(out, "doubt", context.doubt());
     optional(out, "advice", context.fix());
     if (context.evidence() != null) {
@@ -56,7 +59,8 @@ final class ContextJson {
         optional(o, "doubt"),
         EvidenceJson.read(o),
         FindingContext.TEST_SCOPE.equals(optional(o, "scope")),
-        optional(o, "advice"));
+        optional(o, "advice"),
+        JsonInput.strings(o, "sharedThrough"));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {

@@ -21,12 +21,12 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads the key {@code sharing}. */
+/** Writes and reads the keys {@code sharing} and {@code twins}. */
 @NullMarked
 public final class SharingJson {
   private SharingJson() {}
 
-  /** Returns a JSON object that has only this key. */
+  /** Returns a JSON object that has only these keys. */
   public static String toText(Sharing sharing) {
     StringWriter text = new StringWriter();
     try (JsonWriter out = new JsonWriter(text)) {
@@ -55,8 +55,10 @@ public final class SharingJson {
     if (sharing == null) {
       return;
     }
+    TwinsJson.write(out, sharing.twins());
     out.name("sharing").beginObject().name("tests").beginObject();
     out.name("total").value(sharing.tests()).name("concurrent").value(sharing.concurrentTests());
+    out.name("sharing").value(sharing.sharingTests());
     out.endObject();
     if (sharing.unknown() != null) {
       out.name("unknown").value(sharing.unknown());
@@ -67,6 +69,9 @@ public final class SharingJson {
       out.name("synchronizes").value(type.synchronizes()).name("shared").value(type.shared());
       out.name("location").value(type.location());
       JsonReport.strings(out.name("tests"), type.tests());
+      if (!type.sharedState().isEmpty()) {
+        JsonReport.strings(out.name("sharedState"), type.sharedState());
+      }
       out.name("fields").beginArray();
       for (Map.Entry<String, Sharing.Use> field : type.fields().entrySet()) {
         out.beginObject().name("name").value(field.getKey());
@@ -86,8 +91,10 @@ public final class SharingJson {
     return new Sharing(
         required(tests, "total").getAsLong(),
         required(tests, "concurrent").getAsLong(),
+        required(tests, tests.has("sharing") ? "sharing" : "concurrent").getAsLong(),
         objects(sharing, "classes").stream().map(SharingJson::classOf).toList(),
-        optional(sharing, "unknown"));
+        optional(sharing, "unknown"),
+        TwinsJson.read(root));
   }
 
   private static ProjectClass classOf(JsonObject type) {
@@ -102,6 +109,7 @@ public final class SharingJson {
         required(type, "shared").getAsBoolean(),
         fields,
         optionalStrings(type, "tests"),
-        Objects.requireNonNullElse(optional(type, "location"), ""));
+        Objects.requireNonNullElse(optional(type, "location"), ""),
+        optionalStrings(type, "sharedState"));
   }
 }

@@ -171,7 +171,9 @@ public final class FindingText {
 
   private void context() {
     FindingContext context = finding.context();
-    if (context.holder() != null) {
+    if (context.root() != null) {
+      line("Shared through: " + String.join(" -> ", context.sharedThrough()));
+    } else if (context.holder() != null) {
       line("Held in: " + context.holder());
     }
     SharedObject object = context.object();

@@ -1,7 +1,13 @@
 package dev.redflag.report.text;
 
+import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Sharing;
+import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +16,44 @@ import org.jspecify.annotations.Nullable;
 public final class SharingText {
   private SharingText() {}
 
-  /** Returns the console's line for a run with tests, and otherwise nothing. */
+  /** Returns the console's lines for a run with tests, and otherwise nothing. */
   public static String line(@Nullable Sharing sharing) {
-    return (sharing == null || sharing.tests() == 0) ? "" : "Redflag: " + of(sharing) + "\n";
+    if (sharing == null) {
+      return "";
+    }
+    List<String> lines = new ArrayList<>();
+    if (sharing.tests() > 0) {
+      lines.add(of(sharing));
+      if (sharing.sharingTests() < sharing.concurrentTests()
+          && sharing.unknown() == null
+          && !sharing.untested().isEmpty()) {
+        lines.add(
+            "Two threads shared a class of the project in "
+                + Plural.of(sharing.sharingTests(), "test")
+                + ". Requests that follow each other do not count.");
+      }
+    }
+    if (sharing.twins() != null) {
+      lines.addAll(TwinsText.of(sharing.twins()));
+    }
+    if (sharing.tests() > 0
+        && !sharing.untested().isEmpty()
+        && (sharing.twins() == null || !sharing.twins().all())) {
+      lines.add(suggestTwins(sharing.untested()));
+    }
+    return lines.stream().map(line -> "Redflag: " + line + "\n").collect(Collectors.joining());
+  }
+
+  /** A class that changes its state without synchronizing is named first. */
+  private static String suggestTwins(List<Sharing.ProjectClass> untested) {
+    List<String> names =
+        untested.stream()
+            .sorted(Comparator.comparing(Sharing.ProjectClass::synchronizes))
+            .map(type -> type.name().substring(type.name().lastIndexOf('.') + 1))
+            .toList();
+    return "To check "
+        + Printable.of(FirstNames.of(names))
+        + " with the existing tests, run them as twins: -Dredflag.twins, or redflag run --twins.";
   }
 
   /** Returns the sentences about the tests and the classes of a run. */
@@ -38,7 +79,12 @@ public final class SharingText {
   }
 
   private static String ofClasses(Sharing sharing) {
-    long total = sharing.classes().stream().filter(Sharing.ProjectClass::synchronizes).count();
+    long total =
+        sharing.classes().stream().filter(Sharing.ProjectClass::isForSeveralThreads).count();
+    boolean allSynchronize =
+        sharing.classes().stream().filter(Sharing.ProjectClass::synchronizes).count() == total;
+    String one = allSynchronize ? "that synchronizes " : "written for several threads ";
+    String many = allSynchronize ? "that synchronize " : one;
     int untested = sharing.untested().size();
     if (sharing.classes().isEmpty()) {
       return "No class of the project is known; name its jars in the option project-code.";
@@ -48,7 +94,7 @@ public final class SharingText {
     return untested
         + " of "
         + total
-        + (total == 1 ? " class that synchronizes " : " classes that synchronize ")
+        + (total == 1 ? " class " + one : " classes " + many)
         + (untested == 1 ? "was" : "were")
         + " never shared.";
   }

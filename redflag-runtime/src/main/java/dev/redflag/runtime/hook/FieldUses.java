@@ -15,7 +15,6 @@ import dev.redflag.runtime.site.SiteBindings;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.RunningTests;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +61,18 @@ final class FieldUses {
       use = ClassUse.HANDED_OVER;
     }
     if (use != 0) {
-      record(t, declaring, binding.field, use);
+      record(declaring, binding.field, use);
+      // Instances that read one static setting do not share the state that their class guards.
+      boolean isSetting = target == null && use != ClassUse.WRITTEN && declaring.use.hasUserField;
+      if (!isSetting && (isUnordered(t, written) || isUnordered(t, read) || OwnThreads.isOwn(t))) {
+        SharingHooks.record(t, declaring.use);
+      }
     }
     return !write && read == Epoch.NONE && known < ClassUse.READ_ONLY;
+  }
+
+  private static boolean isUnordered(ThreadState t, long word) {
+    return !Epoch.isShared(word) && !t.knows(word);
   }
 
   private static byte useOf(ThreadState t, long written, long read, boolean write) {
@@ -91,7 +99,9 @@ final class FieldUses {
   private static boolean isInheritedFromLoneThread(
       ThreadState t, ClassRecord declaring, FieldRecord field, @Nullable Object target) {
     ClassUse use = declaring.use;
-    if (!LoneThread.isOtherThread(t) || (use.hasUserField && !use.isShared())) {
+    if (!LoneThread.isOtherThread(t)
+        || (use.hasUserField && !use.isShared())
+        || target instanceof Cloneable) {
       return false;
     }
     VectorClock initialized = declaring.initialization.clock;
@@ -122,21 +132,18 @@ final class FieldUses {
         || declaring == null
         || declaring.use == null
         || field == null
-        || declaring.fieldUses[field.ordinal()] != 0) {
+        || (declaring.fieldUses[field.ordinal()] != 0 && declaring.use.isShared())) {
       return;
     }
-    int user = sync.user;
-    sync.user = Threads.currentId();
-    if (user != 0 && user != Threads.currentId()) {
-      record(t, declaring, field, ClassUse.WRITTEN);
+    if (SharingHooks.onSyncUse(t, sync, declaring.use)) {
+      record(declaring, field, ClassUse.WRITTEN);
     }
   }
 
-  private static void record(ThreadState t, ClassRecord declaring, FieldRecord field, byte use) {
+  private static void record(ClassRecord declaring, FieldRecord field, byte use) {
     if (use > declaring.fieldUses[field.ordinal()]) {
       declaring.use.addField(field.name(), use);
       declaring.fieldUses[field.ordinal()] = use;
     }
-    SharingHooks.record(t, declaring.use);
   }
 }

@@ -67,12 +67,12 @@ final class HandleChecks {
         boolean separate = isSeparateAtomic(mode);
         if (place.field.slot == Slot.VOLATILE) {
           if (VolatileChecks.races(t, place.field, target, site, write, separate)) {
-            Races.field(t, place.field, site, write);
+            Races.field(t, target, place.field, site, write);
           }
         } else {
           boolean races = AccessChecks.checkField(t, place.field, target, site, write, separate);
           if (races && (separate || !areBothAtomic(t, mode))) {
-            Races.field(t, place.field, site, write);
+            Races.field(t, target, place.field, site, write);
           }
         }
       }

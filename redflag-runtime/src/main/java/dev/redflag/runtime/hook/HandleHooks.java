@@ -433,9 +433,12 @@ public final class HandleHooks {
         if (b.field.isFinal()) {
           return null;
         }
-        return b.field.isVolatile()
-            ? make ? VolatileHooks.get(target, b) : VolatileHooks.find(target, b)
-            : cell(target, b.location, make);
+        SyncObject sync =
+            b.field.isVolatile()
+                ? make ? VolatileHooks.get(target, b) : VolatileHooks.find(target, b)
+                : cell(target, b.location, make);
+        FieldUses.onVolatileAccess(Threads.current(), b, sync);
+        return sync;
       }
       case STATIC -> {
         Binding b = place.field;

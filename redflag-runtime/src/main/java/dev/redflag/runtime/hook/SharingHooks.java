@@ -1,7 +1,10 @@
 package dev.redflag.runtime.hook;
 
+import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.site.ClassUse;
+import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -14,39 +17,79 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that two threads use one instance, or the static state, of a class that synchronizes. The
- * detector cannot show that: such a class often has only final fields, and a lone thread records
- * nothing.
+ * Notices that two threads use one instance, or the static state, of a class that is written for
+ * several threads. The detector cannot show that: such a class often has only final fields, and a
+ * lone thread records nothing.
  *
- * <p>The <em>user</em> of an instance is the id of the thread that has created or last used it.
- * Once a second thread comes, it is a negative mark that holds until the next test starts, so a
- * shared instance is written only about twice per test.
+ * <p>The <em>user</em> of an instance is the thread that has created or last used it. It is stored
+ * like a shadow word, with the thread's id in place of the site, and the epoch in which the thread
+ * took over. Once the instance counts as shared, it is a negative mark that holds until the next
+ * test starts, so it is written only about twice per test.
  */
 @NullMarked
 public final class SharingHooks {
+  private static final int ID_MASK = Epoch.MAX_SITE >>> 1;
+
   private SharingHooks() {}
+
+  /** Returns the first user of an instance. Its creation precedes every other use. */
+  @ForceInline
+  public static long creator() {
+    return Epoch.at(Epoch.NONE, Threads.currentId() & ID_MASK);
+  }
 
   /** Runs at the start of an instance method, which has loaded the user of its receiver. */
   @ForceInline
-  public static void onUse(Object instance, int user, int classId) {
+  public static void onUse(Object instance, long user, int classId) {
     if (!isKnown(user)) {
       onUse(instance, classId);
     }
   }
 
-  /** Runs before the code of another class accesses a field of an instance. */
+  /** Runs before code other than an instance's own methods accesses one of its fields. */
   @DontInline
   public static void onUse(@Nullable Object instance, int classId) {
     try {
-      ClassUse use = ClassUse.withId(classId);
+      ClassUse use = ClassUse.withId(classId).nearestWithUser();
       long offset = (instance == null || !use.hasUserField) ? -1 : use.userOffset(instance);
-      int user = offset < 0 ? 0 : Memory.U.getInt(instance, offset);
+      long user = offset < 0 ? 0 : Memory.U.getLong(instance, offset);
       if (offset >= 0 && !isKnown(user)) {
-        Memory.U.putInt(instance, offset, nextUser(use, user));
+        Memory.U.putLong(instance, offset, nextUser(use, user));
       }
     } catch (StackOverflowError | OutOfMemoryError e) {
       // The next use records it.
     }
+  }
+
+  /**
+   * Runs before a method reference calls the concurrent object that it has captured from a class.
+   */
+  @DontInline
+  public static void onCapturedUse(@Nullable Object captured, int classId) {
+    try {
+      ClassUse use = ClassUse.withId(classId);
+      if (captured != null && !use.isShared()) {
+        onSyncUse(Threads.current(), SyncTable.OBJECTS.get(captured), use);
+      }
+    } catch (StackOverflowError | OutOfMemoryError e) {
+      // The next use records it.
+    }
+  }
+
+  /**
+   * Notes the use of a sync object of a class, and returns true if another thread has used it last.
+   */
+  static boolean onSyncUse(ThreadState t, SyncObject sync, ClassUse use) {
+    int user = sync.user;
+    if (Math.abs(user) == Threads.currentId()) {
+      return false;
+    }
+    boolean isOwn = OwnThreads.isOwn(t);
+    sync.user = isOwn ? Threads.currentId() : -Threads.currentId();
+    if (user > 0 || (user < 0 && isOwn)) {
+      record(t, use);
+    }
+    return user != 0;
   }
 
   /** Runs before code uses the static state of a class. */
@@ -61,7 +104,7 @@ public final class SharingHooks {
   @DontInline
   private static void changeStaticUser(ClassUse use) {
     try {
-      int user = use.staticUser;
+      long user = use.staticUser;
       if (!isKnown(user)) {
         use.staticUser = nextUser(use, user);
       }
@@ -71,17 +114,29 @@ public final class SharingHooks {
   }
 
   @ForceInline
-  private static boolean isKnown(int user) {
-    return user == Threads.currentId() || user == ~RunningTests.started();
+  private static boolean isKnown(long user) {
+    return Epoch.site(user) == (Threads.currentId() & ID_MASK) || user == ~RunningTests.started();
   }
 
-  private static int nextUser(ClassUse use, int user) {
-    if (user <= 0) {
-      return Threads.currentId();
+  /**
+   * Requests that follow each other, and the thread of a timeout, hand an instance over but do not
+   * share it.
+   */
+  private static long nextUser(ClassUse use, long user) {
+    ThreadState t = Threads.current();
+    if (user > 0) {
+      TestThreads.onSignal(t);
     }
-    record(Threads.current(), use);
-    TestThreads.onSignal(Threads.current());
-    return ~RunningTests.started();
+    if (user > 0 && (!t.knows(user) || OwnThreads.isOwn(t))) {
+      record(t, use);
+      return ~RunningTests.started();
+    }
+
+    if (t.isAlone()) {
+      return creator();
+    }
+    t.epochUsed = true; // The next release must publish this epoch.
+    return creator() | t.epoch;
   }
 
   /**
@@ -93,6 +148,9 @@ public final class SharingHooks {
     if (use.lastTest != test && !isOfEarlierTest) {
       TestCase sole = RunningTests.sole();
       TestCase blamed = sole == null ? Attribution.likelyTest(t) : sole;
+      if (blamed != null) {
+        blamed.whole().contacts.sharedAClass = true;
+      }
       use.addSharing(blamed == null ? null : blamed.name());
       use.lastTest = test;
     }

@@ -143,6 +143,10 @@ public final class MockHistory extends IdentityEntry {
     if (Faults.isOrderLost()) {
       return;
     }
+    RaceScreen screen = Races.screen;
+    if (screen != null && screen.tryDropOfMock(type, t.history.work, earlier.work)) {
+      return;
+    }
     t.prior.word = earlier.epoch;
     t.prior.doubt = null;
     AccessRecord one = describe(type, current);

@@ -1,7 +1,9 @@
 package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.work.Attribution;
+import java.util.List;
 
 /**
  * Two accesses that raced, as recorded when the second was made.
@@ -21,6 +23,7 @@ import dev.redflag.runtime.work.Attribution;
  * @param object identity hash of the array or JDK object; 0 if it is not known
  * @param attribution the tests that caused the race
  * @param evidence what supports a prediction, deadlock or check-then-act; null for an observed race
+ * @param sharedPath how the product shares the location; null unless the race is between twins
  */
 public record RaceRecord(
     String detector,
@@ -36,7 +39,51 @@ public record RaceRecord(
     String doubt,
     int object,
     Attribution attribution,
-    EvidenceRecord evidence) {
+    EvidenceRecord evidence,
+    SharedPath sharedPath) {
+
+  /** A record of a race that is not between twins. */
+  public RaceRecord(
+      String detector,
+      LocationKind kind,
+      String variable,
+      int index,
+      boolean proved,
+      int level,
+      String accuracy,
+      boolean caught,
+      AccessRecord current,
+      AccessRecord earlier,
+      String doubt,
+      int object,
+      Attribution attribution,
+      EvidenceRecord evidence) {
+    this(
+        detector,
+        kind,
+        variable,
+        index,
+        proved,
+        level,
+        accuracy,
+        caught,
+        current,
+        earlier,
+        doubt,
+        object,
+        attribution,
+        evidence,
+        null);
+  }
+
+  /** Returns this record for a race between the twins of a test. */
+  public RaceRecord betweenTwins(TestCase test, SharedPath path) {
+    Attribution ofTest =
+        new Attribution(attribution.current(), attribution.earlier(), List.of(test));
+    return new RaceRecord(
+        detector, kind, variable, index, proved, level, accuracy, caught, current, earlier, doubt,
+        object, ofTest, evidence, path);
+  }
 
   /** A record without a doubt, an object or tests. */
   public RaceRecord(

@@ -8,7 +8,6 @@ import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteBindings;
-import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ public final class Races {
 
   private static final Map<Key, Tally> TALLIES = new LinkedHashMap<>();
   private static volatile RaceSink sink;
+  static volatile RaceScreen screen;
   private static volatile boolean paused;
   private static volatile String detector = "";
 
@@ -102,6 +102,41 @@ public final class Races {
   /** Sets where records go. Without one they are only tallied. */
   public static void sink(RaceSink to) {
     sink = to;
+  }
+
+  /** Sets what sees each race before it is recorded. */
+  public static void screen(RaceScreen by) {
+    screen = by;
+  }
+
+  /**
+   * Records a race between twins that the screen has held back. The caller has turned the hooks
+   * off.
+   *
+   * @param always whether the sink gets the race even if it is known, so that a further test fails
+   */
+  public static void admit(RaceRecord made, int site, int earlierSite, long count, boolean always) {
+    Key key = new Key(made.variable().concat(made.sharedPath().root()), site, earlierSite);
+    boolean isNew = addToTally(key, made, count);
+    RaceSink to = sink;
+    if (to != null && (isNew || always)) {
+      to.race(made, !isNew);
+    }
+  }
+
+  /** Counts occurrences of a race, and returns true if they are its first. */
+  private static boolean addToTally(Key key, RaceRecord made, long count) {
+    synchronized (TALLIES) {
+      Tally tally = TALLIES.get(key);
+      boolean isNew = tally == null;
+      if (isNew) {
+        tally = new Tally();
+        tally.record = made;
+        TALLIES.put(key, tally);
+      }
+      tally.count += count;
+      return isNew;
+    }
   }
 
   /** Returns when the races so far have been reported. The caller has turned the hooks off. */
@@ -195,7 +230,7 @@ public final class Races {
     boolean outer = t.enterRuntime();
     try {
       Binding b = SiteBindings.binding(site);
-      record(t, b.declaringName, b.field, site, write);
+      record(t, null, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
@@ -208,22 +243,22 @@ public final class Races {
    */
   public static void field(
       ThreadState t, ClassRecord declaring, FieldRecord field, int site, boolean write) {
-    field(t, declaring.name, field, site, write);
+    field(t, null, declaring.name, field, site, write);
   }
 
   /** The detector found a race on a field that is accessed by a handle. */
-  public static void field(ThreadState t, Binding b, int site, boolean write) {
-    field(t, b.declaringName, b.field, site, write);
+  public static void field(ThreadState t, Object target, Binding b, int site, boolean write) {
+    field(t, b.field.isStatic() ? null : target, b.declaringName, b.field, site, write);
   }
 
   private static void field(
-      ThreadState t, String declaring, FieldRecord field, int site, boolean write) {
+      ThreadState t, Object target, String declaring, FieldRecord field, int site, boolean write) {
     if (t.inRuntime) {
       return;
     }
     boolean outer = t.enterRuntime();
     try {
-      record(t, declaring, field, site, write);
+      record(t, target, declaring, field, site, write);
     } catch (Throwable error) {
       Faults.caught("report of a field", error);
     } finally {
@@ -231,12 +266,12 @@ public final class Races {
     }
   }
 
-  private static void record(ThreadState t, String owner, FieldRecord f, int site, boolean write) {
+  private static void record(ThreadState t, Object target, String owner, FieldRecord f, int site, boolean write) {
     if (f.isFinal()) {
-      return; // Without the object, nothing shows that it had escaped its constructor.
+      return; // Nothing here shows that the object had escaped its constructor.
     }
     LocationKind kind = f.isStatic() ? LocationKind.STATIC : LocationKind.FIELD;
-    record(t, kind, owner + "." + f.name(), -1, site, write, null, null);
+    record(t, kind, owner + "." + f.name(), -1, site, write, target, null);
   }
 
   /** The detector found a race on an array element. */
@@ -299,18 +334,7 @@ public final class Races {
    * @param earlierSite number of the site of the other
    */
   public static void caught(RaceRecord made, int site, int earlierSite) {
-    Key key = new Key(made.variable(), site, earlierSite);
-    boolean isNew;
-    synchronized (TALLIES) {
-      Tally tally = TALLIES.get(key);
-      isNew = tally == null;
-      if (isNew) {
-        tally = new Tally();
-        tally.record = made;
-        TALLIES.put(key, tally);
-      }
-      tally.count++;
-    }
+    boolean isNew = addToTally(new Key(made.variable(), site, earlierSite), made, 1);
     RaceSink to = sink;
     if (to != null && isNew) {
       to.race(made, false);
@@ -328,6 +352,11 @@ public final class Races {
       Object holder,
       Moment moment) {
     if (paused || Faults.isOrderLost() || AssumedOrder.covers(t.prior.word)) {
+      return;
+    }
+    FoundRace found = new FoundRace(t, kind, variable, index, site, write, holder, moment);
+    RaceScreen by = screen;
+    if (by != null && by.tryHold(found.candidate())) {
       return;
     }
     PriorAccess prior = t.prior;
@@ -369,8 +398,7 @@ public final class Races {
         return;
       }
     }
-    AccessRecords.Earlier earlier =
-        new AccessRecords.Earlier(prior, kind == LocationKind.OBJECT ? null : holder, index);
+    AccessRecords.Earlier earlier = found.earlier();
     boolean whole = onlyTestIsNew ? earlier.isRemembered() : earlier.hasWholeStack();
     if (!whole) {
       Stacks.watch(priorSite);
@@ -382,17 +410,7 @@ public final class Races {
         return;
       }
     }
-    Values.Seen seen =
-        moment == null ? Values.Seen.NOTHING : Values.seen(holder, index, site, moment);
-    boolean isObject = kind == LocationKind.ARRAY || kind == LocationKind.OBJECT;
-    Occurrence occurrence =
-        new Occurrence(
-            t,
-            new Occurrence.Location(
-                kind, variable, index, isObject ? System.identityHashCode(holder) : 0),
-            new AccessRecords.Current(t, Sites.site(site), write, seen),
-            earlier,
-            moment);
+    Occurrence occurrence = found.capture(earlier);
     RaceSink to = sink;
     if (onlyTestIsNew) {
       if (to != null) {

@@ -41,8 +41,11 @@ public final class ClassUse {
   /** Whether instances have the {@link #USER_FIELD}. Set before the class's code runs. */
   public boolean hasUserField;
 
+  /** The record of the superclass, unless that is the JDK's. Set before the class's code runs. */
+  public @Nullable ClassUse parent;
+
   /** The last user of the static state. Threads race on it, which can only delay a record. */
-  public int staticUser;
+  public long staticUser;
 
   /**
    * The value of {@code RunningTests.started} at the last record. Threads read it without a lock.
@@ -78,6 +81,15 @@ public final class ClassUse {
   @ForceInline
   public static ClassUse withId(int id) {
     return byId[id];
+  }
+
+  /**
+   * Returns the nearest class in this one's hierarchy that has the user field, or else the last
+   * one.
+   */
+  public ClassUse nearestWithUser() {
+    ClassUse inherited = parent;
+    return (hasUserField || inherited == null) ? this : inherited.nearestWithUser();
   }
 
   /** Returns the offset of the user field in an instance of this class or a subclass, or -1. */

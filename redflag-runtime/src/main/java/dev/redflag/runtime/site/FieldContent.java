@@ -18,10 +18,7 @@ public final class FieldContent {
     if (type == 'C' || type == 'L' || type == '[') {
       return null;
     }
-    long offset =
-        field.isStatic()
-            ? StaticOffsets.of(declaring, field.name())
-            : Memory.U.objectFieldOffset(declaring, field.name());
+    long offset = offsetOf(field, declaring);
     return switch (type) {
       case 'Z' -> Memory.U.getBoolean(base, offset) ? "true" : "false";
       case 'B' -> Integer.toString(Memory.U.getByte(base, offset));
@@ -49,5 +46,12 @@ public final class FieldContent {
       case 'J', 'D' -> Memory.U.getLong(holder, offset) != 0;
       default -> Memory.U.getReference(holder, offset) != null;
     };
+  }
+
+  /** Returns the offset of a field in its object or, if it is static, in its class. */
+  public static long offsetOf(FieldRecord field, Class<?> declaring) {
+    return field.isStatic()
+        ? StaticOffsets.of(declaring, field.name())
+        : Memory.offset(declaring, field.name());
   }
 }

@@ -45,7 +45,10 @@ public final class SyncObject extends IdentityEntry {
   /** Whether a thread has waited on the monitor. Guarded by the monitor. */
   public boolean wasAwaited;
 
-  /** The last thread that was seen at a volatile field of the project, until two have been. */
+  /**
+   * The last thread that was seen at a volatile field of the project, until two have been. It is
+   * negative for a thread that is not the project's own.
+   */
   public int user;
 
   /**

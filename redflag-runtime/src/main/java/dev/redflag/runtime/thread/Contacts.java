@@ -26,6 +26,9 @@ public final class Contacts {
    */
   public volatile boolean hasStrayEdges;
 
+  /** Two threads have shared a class of the project. */
+  public volatile boolean sharedAClass;
+
   /**
    * Notes a submitted task. A worker may run a forked one, even if its submitter does this time.
    */

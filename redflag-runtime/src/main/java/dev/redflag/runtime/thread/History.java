@@ -42,6 +42,12 @@ public final class History {
   /** True once the {@link StackBudget} has denied the thread a stack trace. */
   public boolean lacksTraces;
 
+  /**
+   * Whether the outermost code of the thread is the project's; null until needed. Owned by the
+   * thread.
+   */
+  public Boolean runsProjectCode;
+
   /** How much of its allowance for traces beyond the budget the thread has used. */
   public int allowanceUsed;
 

@@ -12,6 +12,7 @@ public final class TestCase {
   private final boolean container;
 
   private final long start;
+  private final TestCase whole;
 
   private volatile boolean running = true;
   private final long startNanos = System.nanoTime();
@@ -29,6 +30,25 @@ public final class TestCase {
     this.name = name;
     this.container = container;
     this.start = start;
+    this.whole = this;
+  }
+
+  /** Creates the part of a test that one of its twins runs. Its creator finishes it. */
+  public TestCase(TestCase whole) {
+    this.name = whole.name;
+    this.container = false;
+    this.start = whole.start;
+    this.whole = whole;
+  }
+
+  /** Returns the test as its framework knows it. That is this one, unless this is a twin's part. */
+  public TestCase whole() {
+    return whole;
+  }
+
+  /** Returns true if this is the part of a test that one twin runs. */
+  public boolean isTwin() {
+    return whole != this;
   }
 
   /** Returns {@code com.acme.CartTest#adds} for a test method, or the name of a test class. */

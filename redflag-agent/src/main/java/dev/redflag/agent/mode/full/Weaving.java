@@ -5,6 +5,7 @@ import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.racechaser.PairSelection;
+import dev.redflag.agent.mode.twins.TwinMode;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.CoverageReport;
 import dev.redflag.agent.output.StandardError;
@@ -27,6 +28,7 @@ import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
@@ -98,11 +100,16 @@ record Weaving(
                 context.coverage(),
                 warnings,
                 (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
+    NamePattern threadSafe = NamePattern.of(options.twins().threadSafe());
     String noSharing = whySharingIsUnknown();
     LoadedProjectClasses project =
-        noSharing == null ? new LoadedProjectClasses(options.reporting().layout(), scope) : null;
+        noSharing == null
+            ? new LoadedProjectClasses(options.reporting().layout(), scope, threadSafe)
+            : null;
     TestCounts counts = new TestCounts();
-    CoverageReport.includeSharing(new SharingReport(counts, project, noSharing, options.launch()));
+    TwinMode twins = new TwinMode(options, threadSafe, instrumentation, scheduled);
+    CoverageReport.includeSharing(
+        new SharingReport(counts, project, noSharing, options.launch(), twins::summary));
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
@@ -119,6 +126,7 @@ record Weaving(
       LoneThread.begin(!needsLaterAccesses());
     }
     transformer.warmUp();
+    twins.start();
     instrumentation.addTransformer(transformer, true);
     if (analyses != null) {
       analyses.start(scope, suppressions::watches, context.coverage(), instrumentation);

@@ -82,6 +82,7 @@ public final class SuiteBench {
             throw new IOException("the agent did not attach with " + agent.getKey());
           }
         }
+        measure(directory, agent.getKey() + SuiteResults.TWINS, List.of(flag + ",twins"));
       }
     }
   }

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 final class SuiteResults {
   static final String PLAIN = "plain";
 
+  /** The end of the name of a setting under which the tests run as twins. */
+  static final String TWINS = ", twins";
+
   private static final List<ToDoubleFunction<SuiteRun>> COLUMNS =
       List.of(SuiteRun::seconds, SuiteRun::cpuSeconds, SuiteRun::peakKb);
 
@@ -64,7 +67,8 @@ final class SuiteResults {
 
   /**
    * Returns a line for each test whose outcome under a setting is not that of any plain run. A test
-   * whose plain runs disagree is flaky, and any outcome is accepted.
+   * whose plain runs disagree is flaky, and any outcome is accepted. Twins may skip a test, but
+   * must not fail it.
    */
   List<String> differences() {
     List<String> lines = new ArrayList<>();
@@ -77,7 +81,9 @@ final class SuiteResults {
             settings.forEach(
                 (setting, measured) -> {
                   Set<String> seen = outcomes(measured, test);
-                  if (expected.size() == 1 && !seen.equals(expected)) {
+                  boolean differs =
+                      setting.endsWith(TWINS) ? seen.contains("FAILED") : !seen.equals(expected);
+                  if (expected.size() == 1 && differs) {
                     lines.add(
                         String.format(
                             "%s, %s: %s instead of %s: %s",

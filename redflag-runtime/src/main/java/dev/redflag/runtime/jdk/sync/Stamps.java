@@ -224,7 +224,7 @@ public final class Stamps {
     t.reportsLate = true;
     try {
       if (read.target instanceof HandleTarget handled && handled.field != null) {
-        Races.field(t, handled.field, read.site, false);
+        Races.field(t, null, handled.field, read.site, false);
       } else if (read.target instanceof ClassRecord cloned) {
         Races.field(t, cloned, cloned.fields[Slot.ordinal(read.slot)], read.site, false);
       } else if (call && shadow != null && shadow.name() != null) {

@@ -83,7 +83,7 @@ final class IteratorCalls {
     }
     boolean write = !ClassEffects.traitsOf(iterator).isAtEnd(iterator, method);
     if (StateChecks.recordAccess(t, shadow, 0, write, site)) {
-      Races.state(t, name, site, write);
+      Races.state(t, iterator, name, site, write);
     }
   }
 

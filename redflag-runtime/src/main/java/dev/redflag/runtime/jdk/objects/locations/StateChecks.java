@@ -144,7 +144,7 @@ public final class StateChecks {
         if (array != null) {
           Races.element(t, array, i, site, write);
         } else {
-          Races.state(t, name, site, write);
+          Races.state(t, shadow.get(), name, site, write);
         }
       }
     }

@@ -1,0 +1,198 @@
+package dev.redflag.agent.mode.twins;
+
+import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.lifecycle.Debugger;
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.twins.frameworks.FrameworkEvents;
+import dev.redflag.agent.mode.twins.frameworks.TwinSelection;
+import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.TwinLog;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Twinning;
+import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.instrument.config.Scope;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import dev.redflag.runtime.mode.twins.TwinEvents;
+import dev.redflag.runtime.mode.twins.TwinSites;
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.site.SiteName;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.text.Excerpt;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.redflag.TwinHook;
+import java.security.ProtectionDomain;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/**
+ * Sets up twins. Without the option, it only waits for the annotation {@code @Twins} to be loaded,
+ * and instruments the project before the first test that has it.
+ */
+public final class TwinMode implements ClassFileTransformer, Supplier<TwinEvents> {
+  private static final String MARK = "dev/redflag/junit/Twins";
+
+  private final Options options;
+  private final NamePattern threadSafe;
+  private final Instrumentation instrumentation;
+  private final boolean scheduled;
+  private volatile @Nullable Parts parts;
+  private volatile @Nullable TwinPass pass;
+
+  private record Parts(CodeRoles roles, TwinLog log, Rounds rounds, TwinEvents events) {}
+
+  /** Creates the mode, given whether this JVM runs the schedules of an exploration. */
+  public TwinMode(
+      Options options, NamePattern threadSafe, Instrumentation instrumentation, boolean scheduled) {
+    this.options = options;
+    this.threadSafe = threadSafe;
+    this.instrumentation = instrumentation;
+    this.scheduled = scheduled;
+  }
+
+  /** Registers the mode. Call this before the detector's transformer is added. */
+  public void start() {
+    if (options.twins().all()) {
+      instrument();
+      JvmEnd.beforeReport(this::checkRun);
+    }
+    instrumentation.addTransformer(this, true);
+  }
+
+  /** Returns the results so far, or null if no test was to run as twins. */
+  public @Nullable Twinning summary() {
+    Parts known = parts;
+    return (known == null || scheduled) ? null : known.log.summary();
+  }
+
+  @Override
+  public TwinEvents get() {
+    Parts known = parts;
+    return (known == null ? assemble() : known).events;
+  }
+
+  private synchronized Parts assemble() {
+    ThreadState t = Threads.current();
+    boolean outer = t.enterRuntime();
+    try {
+      Parts known = parts;
+      if (known == null) {
+        CodeRoles roles = new CodeRoles(options.reporting().layout().outputs(), threadSafe);
+        TwinLog log = new TwinLog(options.twins().all(), options.verbose());
+        Rounds rounds =
+            new Rounds(
+                roles,
+                log,
+                instrumentation::getAllLoadedClasses,
+                !scheduled && !Debugger.isPresent());
+        TwinSelection selection = new TwinSelection(options.twins(), log, rounds, this::instrument);
+        known =
+            new Parts(
+                roles,
+                log,
+                rounds,
+                new FrameworkEvents(
+                    selection, rounds, () -> scheduled && Schedules.isInSetUp(), this::open));
+        parts = known;
+      }
+      return known;
+    } finally {
+      t.inRuntime = outer;
+    }
+  }
+
+  private synchronized void instrument() {
+    if (pass != null) {
+      return;
+    }
+    Parts known = assemble();
+    Memory.U.ensureClassInitialized(TwinSites.class);
+    // Loads the JDK's classes for reading resources, which no transformer would see inside this
+    // one.
+    known
+        .roles
+        .readerOf(ClassLoader.getSystemClassLoader())
+        .canRead(Type.getInternalName(Memory.class));
+    SiteName.omitIndices();
+    Races.screen(known.rounds);
+    TwinHook.install(this);
+    TwinPass created = new TwinPass(known.roles, Scope.standard(), !scheduled);
+    pass = created;
+    if (!options.twins().all()) {
+      created.applyToLoaded(instrumentation);
+    }
+  }
+
+  private void open(Module module) {
+    Module agent = TwinMode.class.getModule();
+    if (module.isNamed()
+        && module.getClassLoader() != null
+        && !module.getPackages().stream().allMatch(name -> module.isOpen(name, agent))) {
+      Map<String, Set<Module>> opens =
+          module.getPackages().stream()
+              .collect(Collectors.toMap(name -> name, name -> Set.of(agent)));
+      instrumentation.redefineModule(module, Set.of(), Map.of(), opens, Set.of(), Map.of());
+    }
+  }
+
+  private void checkRun() {
+    Twinning result = summary();
+    if (result == null || result.twinned() == 0) {
+      RunNotices.nothingChecked(
+          "no test ran as twins. The option twins needs tests of JUnit or TestNG that are not excluded, and whose set-up can run twice.");
+    } else if (!assemble().roles.hasMainCode()) {
+      RunNotices.nothingChecked(
+          "the twins ran no main code. If the project's classes are in a jar, name it in the option project-code.");
+    }
+    for (String pattern : threadSafe.unmatched()) {
+      RunNotices.add(
+          Notice.Kind.UNUSED,
+          "the pattern "
+              + Excerpt.quoted(pattern)
+              + " of option 'thread-safe' matched no class outside the JDK.");
+    }
+  }
+
+  @Override
+  public byte @Nullable [] transform(
+      Module module,
+      @Nullable ClassLoader loader,
+      @Nullable String name,
+      @Nullable Class<?> redefined,
+      @Nullable ProtectionDomain domain,
+      byte[] bytes) {
+    TwinPass active = pass;
+    if (active == null
+        || name == null
+        || loader == null
+        || domain == null
+        || loader instanceof AgentLoader) {
+      if (MARK.equals(name)) {
+        TwinHook.install(this);
+      }
+      return null;
+    }
+    ThreadState t = Threads.current();
+    boolean outer = t.enterRuntime();
+    try {
+      return active.concerns(module, loader, name, domain)
+          ? active.weave(loader, name, domain, bytes)
+          : null;
+    } catch (RuntimeException | LinkageError e) {
+      Faults.caught("the instrumentation of ", name, e);
+      return null;
+    } finally {
+      t.inRuntime = outer;
+    }
+  }
+}

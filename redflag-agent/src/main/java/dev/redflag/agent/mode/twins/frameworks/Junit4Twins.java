@@ -1,0 +1,121 @@
+package dev.redflag.agent.mode.twins.frameworks;
+
+import dev.redflag.agent.mode.twins.frameworks.TwinSelection.Mode;
+import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.Twin;
+import dev.redflag.agent.tests.FrameworkObjects;
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.runtime.work.RunningTests;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the tests of JUnit 3 and 4. */
+record Junit4Twins(TwinSelection selection, Rounds rounds) {
+  private static final String INVOKE_METHOD = "org.junit.internal.runners.statements.InvokeMethod";
+
+  /**
+   * Mockito's runner keeps the running test in this field, and creates no mocks while it is set.
+   */
+  private static final String MOCKITO_LISTENER = "mockitoTestListener";
+
+  void onPrepare(Object runner, Object method) {
+    selection.prepare(classOf(runner), (Method) Reflective.get(method, "getMethod"));
+  }
+
+  /**
+   * Returns the statement that runs a test. The agent cannot extend JUnit's class, so that of twins
+   * is an {@code InvokeMethod} whose target is their script.
+   */
+  Object statementOf(Object runner, Object method, Object statement)
+      throws ReflectiveOperationException {
+    Class<?> type = classOf(runner);
+    String name = type.getName() + '#' + Reflective.get(method, "getName");
+    // This runner takes the next arguments whenever it builds a statement.
+    boolean counts = runner.getClass().getName().startsWith("junitparams.");
+    Mode mode =
+        selection.decide(
+            type,
+            (Method) Reflective.get(method, "getMethod"),
+            name,
+            counts ? "its runner is not supported" : null);
+    if (mode == Mode.ONCE) {
+      return statement;
+    }
+    Twin.Script twins =
+        () -> {
+          Object listener = Reflective.field(runner, MOCKITO_LISTENER);
+          try {
+            selection.run(
+                name,
+                mode,
+                () -> Reflective.call(statement, "evaluate"),
+                () -> runSecond(runner, method));
+          } finally {
+            Reflective.set(runner, MOCKITO_LISTENER, listener);
+          }
+        };
+    return FrameworkObjects.type(runner, INVOKE_METHOD)
+        .getConstructors()[0]
+        .newInstance(method, twins);
+  }
+
+  private static void runSecond(Object runner, Object method) {
+    Reflective.set(runner, MOCKITO_LISTENER, null);
+    Reflective.call(
+        Objects.requireNonNull(Reflective.callDeclared(runner, "methodBlock", method)), "evaluate");
+  }
+
+  /** Evaluates an {@code InvokeMethod}, and returns false if it has nothing to do with twins. */
+  boolean tryInvoke(Object statement) throws Throwable {
+    Object target = fieldOf(statement, "target", "fTarget");
+    if (target instanceof Twin.Script twins) {
+      twins.run();
+      return true;
+    } else if (!rounds.isInTwin()) {
+      return false;
+    }
+    Object method = Objects.requireNonNull(fieldOf(statement, "testMethod", "fTestMethod"));
+    rounds.runBody(() -> Reflective.call(method, "invokeExplosively", target, new Object[0]));
+    return true;
+  }
+
+  private static @Nullable Object fieldOf(Object statement, String name, String nameBefore412) {
+    Object value = Reflective.field(statement, name);
+    return value == null ? Reflective.field(statement, nameBefore412) : value;
+  }
+
+  /** Runs a JUnit 3 test as twins, and returns false if JUnit must run it itself. */
+  boolean tryRunJunit3(Object test) throws Throwable {
+    String methodName = String.valueOf(Reflective.field(test, "fName"));
+    String name = test.getClass().getName() + '#' + methodName;
+    Mode mode =
+        selection.decide(
+            test.getClass(), Reflective.declared(test.getClass(), methodName, 0), name, null);
+    if (mode == Mode.ONCE) {
+      return false;
+    }
+    try {
+      Object second = TestInstances.ofJunit3(test, methodName);
+      selection.run(
+          name,
+          mode,
+          () -> Reflective.call(test, "runBare"),
+          () -> Reflective.call(second, "runBare"));
+    } catch (Throwable failure) {
+      // JUnit 3's own runners report no tests to the agent, and cannot skip one.
+      if (RunningTests.isAnyRunning() || !selection.excuses(failure)) {
+        throw failure;
+      }
+      selection.excuse(name, failure);
+    }
+    return true;
+  }
+
+  private static Class<?> classOf(Object runner) {
+    return (Class<?>)
+        Reflective.get(
+            Objects.requireNonNull(Reflective.callDeclared(runner, "getTestClass")),
+            "getJavaClass");
+  }
+}

@@ -1,0 +1,94 @@
+package dev.redflag.agent.mode.twins.frameworks;
+
+import dev.redflag.agent.mode.twins.frameworks.TwinSelection.Mode;
+import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.Twin;
+import dev.redflag.agent.tests.JupiterTests;
+import dev.redflag.agent.tests.Reflective;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the tests of JUnit 5 and 6. The first twin has the context that the engine has prepared. */
+final class JupiterTwins {
+  private final TwinSelection selection;
+  private final Rounds rounds;
+
+  /** The context from which the current thread has prepared its test. */
+  private final ThreadLocal<@Nullable Object> parentContexts = new ThreadLocal<>();
+
+  JupiterTwins(TwinSelection selection, Rounds rounds) {
+    this.selection = selection;
+    this.rounds = rounds;
+  }
+
+  void onPrepare(Object descriptor, Object parentContext) {
+    parentContexts.set(parentContext);
+    selection.prepare(
+        (Class<?>) Reflective.get(descriptor, "getTestClass"),
+        (Method) Reflective.get(descriptor, "getTestMethod"));
+  }
+
+  /** Runs a test as twins, and returns false if the engine must run it itself. */
+  boolean tryRun(Object descriptor, Object context, @Nullable Object executor) throws Throwable {
+    Object parentContext = parentContexts.get();
+    parentContexts.remove();
+    if (!Reflective.get(descriptor, "isTest").equals(true)) {
+      return false;
+    }
+    Object declared = descriptor;
+    while (Reflective.declared(declared.getClass(), "getTestMethod", 0) == null) {
+      declared = Objects.requireNonNull(parentOf(declared));
+    }
+    Class<?> type = (Class<?>) Reflective.get(declared, "getTestClass");
+    Method method = (Method) Reflective.get(declared, "getTestMethod");
+    String name = type.getName() + '#' + method.getName();
+    Mode mode =
+        selection.decide(
+            type,
+            method,
+            name,
+            needsExclusiveAccess(descriptor) ? "it has @Isolated or @ResourceLock" : null);
+    if (mode == Mode.ONCE) {
+      return false;
+    }
+    Twin.Script execute = () -> Reflective.call(descriptor, "execute", context, executor);
+    if (parentContext == null) { // A dynamic test has no set-up of its own.
+      selection.run(name, mode, () -> rounds.runBody(execute), () -> rounds.runBody(execute));
+    } else {
+      selection.run(
+          name,
+          mode,
+          () -> runFirst(descriptor, context, executor),
+          () -> JupiterTests.runAnew(descriptor, parentContext, executor));
+    }
+    return true;
+  }
+
+  /** The engine must see only the failure that is chosen for both twins. */
+  private static void runFirst(Object descriptor, Object context, @Nullable Object executor) {
+    try {
+      JupiterTests.runPrepared(descriptor, context, executor);
+    } finally {
+      Reflective.set(Reflective.get(context, "getThrowableCollector"), "throwable", null);
+    }
+  }
+
+  private static boolean needsExclusiveAccess(Object descriptor) {
+    for (Object node = descriptor; node != null; node = parentOf(node)) {
+      if (Reflective.declared(node.getClass(), "getExclusiveResources", 0) != null) {
+        for (Object resource : (Set<?>) Reflective.get(node, "getExclusiveResources")) {
+          if (Reflective.get(resource, "getLockMode").toString().equals("READ_WRITE")) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private static @Nullable Object parentOf(Object descriptor) {
+    return Reflective.orNull(Reflective.call(descriptor, "getParent"));
+  }
+}

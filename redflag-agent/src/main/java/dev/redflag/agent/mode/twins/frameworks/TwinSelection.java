@@ -1,0 +1,131 @@
+package dev.redflag.agent.mode.twins.frameworks;
+
+import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.Twin;
+import dev.redflag.agent.mode.twins.round.TwinLog;
+import dev.redflag.agent.options.TwinOptions;
+import dev.redflag.agent.tests.RaceFailure;
+import dev.redflag.agent.tests.TestAnnotations;
+import dev.redflag.agent.tests.TestExtension;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which tests run as twins, and whose own failures count. */
+public final class TwinSelection {
+  private static final String TWINS = "dev.redflag.junit.Twins";
+  private static final Set<String> MARKS =
+      Set.of(TWINS, "dev.redflag.junit.NotTwinned", "net.jcip.annotations.NotThreadSafe");
+
+  /** How a test runs. */
+  enum Mode {
+    ONCE,
+    /** As twins, of which only the findings count. */
+    LENIENT,
+    /** As twins, whose assertions count too. */
+    STRICT
+  }
+
+  private final TwinOptions options;
+  private final TwinLog log;
+  private final Rounds rounds;
+  private final Runnable instrument;
+
+  /** The mode of the test whose result the current thread reports next. */
+  private final ThreadLocal<@Nullable Mode> decided = new ThreadLocal<>();
+
+  /** Creates the selection, given what instruments the project before the first twins. */
+  public TwinSelection(TwinOptions options, TwinLog log, Rounds rounds, Runnable instrument) {
+    this.options = options;
+    this.log = log;
+    this.rounds = rounds;
+    this.instrument = instrument;
+  }
+
+  /** Reports that a framework is about to create the instance of a test. */
+  void prepare(Class<?> type, @Nullable Method method) {
+    if (options.all() || Hidden.get(() -> markOf(type, method).equals(TWINS), false)) {
+      Hidden.run(instrument);
+      rounds.prepare();
+    }
+  }
+
+  /**
+   * Decides how a test runs, and counts it if it is left out.
+   *
+   * @param obstacle why the test runs once unless it is marked, as a clause; null if nothing
+   *     prevents twins
+   */
+  Mode decide(Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
+    Mode mode = Hidden.get(() -> modeOf(type, method, name, obstacle), Mode.ONCE);
+    decided.set(mode);
+    if (mode == Mode.ONCE) {
+      rounds.cancel();
+    } else {
+      Hidden.run(instrument);
+    }
+    return mode;
+  }
+
+  private Mode modeOf(
+      Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
+    String mark = markOf(type, method);
+    if (!options.all() && !mark.equals(TWINS)) {
+      return Mode.ONCE;
+    }
+    boolean excluded = options.excludes(name) || (!mark.isEmpty() && !mark.equals(TWINS));
+    for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
+      excluded |= options.excludes(outer.getName());
+    }
+    if (!excluded && mark.equals(TWINS)) {
+      return Mode.STRICT;
+    }
+    String reason = excluded ? "it is excluded" : obstacle;
+    if (reason == null) {
+      return Mode.LENIENT;
+    }
+    log.addNotTwinned(name, reason);
+    return Mode.ONCE;
+  }
+
+  private static String markOf(Class<?> type, @Nullable Method method) {
+    Annotation mark = TestAnnotations.nearest(MARKS, type, method);
+    return mark == null ? "" : mark.annotationType().getName();
+  }
+
+  boolean twinsAll() {
+    return options.all();
+  }
+
+  /** Returns true if a failure of the current thread's test is to be reported as a skip. */
+  boolean excuses(Throwable failure) {
+    return options.all()
+        && decided.get() != Mode.STRICT
+        && !(failure instanceof RaceFailure)
+        && !(failure instanceof TestExtension.NotRun);
+  }
+
+  /** Counts a failure that is excused, and returns the message of the skip. */
+  String excuse(String test, Throwable failure) {
+    return log.addUnfinished(test, failure);
+  }
+
+  /** Ends the current thread's test, and counts it with this reason if no adapter has seen it. */
+  void finish(String test, String reason) {
+    if (decided.get() == null && options.all()) {
+      Hidden.run(() -> log.addNotTwinned(test, reason));
+    }
+    decided.remove();
+    rounds.cancel();
+  }
+
+  /** Runs a test as twins, and throws its failure. */
+  void run(String name, Mode mode, Twin.Script first, Twin.Script second) throws Throwable {
+    Throwable failure = rounds.start(name, mode == Mode.STRICT, first, second).finish();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}

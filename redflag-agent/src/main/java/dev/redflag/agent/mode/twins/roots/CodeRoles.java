@@ -1,0 +1,166 @@
+package dev.redflag.agent.mode.twins.roots;
+
+import dev.redflag.agent.context.CodeLocation;
+import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.instrument.mode.twins.TwinWeaver;
+import dev.redflag.instrument.mode.twins.TwinWeaver.Role;
+import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.instrument.sharing.SharedByDesign.Intent;
+import java.lang.ref.WeakReference;
+import java.security.ProtectionDomain;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which classes are main code or test code, and which instances are meant to be shared.
+ * Callers have the hooks off. Safe for use by several threads.
+ */
+public final class CodeRoles {
+  private final List<BuildLayout.Output> outputs;
+  private final NamePattern declared;
+  private final Map<String, Role> roles = new ConcurrentHashMap<>();
+  private final Set<String> setters = ConcurrentHashMap.newKeySet();
+  private final Map<ProtectionDomain, CodeLocation> locations =
+      Collections.synchronizedMap(new WeakHashMap<>());
+  private final Map<ClassLoader, SharedByDesign> readers =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** What a class declares, and those of its instances that a container has made singletons. */
+  private record Sharing(Intent intent, List<WeakReference<Object>> singletons) {}
+
+  private final ClassValue<Sharing> sharing =
+      new ClassValue<>() {
+        @Override
+        protected Sharing computeValue(Class<?> type) {
+          return new Sharing(readIntent(type), new CopyOnWriteArrayList<>());
+        }
+      };
+
+  /** Creates the table, given the project's outputs and the patterns of the option thread-safe. */
+  public CodeRoles(List<BuildLayout.Output> outputs, NamePattern declared) {
+    this.outputs = outputs;
+    this.declared = declared;
+  }
+
+  /**
+   * Returns true if the classes of a domain belong to the project, or if the user has named this
+   * one.
+   */
+  public boolean concerns(String className, ProtectionDomain domain) {
+    return (declared.selects(className) || locationOf(domain).isProject())
+        && !Frames.isTool(className);
+  }
+
+  /** Decides and records the role of a class that {@link #concerns} the project. */
+  public Role assign(String className, ProtectionDomain domain, byte[] bytes) {
+    boolean isTest =
+        locationOf(domain).test() || isTest(className) || TwinWeaver.usesTestFramework(bytes);
+    Role role = isTest ? Role.TEST : Role.MAIN;
+    roles.put(className, role);
+    return role;
+  }
+
+  private CodeLocation locationOf(ProtectionDomain domain) {
+    CodeLocation location = locations.get(domain);
+    if (location == null) {
+      location = CodeLocation.among(domain, outputs);
+      locations.put(domain, location);
+    }
+    return location;
+  }
+
+  public boolean hasMainCode() {
+    return roles.containsValue(Role.MAIN);
+  }
+
+  public boolean isMain(String className) {
+    return roles.get(className) == Role.MAIN;
+  }
+
+  /** Returns true for a class of the tests, and for the classes and lambdas inside one. */
+  public boolean isTest(String className) {
+    int nested = className.indexOf('$');
+    Role role = roles.get(className);
+    return ((role == null && nested > 0) ? roles.get(className.substring(0, nested)) : role)
+        == Role.TEST;
+  }
+
+  /**
+   * Returns the methods that only store their arguments or constants. The weaver adds to the set.
+   */
+  public Set<String> setters() {
+    return setters;
+  }
+
+  public SharedByDesign readerOf(ClassLoader loader) {
+    synchronized (readers) {
+      SharedByDesign reader = readers.get(loader);
+      if (reader == null) {
+        reader =
+            new SharedByDesign(new SharedByDesign.OfLoader(new WeakReference<>(loader)), declared);
+        readers.put(loader, reader);
+      }
+      return reader;
+    }
+  }
+
+  /** Returns whether and why an object is meant to be shared. */
+  public Intent intentOf(Object object) {
+    Sharing known = sharing.get(object.getClass());
+    if (known.intent == Intent.NONE) {
+      for (WeakReference<Object> singleton : known.singletons) {
+        if (singleton.refersTo(object)) {
+          return Intent.SHARED;
+        }
+      }
+    }
+    return known.intent;
+  }
+
+  /** Records that a container shares an object, whatever its class declares. */
+  public void addSingleton(Object bean) {
+    if (mainClassOf(bean.getClass()) != null && intentOf(bean) == Intent.NONE) {
+      List<WeakReference<Object>> singletons = sharing.get(bean.getClass()).singletons;
+      singletons.removeIf(singleton -> singleton.refersTo(null));
+      singletons.add(new WeakReference<>(bean));
+    }
+  }
+
+  /** A generated subclass has no class file, and stands for the class that it extends. */
+  private Intent readIntent(Class<?> type) {
+    for (Class<?> main = mainClassOf(type);
+        main != null;
+        main = mainClassOf(main.getSuperclass())) {
+      SharedByDesign reader = readerOf(main.getClassLoader());
+      String name = main.getName().replace('.', '/');
+      if (reader.canRead(name) || reader.isDeclared(name)) {
+        return reader.intentOf(name);
+      }
+    }
+    return Intent.NONE;
+  }
+
+  /**
+   * Returns the nearest class of main code in a hierarchy, unless it is that of a mock or a test's
+   * fake.
+   */
+  private @Nullable Class<?> mainClassOf(@Nullable Class<?> type) {
+    if (type == null || isMockOrTest(type)) {
+      return null;
+    }
+    return isMain(type.getName()) ? type : mainClassOf(type.getSuperclass());
+  }
+
+  boolean isMockOrTest(Class<?> type) {
+    String name = type.getName();
+    return isTest(name) || name.contains("Mockito") || name.contains("EasyMock");
+  }
+}

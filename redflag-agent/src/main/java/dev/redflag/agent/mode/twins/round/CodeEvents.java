@@ -1,0 +1,117 @@
+package dev.redflag.agent.mode.twins.round;
+
+import dev.redflag.instrument.sharing.SharedByDesign.Intent;
+import dev.redflag.runtime.mode.twins.TwinEvents;
+import dev.redflag.runtime.mode.twins.TwinSites;
+import dev.redflag.runtime.thread.Threads;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the calls of the project's code, of Mockito and of containers to the running test. */
+public abstract class CodeEvents implements TwinEvents {
+  /** The objects of a test, and the twin that the current thread works for. */
+  private record Caller(Instances instances, int twin) {}
+
+  private final Rounds rounds;
+
+  protected CodeEvents(Rounds rounds) {
+    this.rounds = rounds;
+  }
+
+  @Override
+  public void onMeetingSite(int site) {
+    Round round = roundAt(site);
+    if (round != null) {
+      round.meet(site);
+    }
+  }
+
+  @Override
+  public void onStaticUpdate(int site) {
+    Round round = roundAt(site);
+    if (round != null) {
+      round.meetAtUpdate(site);
+    }
+  }
+
+  @Override
+  public void onUse(Object instance, int site) {
+    Round round = roundAt(site);
+    if (round != null && intentOf(instance) != Intent.NONE) {
+      Hidden.run(() -> round.instances().addUse(instance, site));
+    } else {
+      TwinSites.close(site);
+    }
+  }
+
+  private @Nullable Round roundAt(int site) {
+    Round round = rounds.current;
+    if (round == null) {
+      TwinSites.close(site);
+    }
+    return Threads.current().inRuntime ? null : round;
+  }
+
+  @Override
+  public Object onObtain(Object object, int site, boolean isQuery) {
+    Caller caller = caller();
+    Intent intent = caller == null ? Intent.NONE : intentOf(object);
+    // An immutable result of a query is a value, which may rightly differ between the twins.
+    if (caller == null || intent == Intent.NONE || (isQuery && intent == Intent.IMMUTABLE)) {
+      return object;
+    }
+    Instances.Offer own = new Instances.Offer(object, new CompletableFuture<>());
+    own.published().complete(true);
+    Instances.Offer chosen = Hidden.get(() -> caller.instances.choose(caller.twin, site, own), own);
+    chosen.published().join();
+    return chosen.instance();
+  }
+
+  @Override
+  public void onFixture(Object object) {
+    withCaller(caller -> caller.instances.addFixture(object));
+  }
+
+  @Override
+  public void onSingleton(Object bean) {
+    Hidden.run(() -> rounds.roles.addSingleton(bean));
+  }
+
+  @Override
+  public void onInterceptor(Object interceptor) {
+    withCaller(caller -> caller.instances.addInterceptor(caller.twin, interceptor));
+  }
+
+  @Override
+  public void onMock(Object mock) {
+    withCaller(caller -> caller.instances.addMock(caller.twin, mock));
+  }
+
+  @Override
+  public Object ownMock(Object object) {
+    Caller caller = caller();
+    return caller == null ? object : caller.instances.ownMock(caller.twin, object);
+  }
+
+  private Intent intentOf(Object object) {
+    return Hidden.get(() -> rounds.roles.intentOf(object), Intent.NONE);
+  }
+
+  private void withCaller(Consumer<Caller> step) {
+    Caller caller = caller();
+    if (caller != null) {
+      Hidden.run(() -> step.accept(caller));
+    }
+  }
+
+  private @Nullable Caller caller() {
+    Round round = rounds.current;
+    Twin twin = round == null ? null : round.twinOf(Threads.current().history.work);
+    if (round != null && twin != null) {
+      return new Caller(round.instances(), twin.index);
+    }
+    Instances prepared = rounds.prepared.get();
+    return prepared == null ? null : new Caller(prepared, 0);
+  }
+}

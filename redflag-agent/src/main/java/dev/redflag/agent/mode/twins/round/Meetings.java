@@ -1,0 +1,245 @@
+package dev.redflag.agent.mode.twins.round;
+
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.runtime.mode.twins.TwinSites;
+import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the twins of one test in step. Callers have the hooks off, so a meeting is no
+ * happens-before edge.
+ */
+final class Meetings {
+  /*
+   * If one twin ran ahead, any lock that both take later would order their accesses. So the first
+   * thread at a site waits until a second one is there. Neither can then acquire anything that the
+   * other released after its access. In lazy initialization, both have seen the empty field.
+   *
+   * Any thread takes part, because a server's threads run the twins' requests. Two threads that
+   * have met are partners. If partners come to different sites, the one that is behind goes on.
+   *
+   * A meeting only changes the schedule, so its time limits never change what is checked.
+   */
+
+  private static final long TWIN_NANOS = 1_000_000_000;
+  private static final long OTHER_NANOS = 300_000_000;
+  private static final long SPIN_NANOS = 200_000;
+
+  /** After so many waits in vain, the twins, or the other threads, stop waiting in this test. */
+  private static final int TIMEOUTS = 2;
+
+  private static final class Visitor {
+    final Thread thread = Thread.currentThread();
+
+    /** The sites that the thread has passed in a class initializer. Only the thread uses them. */
+    final List<Integer> postponed = new ArrayList<>();
+
+    volatile int waitsAt = -1;
+    @Nullable Thread partner;
+    @Nullable List<StackTraceElement> position;
+  }
+
+  private final Twin first;
+  private final Twin second;
+
+  /** By site, the number of tests that have reached it. Guarded by this object, like the rest. */
+  private final char[] attempts;
+
+  private final IdentityHashMap<Thread, Visitor> visitors = new IdentityHashMap<>();
+  private final Map<Integer, Visitor> waiting = new HashMap<>();
+  private int timeoutsOfTwins;
+  private int timeoutsOfOthers;
+
+  Meetings(Twin first, Twin second, char[] attempts) {
+    this.first = first;
+    this.second = second;
+    this.attempts = attempts;
+  }
+
+  /** Returns true if no test has passed a site yet, and the current thread may wait there. */
+  synchronized boolean isFirstAttempt(int site) {
+    return attempts[site] == 0 && !isInInitializer();
+  }
+
+  /** Waits for a second thread at a site, if that is worth trying. */
+  void arrive(int site) {
+    Twin other = otherTwin();
+    Visitor me = register(site, other);
+    if (me == null) {
+      return;
+    }
+    long start = System.nanoTime();
+    try {
+      while (me.waitsAt == site && mayCome(other, me) && System.nanoTime() - start < SPIN_NANOS) {
+        Thread.yield();
+      }
+      if (me.waitsAt == site) {
+        await(me, site, other, start);
+      }
+    } catch (InterruptedException e) {
+      me.thread.interrupt();
+    } finally {
+      if (me.waitsAt == site) {
+        leave(me);
+      }
+    }
+  }
+
+  /** Returns the current thread's record if it must wait, and null if it goes on. */
+  private synchronized @Nullable Visitor register(int site, @Nullable Twin other) {
+    if (!TwinSites.isOpen(site)) {
+      return null;
+    } else if (!isDue(attempts[site])) {
+      pass(site);
+      return null;
+    }
+    Visitor me = visitors.computeIfAbsent(Thread.currentThread(), thread -> new Visitor());
+    if (!me.postponed.isEmpty() && tryPostpone(me, site)) {
+      return null;
+    }
+    Visitor there = waiting.get(site);
+    if (there != null) {
+      me.partner = there.thread;
+      there.partner = me.thread;
+      leave(there);
+      return null;
+    }
+    me.partner = other == null ? me.partner : other.worker;
+    Visitor partner = visitors.get(me.partner);
+    boolean hasDiverged = partner != null && partner.waitsAt >= 0;
+    if (hasDiverged && tryPostpone(me, site)) {
+      return null;
+    }
+    if ((other == null ? timeoutsOfOthers : timeoutsOfTwins) >= TIMEOUTS
+        || (partner != null && hasDiverged && !isAheadOf(partner))) {
+      pass(site);
+      return null;
+    }
+    if (partner != null) {
+      leave(partner);
+    }
+    me.waitsAt = site;
+    me.position = null;
+    waiting.put(site, me);
+    return me;
+  }
+
+  /** Meetings are expensive, so a site has them in its first tests, and then ever more rarely. */
+  private static boolean isDue(int attempt) {
+    return attempt < 3
+        || (Integer.bitCount(attempt) == 1 && Integer.numberOfTrailingZeros(attempt) % 2 == 0);
+  }
+
+  private synchronized void await(Visitor me, int site, @Nullable Twin other, long start)
+      throws InterruptedException {
+    if (me.waitsAt == site && tryPostpone(me, site)) {
+      waiting.remove(site);
+      me.waitsAt = -1;
+    }
+    while (me.waitsAt == site && mayCome(other, me)) {
+      if (System.nanoTime() - start > (other == null ? OTHER_NANOS : TWIN_NANOS)) {
+        timeoutsOfTwins += other == null ? 0 : 1;
+        timeoutsOfOthers += other == null ? 1 : 0;
+        return;
+      }
+      wait(1);
+    }
+  }
+
+  /** No thread can follow another into a class initializer. Its sites open again after it. */
+  private static boolean tryPostpone(Visitor me, int site) {
+    if (isInInitializer()) {
+      me.postponed.add(site);
+      TwinSites.close(site);
+      return true;
+    }
+    me.postponed.forEach(TwinSites::open);
+    me.postponed.clear();
+    return false;
+  }
+
+  private boolean mayCome(@Nullable Twin other, Visitor me) {
+    if (other == null ? (first.isParked() || second.isParked()) : other.isParked()) {
+      return false;
+    }
+    Thread partner = me.partner;
+    Thread.State state = partner == null ? Thread.State.RUNNABLE : partner.getState();
+    boolean needsMyLock =
+        (state == Thread.State.BLOCKED || state == Thread.State.WAITING)
+            && Threads.current().locks.size() > 0
+            && !isArriving(partner);
+    return !needsMyLock && state != Thread.State.TERMINATED;
+  }
+
+  private synchronized void leave(Visitor visitor) {
+    int site = visitor.waitsAt;
+    if (site >= 0) {
+      waiting.remove(site);
+      pass(site);
+      visitor.waitsAt = -1;
+      notifyAll();
+    }
+  }
+
+  private void pass(int site) {
+    attempts[site]++;
+    TwinSites.close(site);
+  }
+
+  private @Nullable Twin otherTwin() {
+    Thread current = Thread.currentThread();
+    if (current.equals(first.worker)) {
+      return second;
+    }
+    return current.equals(second.worker) ? first : null;
+  }
+
+  /**
+   * A thread that is blocked on this monitor, or in the agent, does not wait for a lock of the
+   * program.
+   */
+  private static boolean isArriving(@Nullable Thread thread) {
+    ThreadState state = thread == null ? null : Threads.peek(thread);
+    return state != null && state.inRuntime;
+  }
+
+  /** Compares the lines in the outermost frame in which two stack traces differ. */
+  private static boolean isAheadOf(Visitor partner) {
+    if (partner.position == null) {
+      partner.position = positionOf(partner.thread);
+    }
+    List<StackTraceElement> theirs = partner.position;
+    List<StackTraceElement> mine = positionOf(Thread.currentThread());
+    for (int i = 0; i < Math.min(mine.size(), theirs.size()); i++) {
+      if (!mine.get(i).equals(theirs.get(i))) {
+        return mine.get(i).getLineNumber() > theirs.get(i).getLineNumber();
+      }
+    }
+    return mine.size() < theirs.size();
+  }
+
+  private static List<StackTraceElement> positionOf(Thread thread) {
+    List<StackTraceElement> frames = new ArrayList<>();
+    for (StackTraceElement frame : thread.getStackTrace()) {
+      if (!Frames.isFramework(frame.getClassName())
+          && !OwnPackages.contains(frame.getClassName())) {
+        frames.add(frame);
+      }
+    }
+    Collections.reverse(frames);
+    return frames;
+  }
+
+  private static boolean isInInitializer() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+  }
+}

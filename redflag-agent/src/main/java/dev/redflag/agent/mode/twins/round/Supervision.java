@@ -1,0 +1,173 @@
+package dev.redflag.agent.mode.twins.round;
+
+import dev.redflag.agent.mode.twins.round.Patience.Action;
+import dev.redflag.agent.mode.twins.round.Patience.Activity;
+import dev.redflag.agent.mode.twins.round.Patience.Other;
+import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for two twins in the framework's thread, and stops them if they block. */
+final class Supervision {
+  private static final long POLL_MILLIS = 100;
+  private static final long STOP_MILLIS = 1_000;
+
+  private final List<Twin> twins;
+  private final Patience patience;
+  private final BooleanSupplier isJudging;
+  private final long start = now();
+  private List<Twin.Stage> stages = List.of(Twin.Stage.SET_UP, Twin.Stage.SET_UP);
+  private long stagesSince = start;
+  private Activity activity = Activity.COMPUTING;
+  private long activitySince = start;
+
+  Supervision(Twin first, Twin second, boolean strict, BooleanSupplier isJudging) {
+    this.twins = List.of(first, second);
+    this.patience = new Patience(strict ? 3 : 1);
+    this.isJudging = isJudging;
+  }
+
+  /**
+   * Returns null once both twins have reached their tear-down or their end, or else why they were
+   * stopped.
+   */
+  @Nullable Throwable await(Twin.Stage stage, boolean hasTimeLimits) {
+    boolean interrupted = false;
+    try {
+      for (Twin twin : twins) {
+        while (true) {
+          try {
+            if (tryAwait(twin, stage, hasTimeLimits)) {
+              break;
+            }
+          } catch (InterruptedException e) {
+            interrupted = true; // A timeout of the framework means the test.
+            twins.forEach(each -> each.worker.interrupt());
+          }
+          Action action = hasTimeLimits ? Hidden.get(this::decide, Action.GIVE_UP) : Action.WAIT;
+          if (action == Action.GIVE_UP) {
+            return stop();
+          } else if (action == Action.OPEN_GATE) {
+            openGates();
+          }
+        }
+      }
+      return null;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private static boolean tryAwait(Twin twin, Twin.Stage stage, boolean polls)
+      throws InterruptedException {
+    if (stage == Twin.Stage.ENDED) {
+      twin.thread.join(polls ? POLL_MILLIS : 0);
+      return !twin.thread.isAlive();
+    } else if (!polls) {
+      twin.leftBody.await();
+    }
+    return twin.leftBody.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private Action decide() {
+    long now = now();
+    List<Twin.Stage> present = twins.stream().map(twin -> twin.stage).toList();
+    List<Twin> active = twins.stream().filter(twin -> !twin.isParked()).toList();
+    if (!present.equals(stages) || isJudging.getAsBoolean()) {
+      stages = present;
+      stagesSince = now;
+      activitySince = now;
+    }
+    Activity seen = activityOf(active);
+    if (seen != activity) {
+      activity = seen;
+      activitySince = now;
+    }
+    Other other = Other.ACTIVE;
+    if (active.size() == 1 && twins.get(0).stage != Twin.Stage.SET_UP) {
+      other = present.contains(Twin.Stage.ENDED) ? Other.ENDED : Other.AT_GATE;
+    }
+    return patience.decide(
+        activity, other, stagesSince - start, now - stagesSince, now - activitySince);
+  }
+
+  private Activity activityOf(List<Twin> active) {
+    if (active.stream().anyMatch(twin -> computes(twin.worker))) {
+      return Activity.COMPUTING;
+    }
+    for (ThreadState state : Threads.all()) {
+      Work work = state.history.work;
+      Thread.State doing = state.thread.getState();
+      boolean canAct = doing == Thread.State.RUNNABLE || doing == Thread.State.TIMED_WAITING;
+      if (canAct
+          && work != null
+          && twins.stream().anyMatch(twin -> twin.part.equals(work.test()))) {
+        return Activity.WAITING;
+      }
+    }
+    return Activity.STUCK;
+  }
+
+  /** A thread that waits for input is runnable too, but in a native method of the I/O packages. */
+  private static boolean computes(Thread thread) {
+    StackTraceElement[] stack =
+        thread.getState() == Thread.State.RUNNABLE
+            ? thread.getStackTrace()
+            : new StackTraceElement[0];
+    return stack.length > 0
+        && !(stack[0].isNativeMethod() && stack[0].getClassName().startsWith("sun.nio.ch."));
+  }
+
+  private void openGates() {
+    for (Twin twin : twins) {
+      CompletableFuture<Boolean> gate = twin.gate;
+      if (gate != null) {
+        gate.complete(true);
+      }
+    }
+  }
+
+  private Throwable stop() {
+    List<Twin> active =
+        Hidden.get(() -> twins.stream().filter(twin -> !twin.isParked()).toList(), twins);
+    Twin blocked = active.isEmpty() ? twins.get(0) : active.get(0);
+    StackTraceElement[] stack = blocked.worker.getStackTrace();
+    String place =
+        Findings.frames(stack).stream()
+            .filter(frame -> !Frames.isFramework(frame))
+            .findFirst()
+            .map(frame -> " at " + frame)
+            .orElse("");
+    AssertionError error =
+        new AssertionError(
+            blocked.thread.getName()
+                + (activity == Activity.COMPUTING ? " does not end" : " is blocked")
+                + place);
+    error.setStackTrace(stack);
+    for (Twin twin : active) {
+      twin.worker.interrupt();
+      twin.openGates();
+    }
+    try {
+      for (Twin twin : twins) {
+        twin.thread.join(STOP_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return error;
+  }
+
+  private static long now() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+}

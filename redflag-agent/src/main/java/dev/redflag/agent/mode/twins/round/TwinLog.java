@@ -1,0 +1,78 @@
+package dev.redflag.agent.mode.twins.round;
+
+import dev.redflag.agent.mode.twins.roots.Drop;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.output.StandardError;
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Twinning;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What became of the tests and the races of this JVM's twins. Safe for use by several threads. */
+public final class TwinLog {
+  private final boolean all;
+  private final boolean verbose;
+  private final List<Twinning.Entry> unfinished = new ArrayList<>();
+  private final List<Twinning.Entry> notTwinned = new ArrayList<>();
+  private final Map<String, Set<Drop>> dropped = new LinkedHashMap<>();
+  private long twinned;
+
+  public TwinLog(boolean all, boolean verbose) {
+    this.all = all;
+    this.verbose = verbose;
+  }
+
+  synchronized void addTwinned() {
+    twinned++;
+  }
+
+  /** Counts a test that did not run in two threads at once. */
+  public synchronized void addNotTwinned(String test, String reason) {
+    notTwinned.add(new Twinning.Entry(test, reason));
+    if (verbose) {
+      StandardError.say(Printable.of(test + " is not twinned, because " + reason + "."));
+    }
+  }
+
+  /** Notes a failure that is reported as a skip, and returns the message of that skip. */
+  public String addUnfinished(String test, Throwable failure) {
+    String reason = String.valueOf(failure).strip().replaceAll("\\s+", " ");
+    String shown = reason.length() <= 300 ? reason : reason.substring(0, 300) + "...";
+    synchronized (this) {
+      unfinished.add(new Twinning.Entry(test, shown));
+    }
+    return "Only findings decide a run with twins. This test did not finish: " + shown;
+  }
+
+  synchronized void addDropped(String variable, Drop drop) {
+    boolean isNew = dropped.computeIfAbsent(variable, name -> EnumSet.noneOf(Drop.class)).add(drop);
+    if (isNew && verbose) {
+      StandardError.say(
+          Printable.of(
+              "dropped a race between twins on " + variable + ", because " + drop.reason() + "."));
+    }
+    if (isNew && drop == Drop.LIMIT) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "a test had too many objects to find the root of each race between its twins, so a finding may be missing. The option verbose names the variables.");
+    }
+  }
+
+  /** Returns the results so far, or null if no test was to run as twins. */
+  public synchronized @Nullable Twinning summary() {
+    List<Twinning.Entry> races = new ArrayList<>();
+    dropped.forEach(
+        (variable, drops) ->
+            drops.forEach(drop -> races.add(new Twinning.Entry(variable, drop.reason()))));
+    long tests = twinned + notTwinned.size();
+    return (all || tests > 0)
+        ? new Twinning(all, tests, twinned, unfinished, notTwinned, races)
+        : null;
+  }
+}

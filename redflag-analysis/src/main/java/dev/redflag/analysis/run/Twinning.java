@@ -1,0 +1,57 @@
+package dev.redflag.analysis.run;
+
+import dev.redflag.analysis.finding.Printable;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What became of the tests that were to run as twins.
+ *
+ * @param all whether every test was to run as twins, so that only findings decide the run
+ * @param twinned the number of tests whose method ran in both twins at once
+ * @param unfinished the tests that threw or blocked, and are reported as skipped
+ * @param notTwinned the tests that did not run in two threads at once
+ * @param dropped the variables whose races are no findings
+ */
+@NullMarked
+public record Twinning(
+    boolean all,
+    long tests,
+    long twinned,
+    List<Entry> unfinished,
+    List<Entry> notTwinned,
+    List<Entry> dropped) {
+  /** A test or a variable, and a clause that says why it is listed. */
+  public record Entry(String name, String reason) {
+    public Entry {
+      name = Printable.wellFormed(name);
+      reason = Printable.wellFormed(reason);
+    }
+  }
+
+  public Twinning {
+    unfinished = List.copyOf(unfinished);
+    notTwinned = List.copyOf(notTwinned);
+    dropped = dropped.stream().distinct().toList();
+  }
+
+  /** Combines the results of two JVMs or runs. Either may be null if it has none. */
+  static @Nullable Twinning merge(@Nullable Twinning one, @Nullable Twinning other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    return new Twinning(
+        one.all || other.all,
+        one.tests + other.tests,
+        one.twinned + other.twinned,
+        concat(one.unfinished, other.unfinished),
+        concat(one.notTwinned, other.notTwinned),
+        concat(one.dropped, other.dropped));
+  }
+
+  private static List<Entry> concat(List<Entry> one, List<Entry> other) {
+    return Stream.concat(one.stream(), other.stream()).toList();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.redflag.cli.twins;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.run.Twinning;
+import dev.redflag.cli.twins.SampleShop.Result;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Each framework gives a twin its own test instance, set-up and tear-down, and reports no failure.
+ */
+@Tag("full")
+class TwinFrameworksIT {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "junit3, junit.textui.TestRunner Junit3Test, 3, OK (3 tests)",
+    "junit6, org.junit.runner.JUnitCore Junit3Test, 3, OK (3 tests)",
+    "junit4-old, org.junit.runner.JUnitCore Junit4Test, 4, OK (4 tests)",
+    "junit6, org.junit.platform.console.ConsoleLauncher execute -c Junit4Test, 4, 1 tests aborted",
+    "testng6, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 1'",
+    "testng7, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 1'"
+  })
+  void runsTwins(String framework, String command, int tests, String summary) throws IOException {
+    Result result = new SampleShop(directory).run("--twins", framework, command);
+
+    assertThat(result.stdout()).contains(summary);
+    assertThat(result.problems()).as(result.stderr()).containsExactly("Shop$Orders.placed");
+    assertThat(result.status()).isEqualTo(66);
+    assertThat(result.twins().tests()).isEqualTo(tests).isEqualTo(result.twins().twinned());
+    assertThat(result.twins().unfinished())
+        .singleElement()
+        .extracting(Twinning.Entry::name)
+        .asString()
+        .contains("testThrows");
+    for (String twin : List.of("twin 1", "twin 2")) {
+      assertThat(result.stdout().lines())
+          .filteredOn(line -> line.endsWith("tear-down in " + twin))
+          .hasSize(tests);
+    }
+  }
+
+  @Test
+  void anEarlyJupiterRunsTwins() throws IOException {
+    Result result =
+        new SampleShop(directory)
+            .run(
+                "--twins",
+                "junit5-old",
+                "org.junit.platform.console.ConsoleLauncher -c RacyTest -c ThrowingTest");
+
+    assertThat(result.stdout()).contains(" 0 tests failed");
+    assertThat(result.problems()).hasSize(10).doesNotContain("Shop$Signer.digest");
+  }
+}

@@ -1,0 +1,67 @@
+package dev.redflag.instrument.mode.twins;
+
+import dev.redflag.runtime.mode.twins.TwinSites;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Emits the calls of {@code TwinHook} in one method, and numbers their sites. */
+final class HookCalls {
+  private static final String HOOK = "java/redflag/TwinHook";
+
+  private final MethodVisitor out;
+  private int nextSite;
+
+  HookCalls(MethodVisitor out, String method) {
+    this.out = out;
+    this.nextSite = (method.hashCode() * 0x9E3779B9) >>> 12;
+  }
+
+  /** Calls a hook that takes only its site. */
+  void atSite(String hook) {
+    pushSite();
+    call(hook, "(I)V");
+  }
+
+  /** Reports the receiver of the method. */
+  void use() {
+    out.visitVarInsn(Opcodes.ALOAD, 0);
+    pushSite();
+    call("use", "(Ljava/lang/Object;I)V");
+  }
+
+  /** Passes the top of the stack to a hook, and leaves it there. */
+  void reportTop(String hook) {
+    out.visitInsn(Opcodes.DUP);
+    call(hook, "(Ljava/lang/Object;)V");
+  }
+
+  /** Passes a local variable to a hook. */
+  void reportLocal(String hook, int local) {
+    out.visitVarInsn(Opcodes.ALOAD, local);
+    call(hook, "(Ljava/lang/Object;)V");
+  }
+
+  /** Replaces the top of the stack with the instance that both twins use. */
+  void obtain(String type, boolean isQuery) {
+    pushSite();
+    out.visitInsn(isQuery ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
+    call("obtain", "(Ljava/lang/Object;IZ)Ljava/lang/Object;");
+    out.visitTypeInsn(Opcodes.CHECKCAST, type);
+  }
+
+  /** Replaces a local variable with the current twin's own mock or interceptor. */
+  void ownMock(int local, String type) {
+    out.visitVarInsn(Opcodes.ALOAD, local);
+    call("ownMock", "(Ljava/lang/Object;)Ljava/lang/Object;");
+    out.visitTypeInsn(Opcodes.CHECKCAST, type);
+    out.visitVarInsn(Opcodes.ASTORE, local);
+  }
+
+  private void pushSite() {
+    out.visitLdcInsn(nextSite++ & (TwinSites.COUNT - 1));
+  }
+
+  private void call(String hook, String descriptor) {
+    out.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, hook, descriptor, false);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.redflag.instrument.mode.twins;
+
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Reports the singletons of containers and the mocks of Mockito, and routes each twin to its own
+ * mocks.
+ */
+final class LibraryHooks extends MethodVisitor {
+  private static final String SPRING =
+      "org/springframework/beans/factory/support/DefaultSingletonBeanRegistry";
+  private static final String GUICE = "com/google/inject/internal/SingletonScope$1";
+  private static final String MOCKS = "org/mockito/internal/util/MockUtil";
+  private static final String INTERCEPTOR =
+      "org/mockito/internal/creation/bytebuddy/MockMethodInterceptor";
+
+  private static final String MOVED_INTERCEPTOR =
+      "org/mockito/internal/creation/bytebuddy/access/MockMethodInterceptor";
+
+  private final HookCalls hooks;
+  private final String className;
+  private final String method;
+
+  LibraryHooks(MethodVisitor next, HookCalls hooks, String className, String name) {
+    super(Opcodes.ASM9, next);
+    this.hooks = hooks;
+    this.className = className;
+    this.method = (className.equals(MOVED_INTERCEPTOR) ? INTERCEPTOR : className) + '.' + name;
+  }
+
+  static boolean concerns(String className) {
+    return switch (className) {
+      case SPRING, GUICE, MOCKS, INTERCEPTOR, MOVED_INTERCEPTOR -> true;
+      default -> false;
+    };
+  }
+
+  @Override
+  public void visitCode() {
+    super.visitCode();
+    if (method.equals(SPRING + ".addSingleton")) {
+      hooks.reportLocal("singleton", 2);
+    } else if (method.equals(INTERCEPTOR + ".doIntercept")) {
+      hooks.ownMock(0, className);
+      hooks.ownMock(1, "java/lang/Object");
+    }
+  }
+
+  @Override
+  public void visitInsn(int opcode) {
+    if (opcode == Opcodes.ARETURN || opcode == Opcodes.RETURN) {
+      switch (method) {
+        case GUICE + ".get" -> hooks.reportTop("singleton");
+        case MOCKS + ".createMock" -> hooks.reportTop("mock");
+        case INTERCEPTOR + ".<init>" -> hooks.reportLocal("interceptor", 0);
+        default -> {}
+      }
+    }
+    super.visitInsn(opcode);
+  }
+}

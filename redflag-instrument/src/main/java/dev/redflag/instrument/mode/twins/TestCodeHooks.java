@@ -1,0 +1,109 @@
+package dev.redflag.instrument.mode.twins;
+
+import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.runtime.thread.Prefixes;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.AnalyzerAdapter;
+
+/**
+ * Reports each object that test code obtains from a constructor, a call or a field, so that it can
+ * be replaced.
+ */
+final class TestCodeHooks extends AnalyzerAdapter {
+  /** Bounds the growth of long methods, which the detector's hooks must still fit into. */
+  private static final int MAX_SITES = 400;
+
+  private static final Prefixes FACTORIES =
+      Prefixes.of("build", "create", "new", "make", "getInstance", "getBean");
+  private static final Prefixes TOOLS =
+      Prefixes.of(
+          "java/redflag/",
+          "org/junit/",
+          "org/mockito/",
+          "org/assertj/",
+          "org/hamcrest/",
+          "org/testng/");
+
+  private final HookCalls hooks;
+  private final String className;
+  private final SharedByDesign types;
+  private int sites;
+
+  TestCodeHooks(
+      MethodVisitor next,
+      HookCalls hooks,
+      String className,
+      int access,
+      String name,
+      String descriptor,
+      SharedByDesign types) {
+    super(Opcodes.ASM9, className, access, name, descriptor, next);
+    this.hooks = hooks;
+    this.className = className;
+    this.types = types;
+  }
+
+  /** A field covers what a framework injects, such as the instance of {@code @InjectMocks}. */
+  @Override
+  public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+    super.visitFieldInsn(opcode, owner, name, descriptor);
+    if (opcode == Opcodes.GETFIELD && name.indexOf('$') < 0) {
+      obtain(Type.getType(descriptor), false);
+    }
+  }
+
+  @Override
+  public void visitMethodInsn(
+      int opcode, String owner, String name, String descriptor, boolean isInterface) {
+    boolean creates = name.equals("<init>") && leavesNewObject(descriptor);
+    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    boolean isFactory = opcode == Opcodes.INVOKESTATIC || FACTORIES.match(name);
+    if (creates && owner.startsWith("java/")) {
+      if (tryAddSite()) {
+        hooks.reportTop("fixture");
+      }
+    } else if (creates) {
+      obtain(Type.getObjectType(owner), false);
+    } else if (!TOOLS.match(owner)
+        && (!owner.startsWith("java/util/") || owner.startsWith("java/util/function/"))) {
+      obtain(Type.getReturnType(descriptor), !isFactory);
+    }
+  }
+
+  /** Returns true if the new object is on top of the stack after the call of its constructor. */
+  private boolean leavesNewObject(String descriptor) {
+    int receiver =
+        stack == null ? 0 : stack.size() - (Type.getArgumentsAndReturnSizes(descriptor) >> 2);
+    return receiver > 0
+        && stack.get(receiver) instanceof Label created
+        && created.equals(stack.get(receiver - 1));
+  }
+
+  private void obtain(Type type, boolean isQuery) {
+    if (type.getSort() != Type.OBJECT || !canCastTo(type.getInternalName())) {
+      return;
+    }
+    if (tryAddSite()) {
+      hooks.obtain(type.getInternalName(), isQuery);
+    }
+  }
+
+  private boolean tryAddSite() {
+    return sites++ < MAX_SITES;
+  }
+
+  /** Code may receive a value whose class it cannot access, and a cast to that class would fail. */
+  private boolean canCastTo(String type) {
+    return type.equals("java/lang/Object")
+        || type.startsWith("java/util/function/")
+        || packageOf(type).equals(packageOf(className))
+        || types.isPublic(type);
+  }
+
+  private static String packageOf(String type) {
+    return type.substring(0, type.lastIndexOf('/') + 1);
+  }
+}

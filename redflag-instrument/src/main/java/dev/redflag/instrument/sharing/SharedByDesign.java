@@ -1,0 +1,234 @@
+package dev.redflag.instrument.sharing;
+
+import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.runtime.thread.Prefixes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * Decides whether the instances of a class are meant to be shared. It reads class files, because
+ * many of the annotations are invisible to reflection. Safe for use by several threads.
+ */
+public final class SharedByDesign {
+  /** What the declaration of a class says. */
+  public enum Intent {
+    NONE,
+    SHARED,
+    IMMUTABLE
+  }
+
+  private static final String IMMUTABLE = "Immutable";
+  private static final String NARROW_SCOPE = "NotThreadSafe";
+
+  /** The annotations of thread-safe classes, and of those that a container shares among threads. */
+  public static final Set<String> ANNOTATIONS =
+      Set.of(
+          "ThreadSafe",
+          IMMUTABLE,
+          "Sharable",
+          "Singleton",
+          "ApplicationScoped",
+          "Component",
+          "Service",
+          "Repository",
+          "Controller",
+          "RestController",
+          "ControllerAdvice",
+          "RestControllerAdvice",
+          "Configuration",
+          "WebServlet",
+          "WebFilter");
+
+  private static final Set<String> NOT_SHARED =
+      Set.of(
+          NARROW_SCOPE,
+          "Prototype",
+          "Dependent",
+          "RequestScope",
+          "RequestScoped",
+          "SessionScope",
+          "SessionScoped",
+          "Entity");
+
+  /** The usual superclasses are listed too, because the files of libraries are not always read. */
+  private static final Set<String> SERVLETS =
+      Set.of(
+          "Servlet",
+          "GenericServlet",
+          "HttpServlet",
+          "Filter",
+          "GenericFilter",
+          "HttpFilter",
+          "GenericFilterBean",
+          "OncePerRequestFilter");
+
+  private static final Prefixes SERVLET_PACKAGES =
+      Prefixes.of("jakarta/servlet/", "javax/servlet/", "org/springframework/web/filter/");
+
+  /** A source of class files. */
+  public interface ClassFiles {
+    /** Returns the file with this relative path, or null if there is none. */
+    byte @Nullable [] read(String path) throws IOException;
+  }
+
+  /** The files that a loader finds. It does not keep the loader alive. */
+  public record OfLoader(WeakReference<ClassLoader> loader) implements ClassFiles {
+    @Override
+    public byte @Nullable [] read(String path) throws IOException {
+      ClassLoader source = loader.get();
+      try (InputStream in = source == null ? null : source.getResourceAsStream(path)) {
+        return in == null ? null : in.readAllBytes();
+      }
+    }
+  }
+
+  private record Header(
+      boolean isPublic, List<String> supertypes, List<AnnotationNode> annotations) {}
+
+  private static final Header MISSING = new Header(false, List.of(), List.of());
+
+  private final ClassFiles files;
+  private final NamePattern declared;
+  private final Map<String, Header> headers = Collections.synchronizedMap(new HashMap<>());
+
+  /** Creates the reader, given the user's own patterns. */
+  public SharedByDesign(ClassFiles files, NamePattern declared) {
+    this.files = files;
+    this.declared = declared;
+  }
+
+  /** Returns what a class, given by its internal name, or one of its supertypes says. */
+  public Intent intentOf(String type) {
+    if (isDeclared(type)
+        || (SERVLET_PACKAGES.match(type)
+            && SERVLETS.contains(type.substring(type.lastIndexOf('/') + 1)))) {
+      return Intent.SHARED;
+    }
+    Set<String> marks = marksOf(header(type).annotations);
+    if (!Collections.disjoint(marks, NOT_SHARED)) {
+      return Intent.NONE;
+    } else if (!Collections.disjoint(marks, ANNOTATIONS)) {
+      return marks.contains(IMMUTABLE) ? Intent.IMMUTABLE : Intent.SHARED;
+    }
+    for (String supertype : header(type).supertypes) {
+      Intent inherited = intentOf(supertype);
+      if (inherited != Intent.NONE) {
+        return inherited;
+      }
+    }
+    return Intent.NONE;
+  }
+
+  Intent intentOf(ClassReader file) {
+    headers.put(file.getClassName(), headerOf(file));
+    return intentOf(file.getClassName());
+  }
+
+  /** Returns true if one of the user's patterns names a class. */
+  public boolean isDeclared(String type) {
+    return declared.selects(type.replace('/', '.'));
+  }
+
+  /**
+   * Returns true if a container keeps the result of a method with these annotations as a singleton.
+   */
+  public boolean producesSingleton(List<AnnotationNode> annotations) {
+    Set<String> marks = marksOf(annotations);
+    return Collections.disjoint(marks, NOT_SHARED)
+        && (marks.contains("Singleton") || marks.contains("ApplicationScoped"));
+  }
+
+  /** Returns true if there is a file for a class. */
+  public boolean canRead(String type) {
+    return !header(type).supertypes.isEmpty();
+  }
+
+  /** Returns true if a class is known to be public. */
+  public boolean isPublic(String type) {
+    return header(type).isPublic;
+  }
+
+  /** Returns the simple names of some annotations, and of the annotations on those. */
+  private Set<String> marksOf(List<AnnotationNode> annotations) {
+    Set<String> marks = new HashSet<>();
+    Set<String> seen = new HashSet<>();
+    Deque<AnnotationNode> left = new ArrayDeque<>(annotations);
+    while (!left.isEmpty()) {
+      AnnotationNode annotation = left.remove();
+      String type = Type.getType(annotation.desc).getInternalName();
+      marks.add(markOf(type, annotation));
+      if (seen.add(type)) {
+        left.addAll(header(type).annotations);
+      }
+    }
+    return marks;
+  }
+
+  private String markOf(String type, AnnotationNode annotation) {
+    return switch (type) {
+      case "org/springframework/context/annotation/Scope" ->
+          namesNarrowScope(annotation) ? NARROW_SCOPE : "";
+      case "org/springframework/context/annotation/Bean" -> "Singleton";
+      // The container locks an enterprise bean around each call.
+      case "jakarta/ejb/Singleton", "javax/ejb/Singleton" -> "";
+      // Only Quarkus makes a resource a singleton by default.
+      case "jakarta/ws/rs/Path" -> isPublic("io/quarkus/arc/Arc") ? "Controller" : "";
+      default -> type.substring(Math.max(type.lastIndexOf('/'), type.lastIndexOf('$')) + 1);
+    };
+  }
+
+  private static boolean namesNarrowScope(AnnotationNode scope) {
+    for (int i = 1; scope.values != null && i < scope.values.size(); i += 2) {
+      if (scope.values.get(i) instanceof String name) {
+        return !Set.of("", "singleton", "application", "refresh").contains(name);
+      }
+    }
+    return false;
+  }
+
+  private Header header(String type) {
+    Header known = headers.get(type);
+    if (known == null) {
+      known = read(type);
+      headers.put(type, known);
+    }
+    return known;
+  }
+
+  private Header read(String type) {
+    try {
+      byte[] bytes = type.startsWith("java/") ? null : files.read(type + ".class");
+      return bytes == null ? MISSING : headerOf(new ClassReader(bytes));
+    } catch (IOException | RuntimeException e) {
+      return MISSING; // The loader is closed, or no JVM could load this file.
+    }
+  }
+
+  private static Header headerOf(ClassReader file) {
+    ClassNode node = new ClassNode();
+    file.accept(node, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+    List<String> supertypes = new ArrayList<>(node.interfaces);
+    supertypes.add(0, node.superName);
+    List<AnnotationNode> annotations =
+        new ArrayList<>(Objects.requireNonNullElse(node.visibleAnnotations, List.of()));
+    annotations.addAll(Objects.requireNonNullElse(node.invisibleAnnotations, List.of()));
+    return new Header((node.access & Opcodes.ACC_PUBLIC) != 0, supertypes, annotations);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.redflag.report.html;
+
+import dev.redflag.analysis.run.Twinning;
+import dev.redflag.report.text.TwinsText;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Shows which tests did not run as twins to their end, and which races were dropped. */
+@NullMarked
+record TwinsSection(Html html) {
+  void write(Twinning twins) throws IOException {
+    html.markup("<h2 id=\"twins\">Twins</h2>\n");
+    for (String line : TwinsText.of(twins)) {
+      html.element("p", line);
+    }
+    writeEntries("Tests that threw or blocked", "Test", twins.unfinished());
+    writeEntries("Tests that were not twinned", "Test", twins.notTwinned());
+    writeEntries("Dropped races", "Variable", twins.dropped());
+  }
+
+  private void writeEntries(String title, String column, List<Twinning.Entry> entries)
+      throws IOException {
+    if (entries.isEmpty()) {
+      return;
+    }
+    html.markup("<details class=\"package\"><summary>")
+        .text(title + ": " + entries.size())
+        .markup("</summary>\n");
+    Table table = new Table(html, List.of(column, "Reason"));
+    for (Twinning.Entry entry : entries) {
+      table.row(List.of(entry.name(), entry.reason()));
+    }
+    table.end();
+    html.markup("</details>\n");
+  }
+}

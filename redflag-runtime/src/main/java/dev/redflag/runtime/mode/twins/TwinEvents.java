@@ -1,0 +1,44 @@
+package dev.redflag.runtime.mode.twins;
+
+import org.jspecify.annotations.Nullable;
+
+/** Receives the calls of instrumented code. Only {@link #intercept} may throw. */
+public interface TwinEvents {
+  /**
+   * Returns the result of a framework's method, or {@code TwinHook.PROCEED} to let the method run.
+   */
+  @Nullable Object intercept(String point, Object receiver, @Nullable Object[] arguments)
+      throws Throwable;
+
+  /** The project's code is about to write or to call. */
+  void onMeetingSite(int site);
+
+  /** Main code is about to write a static field that it has read, as in lazy initialization. */
+  void onStaticUpdate(int site);
+
+  /** A method of main code starts on an instance. */
+  void onUse(Object instance, int site);
+
+  /**
+   * Test code has obtained an object. Returns the object that it is to use.
+   *
+   * @param isQuery whether the object comes from an instance method that is not named like a
+   *     factory
+   */
+  Object onObtain(Object object, int site, boolean isQuery);
+
+  /** Test code has created an object of the JDK. */
+  void onFixture(Object object);
+
+  /** A container has made an object a singleton. */
+  void onSingleton(Object bean);
+
+  /** Mockito has created the interceptor of the next mock. */
+  void onInterceptor(Object interceptor);
+
+  /** Mockito has created a mock. */
+  void onMock(Object mock);
+
+  /** Returns the current twin's own counterpart of a mock or an interceptor, or else the object. */
+  Object ownMock(Object object);
+}

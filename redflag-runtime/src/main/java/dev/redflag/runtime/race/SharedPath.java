@@ -1,0 +1,18 @@
+package dev.redflag.runtime.race;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How the product shares the location of a race between twins.
+ *
+ * @param fields the qualified fields from the root to the object; at least one, the root first
+ * @param isStatic whether the root is a static field, and not a field of a shared instance
+ */
+@NullMarked
+public record SharedPath(List<String> fields, boolean isStatic) {
+  /** Returns the first field, which names the problem. */
+  public String root() {
+    return fields.get(0);
+  }
+}

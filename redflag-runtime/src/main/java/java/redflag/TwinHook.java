@@ -1,0 +1,119 @@
+package java.redflag;
+
+import dev.redflag.runtime.mode.twins.TwinEvents;
+import dev.redflag.runtime.mode.twins.TwinSites;
+import java.util.Objects;
+import java.util.function.Supplier;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What instrumented code calls so that tests can run as twins. */
+@NullMarked
+public final class TwinHook {
+  /** The result of {@link #intercept} that lets the framework's own code run. */
+  public static final Object PROCEED = new Object();
+
+  private static volatile @Nullable Supplier<TwinEvents> events;
+
+  private TwinHook() {}
+
+  /**
+   * Sets the source of the receiver of all calls. Until then, only {@link #intercept} is called.
+   */
+  public static void install(Supplier<TwinEvents> source) {
+    events = source;
+  }
+
+  /** See {@link TwinEvents#intercept}. */
+  public static @Nullable Object intercept(
+      String point, Object receiver, @Nullable Object[] arguments) throws Throwable {
+    return events == null ? PROCEED : installed().intercept(point, receiver, arguments);
+  }
+
+  /**
+   * Returns the result of {@link #intercept}, or the framework's own if that is {@link #PROCEED}.
+   */
+  public static Object either(Object own, Object intercepted) {
+    return intercepted == PROCEED ? own : intercepted;
+  }
+
+  /** See {@link TwinEvents#onMeetingSite}. */
+  @ForceInline
+  public static void meet(int site) {
+    if (TwinSites.isOpen(site)) {
+      meetSlowly(site);
+    }
+  }
+
+  @DontInline
+  private static void meetSlowly(int site) {
+    installed().onMeetingSite(site);
+  }
+
+  /** See {@link TwinEvents#onStaticUpdate}. */
+  public static void update(int site) {
+    if (TwinSites.isOpen(site)) {
+      installed().onStaticUpdate(site);
+    }
+  }
+
+  /** See {@link TwinEvents#onUse}. */
+  @ForceInline
+  public static void use(Object instance, int site) {
+    if (TwinSites.isOpen(site)) {
+      useSlowly(instance, site);
+    }
+  }
+
+  @DontInline
+  private static void useSlowly(Object instance, int site) {
+    installed().onUse(instance, site);
+  }
+
+  /** See {@link TwinEvents#onObtain}. */
+  @DontInline
+  public static @Nullable Object obtain(@Nullable Object object, int site, boolean isQuery) {
+    return (object == null || object.getClass().getClassLoader() == null)
+        ? object
+        : installed().onObtain(object, site, isQuery);
+  }
+
+  /** See {@link TwinEvents#onFixture}. */
+  public static void fixture(@Nullable Object object) {
+    if (object != null) {
+      installed().onFixture(object);
+    }
+  }
+
+  /** See {@link TwinEvents#onSingleton}. */
+  public static void singleton(@Nullable Object object) {
+    if (object != null) {
+      installed().onSingleton(object);
+    }
+  }
+
+  /** See {@link TwinEvents#onInterceptor}. */
+  public static void interceptor(@Nullable Object object) {
+    if (object != null) {
+      installed().onInterceptor(object);
+    }
+  }
+
+  /** See {@link TwinEvents#onMock}. */
+  public static void mock(@Nullable Object object) {
+    if (object != null) {
+      installed().onMock(object);
+    }
+  }
+
+  /** See {@link TwinEvents#ownMock}. */
+  public static Object ownMock(Object object) {
+    return installed().ownMock(object);
+  }
+
+  private static TwinEvents installed() {
+    return Objects.requireNonNull(events).get();
+  }
+}
