@@ -36,8 +36,8 @@ import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.lone.IdleWorkers;
-import dev.redflag.runtime.race.FinalFieldRaces;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.TestThreads;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
@@ -152,7 +152,7 @@ public final class Hook {
   /** At the start of a constructor of a class with checked final fields. Returns the epoch. */
   @Hidden
   public static long constructing() {
-    return FinalFieldRaces.onConstruction(Threads.current());
+    return Threads.current().useEpoch();
   }
 
   /** After a constructor has written a long or double field. */

@@ -2,8 +2,6 @@ package java.redflag;
 
 import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
-import java.util.Objects;
-import java.util.function.Supplier;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -15,14 +13,14 @@ public final class TwinHook {
   /** The result of {@link #intercept} that lets the framework's own code run. */
   public static final Object PROCEED = new Object();
 
-  private static volatile @Nullable Supplier<TwinEvents> events;
+  private static volatile TwinEvents.@Nullable Source events;
 
   private TwinHook() {}
 
   /**
    * Sets the source of the receiver of all calls. Until then, only {@link #intercept} is called.
    */
-  public static void install(Supplier<TwinEvents> source) {
+  public static void install(TwinEvents.Source source) {
     events = source;
   }
 
@@ -114,6 +112,10 @@ public final class TwinHook {
   }
 
   private static TwinEvents installed() {
-    return Objects.requireNonNull(events).get();
+    TwinEvents.Source source = events;
+    if (source == null) {
+      throw new IllegalStateException("twins are not set up");
+    }
+    return source.get();
   }
 }

@@ -15,7 +15,9 @@ record FirstCounts(Path directory) {
   void keep(@Nullable Sharing first) throws BuildException {
     try {
       if (first != null) {
-        Files.writeString(directory.resolve(FILE), first.tests() + "\n" + first.concurrentTests());
+        Files.writeString(
+            directory.resolve(FILE),
+            first.tests() + "\n" + first.concurrentTests() + "\n" + first.sharingTests());
       }
     } catch (IOException e) {
       throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
@@ -27,15 +29,17 @@ record FirstCounts(Path directory) {
     Sharing sum = all.coverage().sharing();
     Path file = directory.resolve(FILE);
     List<String> counts = Files.exists(file) ? Files.readAllLines(file) : List.of();
-    if (sum == null || counts.size() != 2) {
+    if (sum == null || counts.size() != 3) {
       return all;
     }
     Sharing once =
         new Sharing(
             Long.parseLong(counts.get(0)),
             Long.parseLong(counts.get(1)),
+            Long.parseLong(counts.get(2)),
             sum.classes(),
-            sum.unknown());
+            sum.unknown(),
+            sum.twins());
     return new Run(
         all.tool(),
         all.findings(),

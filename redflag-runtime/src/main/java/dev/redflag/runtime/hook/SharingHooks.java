@@ -104,9 +104,11 @@ public final class SharingHooks {
   @DontInline
   private static void changeStaticUser(ClassUse use) {
     try {
-      long user = use.staticUser;
-      if (!isKnown(user)) {
-        use.staticUser = nextUser(use, user);
+      synchronized (use) { // Two first users must not overwrite each other.
+        long user = use.staticUser;
+        if (!isKnown(user)) {
+          use.staticUser = nextUser(use, user);
+        }
       }
     } catch (StackOverflowError | OutOfMemoryError e) {
       // The next use records it.
@@ -135,8 +137,7 @@ public final class SharingHooks {
     if (t.isAlone()) {
       return creator();
     }
-    t.epochUsed = true; // The next release must publish this epoch.
-    return creator() | t.epoch;
+    return creator() | t.useEpoch();
   }
 
   /**

@@ -1,8 +1,7 @@
 package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.site.FieldRecord;
+import dev.redflag.runtime.site.FieldContent;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.PriorAccess;
@@ -14,14 +13,8 @@ import org.jspecify.annotations.NullMarked;
  * obtained the object after its constructor had ended, however it was published (JLS 17.5).
  */
 @NullMarked
-public final class FinalFieldRaces {
+final class FinalFieldRaces {
   private FinalFieldRaces() {}
-
-  /** Returns the epoch in which a constructor begins. The thread's next release publishes it. */
-  public static long onConstruction(ThreadState t) {
-    t.epochUsed = true;
-    return t.epoch;
-  }
 
   /** Notes a race on another variable, through which the thread may have obtained an object. */
   static void onOtherRace(ThreadState t) {
@@ -45,7 +38,7 @@ public final class FinalFieldRaces {
     while (!type.getName().equals(declaring)) {
       type = type.getSuperclass();
     }
-    long start = Memory.U.getLong(target, Memory.offset(type, FieldRecord.CONSTRUCTION_MEMBER));
+    long start = FieldContent.constructionEpoch(type, target);
     if (Epoch.thread(prior.lastRacyWrite) == Epoch.thread(prior.word)
         && Epoch.clock(prior.lastRacyWrite) >= Epoch.clock(prior.word)) {
       prior.doubt =

@@ -7,7 +7,6 @@ import dev.redflag.runtime.thread.Histories;
 import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Work;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ record FoundRace(
     boolean write,
     @Nullable Object holder,
     @Nullable Moment moment)
-    implements Supplier<RaceSink.Captured> {
+    implements RaceScreen.Capture {
 
   AccessRecords.Earlier earlier() {
     return new AccessRecords.Earlier(t.prior, kind == LocationKind.OBJECT ? null : holder, index);

@@ -1,7 +1,6 @@
 package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.thread.Work;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,12 @@ public interface RaceScreen {
       int earlierSite,
       @Nullable Work current,
       @Nullable Work earlier,
-      Supplier<RaceSink.Captured> capture) {}
+      Capture capture) {}
+
+  /** Captures the stack traces and values of a race. */
+  interface Capture {
+    RaceSink.Captured get();
+  }
 
   /**
    * Returns true if a race is not to be recorded, unless it is passed to {@link Races#admit} later.

@@ -266,7 +266,8 @@ public final class Races {
     }
   }
 
-  private static void record(ThreadState t, Object target, String owner, FieldRecord f, int site, boolean write) {
+  private static void record(
+      ThreadState t, Object target, String owner, FieldRecord f, int site, boolean write) {
     if (f.isFinal()) {
       return; // Nothing here shows that the object had escaped its constructor.
     }

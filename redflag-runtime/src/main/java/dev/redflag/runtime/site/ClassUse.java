@@ -44,7 +44,7 @@ public final class ClassUse {
   /** The record of the superclass, unless that is the JDK's. Set before the class's code runs. */
   public @Nullable ClassUse parent;
 
-  /** The last user of the static state. Threads race on it, which can only delay a record. */
+  /** The last user of the static state. Written under this monitor, and read without it. */
   public long staticUser;
 
   /**

@@ -54,4 +54,9 @@ public final class FieldContent {
         ? StaticOffsets.of(declaring, field.name())
         : Memory.offset(declaring, field.name());
   }
+
+  /** Returns the epoch in which the constructor of a class with checked final fields began. */
+  public static long constructionEpoch(Class<?> declaring, Object instance) {
+    return Memory.U.getLong(instance, Memory.offset(declaring, FieldRecord.CONSTRUCTION_MEMBER));
+  }
 }

@@ -494,4 +494,10 @@ public final class ThreadState {
   public String toString() {
     return history.threadName + " " + number + "@" + Epoch.clock(epoch) + " " + clock;
   }
+
+  /** Returns the present epoch, and makes the thread's next release publish it. */
+  public long useEpoch() {
+    epochUsed = true;
+    return epoch;
+  }
 }

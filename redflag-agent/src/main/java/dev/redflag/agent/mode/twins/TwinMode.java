@@ -30,7 +30,6 @@ import java.redflag.TwinHook;
 import java.security.ProtectionDomain;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -39,7 +38,7 @@ import org.objectweb.asm.Type;
  * Sets up twins. Without the option, it only waits for the annotation {@code @Twins} to be loaded,
  * and instruments the project before the first test that has it.
  */
-public final class TwinMode implements ClassFileTransformer, Supplier<TwinEvents> {
+public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
   private static final String MARK = "dev/redflag/junit/Twins";
 
   private final Options options;

@@ -2,7 +2,6 @@ package dev.redflag.instrument.mode.twins;
 
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.sharing.SharedByDesign;
-import dev.redflag.runtime.thread.Prefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +16,6 @@ import org.objectweb.asm.Opcodes;
  */
 public final class TwinWeaver {
   private TwinWeaver() {}
-
-  private static final Prefixes TEST_FRAMEWORKS =
-      Prefixes.of("org/junit/", "junit/", "org/testng/", "org/mockito/");
 
   /** What a class is to the tests. */
   public enum Role {

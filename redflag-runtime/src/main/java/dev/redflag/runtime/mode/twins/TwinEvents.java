@@ -4,6 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the calls of instrumented code. Only {@link #intercept} may throw. */
 public interface TwinEvents {
+  /** Creates the receiver when it is first needed. */
+  interface Source {
+    TwinEvents get();
+  }
+
   /**
    * Returns the result of a framework's method, or {@code TwinHook.PROCEED} to let the method run.
    */

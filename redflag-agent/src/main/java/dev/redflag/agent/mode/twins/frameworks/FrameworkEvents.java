@@ -25,6 +25,7 @@ public final class FrameworkEvents extends CodeEvents {
   private final Skips skips;
 
   /** Whether the current thread's next interception is an adapter's call of the original method. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<Boolean> callsOriginal = ThreadLocal.withInitial(() -> false);
 
   /** The JUnit Platform also reports the results of the JUnit 4 tests that it runs. */

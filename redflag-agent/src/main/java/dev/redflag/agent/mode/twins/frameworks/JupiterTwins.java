@@ -16,6 +16,7 @@ final class JupiterTwins {
   private final Rounds rounds;
 
   /** The context from which the current thread has prepared its test. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<@Nullable Object> parentContexts = new ThreadLocal<>();
 
   JupiterTwins(TwinSelection selection, Rounds rounds) {

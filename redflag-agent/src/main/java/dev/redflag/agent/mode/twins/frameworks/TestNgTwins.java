@@ -41,6 +41,7 @@ final class TestNgTwins {
   private final Rounds rounds;
 
   /** A timeout runs a method in a new thread, which inherits the test. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final InheritableThreadLocal<@Nullable Test> running = new InheritableThreadLocal<>();
 
   /** TestNG keeps an instance for all its tests, so the second twin does too. */

@@ -34,6 +34,7 @@ public final class TwinSelection {
   private final Runnable instrument;
 
   /** The mode of the test whose result the current thread reports next. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<@Nullable Mode> decided = new ThreadLocal<>();
 
   /** Creates the selection, given what instruments the project before the first twins. */

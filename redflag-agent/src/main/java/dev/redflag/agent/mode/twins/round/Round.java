@@ -148,9 +148,7 @@ public final class Round {
     secondMayStart.complete(true);
     twin.setUpDone.complete(true);
     twin.await(other.setUpDone);
-    ThreadState t = Threads.current();
-    t.epochUsed = true; // The next release must publish this epoch.
-    twin.bodyStart = t.epoch;
+    twin.bodyStart = Threads.current().useEpoch();
     synchronized (this) {
       outOfStep |= !overlapped;
     }

@@ -24,6 +24,7 @@ public final class Rounds implements RaceScreen {
   final char[] attempts = new char[TwinSites.COUNT];
 
   /** The objects of the test that a framework's thread is preparing, as the first twin. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   final ThreadLocal<@Nullable Instances> prepared = new ThreadLocal<>();
 
   private final Semaphore turn = new Semaphore(1);
