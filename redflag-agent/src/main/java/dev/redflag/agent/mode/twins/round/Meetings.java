@@ -70,6 +70,7 @@ final class Meetings {
   }
 
   /** Waits for a second thread at a site, if that is worth trying. */
+  @SuppressWarnings("ThreadPriorityCheck") // The other twin may need this core.
   void arrive(int site) {
     Twin other = otherTwin();
     Visitor me = register(site, other);
