@@ -2,7 +2,9 @@ package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.TestHandler.Admission;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.JupiterTests;
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestNgInvocation;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
 import java.util.Collections;
@@ -90,31 +92,8 @@ public final class Repeaters {
       handler.run(id, () -> Reflective.call(descriptor, "execute", context, executor));
       return true;
     }
-    handler.run(
-        id,
-        () -> {
-          Object fresh = Reflective.get(descriptor, "prepare", parentContext);
-          try {
-            execute(descriptor, fresh, executor);
-          } finally {
-            Reflective.call(descriptor, "cleanUp", fresh);
-          }
-        });
+    handler.run(id, () -> JupiterTests.runAnew(descriptor, parentContext, executor));
     return true;
-  }
-
-  /** Runs a Jupiter test in the context that its engine has prepared, and throws its failure. */
-  public static void runPrepared(Object descriptor, Object context) {
-    execute(descriptor, context, null);
-  }
-
-  /** Jupiter collects a test's failure, and depending on its version throws it only later. */
-  private static void execute(Object descriptor, Object context, @Nullable Object executor) {
-    Object collector = Reflective.get(context, "getThrowableCollector");
-    if (Reflective.call(collector, "getThrowable") == null) {
-      Reflective.call(descriptor, "execute", context, executor);
-    }
-    Reflective.call(collector, "assertEmpty");
   }
 
   /** Runs the statement of a JUnit 4 test. */
@@ -161,15 +140,8 @@ public final class Repeaters {
     if (!Schedules.isInSetUp()) {
       return null;
     }
-    Object first = Objects.requireNonNull(arguments[0]);
-    // TestNG 7 passes one object with all arguments, and TestNG 6 the instance and the method.
-    boolean bundled = first.getClass().getName().endsWith(".TestMethodArguments");
-    Object method =
-        bundled ? Reflective.get(first, "getTestMethod") : Objects.requireNonNull(arguments[1]);
-    Class<?> type =
-        (Class<?>) Reflective.get(Reflective.get(method, "getTestClass"), "getRealClass");
-    Object values = bundled ? Reflective.call(first, "getParameterValues") : arguments[2];
-    TestId id = ids.ofTestNg(type, (String) Reflective.get(method, "getMethodName"), values);
+    TestNgInvocation test = TestNgInvocation.of(arguments);
+    TestId id = ids.ofTestNg(test.testClass(), test.methodName(), test.values());
     Admission admission = handler.admit(id);
     skipsTestNgMethod = admission == Admission.SKIP;
     if (admission != Admission.TAKE) {

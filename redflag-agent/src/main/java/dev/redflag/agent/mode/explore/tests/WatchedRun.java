@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.Repeaters;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.worker.Supervisor;
+import dev.redflag.agent.tests.JupiterTests;
 import dev.redflag.agent.tests.TestExtension.Result;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
@@ -80,7 +80,7 @@ final class WatchedRun implements Runnable {
   @Override
   public void run() {
     try {
-      Repeaters.runPrepared(descriptor, context);
+      JupiterTests.runPrepared(descriptor, context, null);
       result = Result.SUCCESSFUL;
     } catch (Throwable thrown) {
       result = TestSubject.isSkip(thrown) ? Result.ABORTED : Result.FAILED;

@@ -7,6 +7,7 @@ import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestNgInvocation;
 import dev.redflag.analysis.run.Notice;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -58,14 +59,9 @@ final class TestNgTwins {
    */
   @Nullable Object runTest(@Nullable Object[] arguments, Supplier<@Nullable Object> original)
       throws Throwable {
-    Object first = Objects.requireNonNull(arguments[0]);
-    // TestNG 7 passes one object with all arguments, and TestNG 6 the instance and the method.
-    boolean bundled = first.getClass().getName().endsWith(".TestMethodArguments");
-    Object declared =
-        bundled ? Reflective.get(first, "getTestMethod") : Objects.requireNonNull(arguments[1]);
-    Class<?> type =
-        (Class<?>) Reflective.get(Reflective.get(declared, "getTestClass"), "getRealClass");
-    Method method = Objects.requireNonNull(FrameworkObjects.javaMethodOf(declared));
+    TestNgInvocation invocation = TestNgInvocation.of(arguments);
+    Class<?> type = invocation.testClass();
+    Method method = Objects.requireNonNull(FrameworkObjects.javaMethodOf(invocation.method()));
     String name = type.getName() + '#' + method.getName();
     Mode mode = selection.decide(type, method, name, null);
     if (mode == Mode.ONCE) {
