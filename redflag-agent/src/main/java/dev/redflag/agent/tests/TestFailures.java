@@ -197,18 +197,32 @@ public final class TestFailures {
     String method = name.length == 2 ? name[1] : "<class>";
     Work work = record.attribution().current();
     Throwable submission = work == null ? null : work.submission();
-    trace.add(
+    List<StackTraceElement> frames =
         Stream.of(
                 record.current().stack(),
                 submission == null ? new StackTraceElement[0] : submission.getStackTrace(),
                 record.current().threadCreation(),
                 record.earlier().stack())
             .flatMap(Arrays::stream)
-            .filter(
-                frame ->
-                    frame.getClassName().equals(name[0]) && frame.getMethodName().equals(method))
-            .findFirst()
-            .orElse(new StackTraceElement(name[0], method, null, -1)));
+            .toList();
+    trace.add(frameOf(name[0], method, frames));
     return trace.toArray(new StackTraceElement[0]);
+  }
+
+  /**
+   * Returns the frame of a test. The code of a test of Spock or Kotest is in a method or a closure
+   * with another name, which then gives the line.
+   */
+  static StackTraceElement frameOf(String type, String method, List<StackTraceElement> frames) {
+    StackTraceElement nearest = new StackTraceElement(type, method, null, -1);
+    for (StackTraceElement frame : frames) {
+      if (frame.getClassName().equals(type) && frame.getMethodName().equals(method)) {
+        return frame;
+      } else if (nearest.getLineNumber() < 0
+          && (frame.getClassName() + '$').startsWith(type + '$')) {
+        nearest = new StackTraceElement(type, method, frame.getFileName(), frame.getLineNumber());
+      }
+    }
+    return nearest;
   }
 }
