@@ -1,4 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -9,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.mockito.InjectMocks;
 import org.mockito.Mock;
+import org.mockito.Spy;
 import org.mockito.junit.jupiter.MockitoExtension;
 
 @ExtendWith(MockitoExtension.class)
@@ -22,6 +25,40 @@ class MockingTest {
     when(stock.left()).thenReturn(left);
     assertEquals(left, checkout.check());
     verify(stock).left();
+  }
+}
+
+@ExtendWith(MockitoExtension.class)
+class SpyingTest {
+  @Spy Shop.Orders orders;
+  @Spy Shop.Ledger ledger = new Shop.Ledger();
+  @InjectMocks Shop.Clerk clerk;
+
+  @Test
+  void eachTwinStubsAndVerifiesItsOwnCalls() {
+    String name = Thread.currentThread().getName();
+    Shop.Catalog catalog = spy(new Shop.Catalog());
+    doReturn(name).when(catalog).title(1);
+    assertEquals(name, catalog.title(1));
+    verify(catalog).title(1);
+  }
+
+  @Test
+  void realMethodsRace() {
+    spy(new Shop.Reviews()).post("good");
+    orders.place();
+    verify(orders).place();
+  }
+
+  @Test
+  void oneSpyHasOneMonitor() {
+    ledger.book();
+  }
+
+  @Test
+  void injectedCopiesHaveTwoMonitors() {
+    clerk.work();
+    verify(ledger).book();
   }
 }
 

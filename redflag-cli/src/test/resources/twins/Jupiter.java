@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.redflag.junit.Explore;
 import dev.redflag.junit.NotTwinned;
 import dev.redflag.junit.Twins;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -141,6 +142,22 @@ class OwnThreadsTest {
     other.start();
     basket.add();
     other.join();
+  }
+}
+
+class MemoryTest {
+  @Test
+  void waitsForACollection() {
+    WeakReference<Object> reference = new WeakReference<>(new Object());
+    while (!reference.refersTo(null)) {
+      System.gc();
+    }
+  }
+
+  @Test
+  void runsOutOfMemory() {
+    new Shop.Basket().add();
+    throw new OutOfMemoryError();
   }
 }
 

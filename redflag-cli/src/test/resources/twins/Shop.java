@@ -188,7 +188,61 @@ public class Shop {
     }
   }
 
+  /** A list is in the map only while its callers wait. */
+  @Service
+  public static class Requests {
+    final Map<String, List<String>> waiting = new ConcurrentHashMap<>();
+
+    public void ask(Runnable pause) {
+      List<String> callers = waiting.computeIfAbsent("price", key -> new ArrayList<>());
+      pause.run();
+      callers.add("caller");
+      pause.run();
+      waiting.remove("price");
+    }
+  }
+
+  public static class Registry {
+    static Object ofJupiter;
+    static Object ofJunit4;
+    static Object ofExcluded;
+    static Object guarded;
+
+    public static Object forJupiter() {
+      return ofJupiter == null ? (ofJupiter = new Object()) : ofJupiter;
+    }
+
+    public static Object forJunit4() {
+      return ofJunit4 == null ? (ofJunit4 = new Object()) : ofJunit4;
+    }
+
+    public static Object forExcluded() {
+      return ofExcluded == null ? (ofExcluded = new Object()) : ofExcluded;
+    }
+
+    public static synchronized Object withLock() {
+      return guarded == null ? (guarded = new Object()) : guarded;
+    }
+  }
+
   // The classes below are correct.
+
+  @Service
+  public static class Ledger {
+    final List<String> lines = new ArrayList<>();
+
+    public synchronized void book() {
+      lines.add("line");
+    }
+  }
+
+  public static class Clerk {
+    Ledger ledger;
+
+    public void work() {
+      ledger.book();
+    }
+  }
 
   public static class Basket {
     public int items;

@@ -100,15 +100,15 @@ public final class TwinHook {
   }
 
   /** See {@link TwinEvents#onMock}. */
-  public static void mock(@Nullable Object object) {
+  public static void mock(@Nullable Object object, Object settings) {
     if (object != null) {
-      installed().onMock(object);
+      installed().onMock(object, settings);
     }
   }
 
   /** See {@link TwinEvents#ownMock}. */
-  public static Object ownMock(Object object) {
-    return installed().ownMock(object);
+  public static @Nullable Object ownMock(@Nullable Object object) {
+    return object == null ? null : installed().ownMock(object);
   }
 
   private static TwinEvents installed() {

@@ -3,6 +3,7 @@ package dev.redflag.agent.context;
 import dev.redflag.agent.options.BuildLayout;
 import java.io.File;
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -84,6 +85,18 @@ public record CodeLocation(
     String nested = url.getPath().replaceAll("[!/]+$", "");
     String name = nested.substring(nested.lastIndexOf('/') + 1);
     return name.endsWith(".jar") ? new CodeLocation(null, name, null, false) : UNKNOWN;
+  }
+
+  /** Classifies the jar that holds a resource. Any other resource has an unknown location. */
+  public static CodeLocation ofResource(URL resource, List<BuildLayout.Output> outputs) {
+    try {
+      return (resource.getProtocol().equals("jar")
+              && resource.openConnection() instanceof JarURLConnection jar)
+          ? of(canonical(fileOf(jar.getJarFileURL())), outputs)
+          : UNKNOWN;
+    } catch (IOException e) {
+      return UNKNOWN;
+    }
   }
 
   /** Returns the file that a URL with the protocol "file" names. */

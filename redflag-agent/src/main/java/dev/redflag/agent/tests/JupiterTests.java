@@ -8,7 +8,13 @@ public final class JupiterTests {
 
   /** Runs a test with a new instance and a new context, and throws its failure. */
   public static void runAnew(Object descriptor, Object parentContext, @Nullable Object executor) {
-    Object fresh = Reflective.get(descriptor, "prepare", parentContext);
+    runAndCleanUp(descriptor, Reflective.get(descriptor, "prepare", parentContext), executor);
+  }
+
+  /**
+   * Runs a test in a context that the engine does not know, closes that, and throws the failure.
+   */
+  public static void runAndCleanUp(Object descriptor, Object fresh, @Nullable Object executor) {
     try {
       runPrepared(descriptor, fresh, executor);
     } finally {

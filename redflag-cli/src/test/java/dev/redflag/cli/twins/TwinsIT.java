@@ -162,4 +162,35 @@ class TwinsIT {
           .contains("Thread \"twin 1\"", "Thread \"twin 2\"", "ticketFor");
     }
   }
+
+  @Tag("full")
+  @Test
+  void spiesFieldInitializersAndRemovedElementsHideNoRace() throws IOException {
+    Result result =
+        run(
+            "--twins",
+            "SpyingTest InitializersTest InitializersTest$OfJunit4 InitializersTest$Excluded");
+
+    assertThat(result.twins().unfinished()).isEmpty();
+    assertThat(result.problems())
+        .containsExactlyInAnyOrder(
+            "Shop$Orders.placed",
+            "Shop$Reviews.all",
+            "Shop$Registry.ofJupiter",
+            "Shop$Registry.ofJunit4",
+            "Shop$Requests.waiting");
+    assertThat(result.twins().twinned()).isEqualTo(6);
+  }
+
+  @Tag("full")
+  @Test
+  void fixturesAreCollectedAndALackOfMemoryOnlySkipsItsTest() throws IOException {
+    Result result = run("--twins", "MemoryTest");
+
+    assertThat(result.status()).as(result.stderr()).isZero();
+    assertThat(result.twins().unfinished())
+        .extracting(Twinning.Entry::name)
+        .containsExactly("MemoryTest#runsOutOfMemory");
+    assertThat(result.twins().twinned()).isEqualTo(2);
+  }
 }

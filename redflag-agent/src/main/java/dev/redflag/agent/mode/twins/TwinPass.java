@@ -34,7 +34,7 @@ record TwinPass(CodeRoles roles, Scope scope, boolean meets) {
     }
     String className = name.replace('/', '.');
     return TwinWeaver.concernsLibrary(name)
-        || (roles.concerns(className, domain)
+        || (roles.concerns(className, loader, domain)
             && scope.of(className) == Scope.Verdict.WHOLE
             && roles.readerOf(loader).canRead(name));
   }

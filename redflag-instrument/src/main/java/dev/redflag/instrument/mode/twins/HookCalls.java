@@ -35,6 +35,13 @@ final class HookCalls {
     call(hook, "(Ljava/lang/Object;)V");
   }
 
+  /** Reports the mock on top of the stack, with the settings in a local variable. */
+  void mock(int settings) {
+    out.visitInsn(Opcodes.DUP);
+    out.visitVarInsn(Opcodes.ALOAD, settings);
+    call("mock", "(Ljava/lang/Object;Ljava/lang/Object;)V");
+  }
+
   /** Passes a local variable to a hook. */
   void reportLocal(String hook, int local) {
     out.visitVarInsn(Opcodes.ALOAD, local);

@@ -12,6 +12,7 @@ final class LibraryHooks extends MethodVisitor {
       "org/springframework/beans/factory/support/DefaultSingletonBeanRegistry";
   private static final String GUICE = "com/google/inject/internal/SingletonScope$1";
   private static final String MOCKS = "org/mockito/internal/util/MockUtil";
+  private static final String CORE = "org/mockito/internal/MockitoCore";
   private static final String INTERCEPTOR =
       "org/mockito/internal/creation/bytebuddy/MockMethodInterceptor";
 
@@ -21,17 +22,19 @@ final class LibraryHooks extends MethodVisitor {
   private final HookCalls hooks;
   private final String className;
   private final String method;
+  private final int firstParameter;
 
-  LibraryHooks(MethodVisitor next, HookCalls hooks, String className, String name) {
+  LibraryHooks(MethodVisitor next, HookCalls hooks, String className, int access, String name) {
     super(Opcodes.ASM9, next);
     this.hooks = hooks;
+    this.firstParameter = (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
     this.className = className;
     this.method = (className.equals(MOVED_INTERCEPTOR) ? INTERCEPTOR : className) + '.' + name;
   }
 
   static boolean concerns(String className) {
     return switch (className) {
-      case SPRING, GUICE, MOCKS, INTERCEPTOR, MOVED_INTERCEPTOR -> true;
+      case SPRING, GUICE, MOCKS, CORE, INTERCEPTOR, MOVED_INTERCEPTOR -> true;
       default -> false;
     };
   }
@@ -44,6 +47,8 @@ final class LibraryHooks extends MethodVisitor {
     } else if (method.equals(INTERCEPTOR + ".doIntercept")) {
       hooks.ownMock(0, className);
       hooks.ownMock(1, "java/lang/Object");
+    } else if (method.equals(CORE + ".verify") || method.equals(MOCKS + ".getMockHandler")) {
+      hooks.ownMock(firstParameter, "java/lang/Object");
     }
   }
 
@@ -52,7 +57,7 @@ final class LibraryHooks extends MethodVisitor {
     if (opcode == Opcodes.ARETURN || opcode == Opcodes.RETURN) {
       switch (method) {
         case GUICE + ".get" -> hooks.reportTop("singleton");
-        case MOCKS + ".createMock" -> hooks.reportTop("mock");
+        case MOCKS + ".createMock" -> hooks.mock(firstParameter);
         case INTERCEPTOR + ".<init>" -> hooks.reportLocal("interceptor", 0);
         default -> {}
       }

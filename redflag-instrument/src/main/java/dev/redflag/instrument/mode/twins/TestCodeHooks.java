@@ -67,7 +67,7 @@ final class TestCodeHooks extends AnalyzerAdapter {
       }
     } else if (creates) {
       obtain(Type.getObjectType(owner), false);
-    } else if (!TOOLS.match(owner)
+    } else if ((!TOOLS.match(owner) || name.equals("spy"))
         && (!owner.startsWith("java/util/") || owner.startsWith("java/util/function/"))) {
       obtain(Type.getReturnType(descriptor), !isFactory);
     }

@@ -66,7 +66,7 @@ public final class TwinWeaver {
             }
             HookCalls hooks = new HookCalls(out, owner + name + descriptor);
             if (role == Role.LIBRARY) {
-              return new LibraryHooks(out, hooks, owner, name);
+              return new LibraryHooks(out, hooks, owner, access, name);
             }
             MethodVisitor next = meets ? new MeetingSites(out, hooks, owner, name, role) : out;
             return role == Role.TEST

@@ -41,8 +41,8 @@ public interface TwinEvents {
   /** Mockito has created the interceptor of the next mock. */
   void onInterceptor(Object interceptor);
 
-  /** Mockito has created a mock. */
-  void onMock(Object mock);
+  /** Mockito has created a mock from its {@code MockCreationSettings}. */
+  void onMock(Object mock, Object settings);
 
   /** Returns the current twin's own counterpart of a mock or an interceptor, or else the object. */
   Object ownMock(Object object);

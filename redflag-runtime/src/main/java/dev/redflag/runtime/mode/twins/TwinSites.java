@@ -12,7 +12,7 @@ public final class TwinSites {
   public static final int COUNT = 1 << 20;
 
   private static final short[] CLOSED_IN = new short[COUNT];
-  private static short phase;
+  private static short phase = 1;
 
   private TwinSites() {}
 

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.twins.frameworks;
 
 import dev.redflag.agent.mode.twins.frameworks.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.SecondInstance;
 import dev.redflag.agent.mode.twins.round.Twin;
 import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
@@ -11,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of JUnit 3 and 4. */
-record Junit4Twins(TwinSelection selection, Rounds rounds) {
+final class Junit4Twins {
   private static final String INVOKE_METHOD = "org.junit.internal.runners.statements.InvokeMethod";
 
   /**
@@ -19,8 +20,37 @@ record Junit4Twins(TwinSelection selection, Rounds rounds) {
    */
   private static final String MOCKITO_LISTENER = "mockitoTestListener";
 
+  private final TwinSelection selection;
+  private final Rounds rounds;
+
+  /** The second twin's statement, for the test that the current thread prepares. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
+  private final ThreadLocal<@Nullable SecondInstance> secondStatements = new ThreadLocal<>();
+
+  Junit4Twins(TwinSelection selection, Rounds rounds) {
+    this.selection = selection;
+    this.rounds = rounds;
+  }
+
   void onPrepare(Object runner, Object method) {
-    selection.prepare(classOf(runner), (Method) Reflective.get(method, "getMethod"));
+    SecondInstance second = secondStatementOf(runner, method);
+    secondStatements.set(second);
+    selection.prepare(
+        classOf(runner),
+        (Method) Reflective.get(method, "getMethod"),
+        second,
+        () -> countsStatements(runner));
+  }
+
+  private static SecondInstance secondStatementOf(Object runner, Object method) {
+    return new SecondInstance(
+        classOf(runner).getName() + '#' + Reflective.get(method, "getName"),
+        () -> Objects.requireNonNull(Reflective.callDeclared(runner, "methodBlock", method)));
+  }
+
+  /** Returns true for a runner that takes the next arguments whenever it builds a statement. */
+  private static boolean countsStatements(Object runner) {
+    return runner.getClass().getName().startsWith("junitparams.");
   }
 
   /**
@@ -30,15 +60,17 @@ record Junit4Twins(TwinSelection selection, Rounds rounds) {
   Object statementOf(Object runner, Object method, Object statement)
       throws ReflectiveOperationException {
     Class<?> type = classOf(runner);
-    String name = type.getName() + '#' + Reflective.get(method, "getName");
-    // This runner takes the next arguments whenever it builds a statement.
-    boolean counts = runner.getClass().getName().startsWith("junitparams.");
+    SecondInstance second =
+        Objects.requireNonNullElseGet(
+            secondStatements.get(), () -> secondStatementOf(runner, method));
+    secondStatements.remove();
+    String name = second.test();
     Mode mode =
         selection.decide(
             type,
             (Method) Reflective.get(method, "getMethod"),
             name,
-            counts ? "its runner is not supported" : null);
+            countsStatements(runner) ? "its runner is not supported" : null);
     if (mode == Mode.ONCE) {
       return statement;
     }
@@ -50,7 +82,7 @@ record Junit4Twins(TwinSelection selection, Rounds rounds) {
                 name,
                 mode,
                 () -> Reflective.call(statement, "evaluate"),
-                () -> runSecond(runner, method));
+                () -> runSecond(runner, second));
           } finally {
             Reflective.set(runner, MOCKITO_LISTENER, listener);
           }
@@ -60,10 +92,9 @@ record Junit4Twins(TwinSelection selection, Rounds rounds) {
         .newInstance(method, twins);
   }
 
-  private static void runSecond(Object runner, Object method) {
+  private static void runSecond(Object runner, SecondInstance second) {
     Reflective.set(runner, MOCKITO_LISTENER, null);
-    Reflective.call(
-        Objects.requireNonNull(Reflective.callDeclared(runner, "methodBlock", method)), "evaluate");
+    Reflective.call(second.take(), "evaluate");
   }
 
   /** Evaluates an {@code InvokeMethod}, and returns false if it has nothing to do with twins. */

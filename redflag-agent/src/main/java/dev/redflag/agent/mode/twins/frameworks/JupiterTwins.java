@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.twins.frameworks;
 
 import dev.redflag.agent.mode.twins.frameworks.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.SecondInstance;
 import dev.redflag.agent.mode.twins.round.Twin;
 import dev.redflag.agent.tests.JupiterTests;
 import dev.redflag.agent.tests.Reflective;
@@ -15,9 +16,9 @@ final class JupiterTwins {
   private final TwinSelection selection;
   private final Rounds rounds;
 
-  /** The context from which the current thread has prepared its test. */
+  /** The second twin's context, for the test that the current thread has prepared. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
-  private final ThreadLocal<@Nullable Object> parentContexts = new ThreadLocal<>();
+  private final ThreadLocal<@Nullable SecondInstance> secondContexts = new ThreadLocal<>();
 
   JupiterTwins(TwinSelection selection, Rounds rounds) {
     this.selection = selection;
@@ -25,16 +26,20 @@ final class JupiterTwins {
   }
 
   void onPrepare(Object descriptor, Object parentContext) {
-    parentContexts.set(parentContext);
-    selection.prepare(
-        (Class<?>) Reflective.get(descriptor, "getTestClass"),
-        (Method) Reflective.get(descriptor, "getTestMethod"));
+    Class<?> type = (Class<?>) Reflective.get(descriptor, "getTestClass");
+    Method method = (Method) Reflective.get(descriptor, "getTestMethod");
+    SecondInstance second =
+        new SecondInstance(
+            type.getName() + '#' + method.getName(),
+            () -> Reflective.get(descriptor, "prepare", parentContext));
+    secondContexts.set(second);
+    selection.prepare(type, method, second, () -> needsExclusiveAccess(descriptor));
   }
 
   /** Runs a test as twins, and returns false if the engine must run it itself. */
   boolean tryRun(Object descriptor, Object context, @Nullable Object executor) throws Throwable {
-    Object parentContext = parentContexts.get();
-    parentContexts.remove();
+    SecondInstance second = secondContexts.get();
+    secondContexts.remove();
     if (!Reflective.get(descriptor, "isTest").equals(true)) {
       return false;
     }
@@ -55,14 +60,14 @@ final class JupiterTwins {
       return false;
     }
     Twin.Script execute = () -> Reflective.call(descriptor, "execute", context, executor);
-    if (parentContext == null) { // A dynamic test has no set-up of its own.
+    if (second == null) { // A dynamic test has no set-up of its own.
       selection.run(name, mode, () -> rounds.runBody(execute), () -> rounds.runBody(execute));
     } else {
       selection.run(
           name,
           mode,
           () -> runFirst(descriptor, context, executor),
-          () -> JupiterTests.runAnew(descriptor, parentContext, executor));
+          () -> JupiterTests.runAndCleanUp(descriptor, second.take(), executor));
     }
     return true;
   }

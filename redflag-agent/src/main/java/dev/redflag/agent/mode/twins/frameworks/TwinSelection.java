@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.twins.frameworks;
 
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.SecondInstance;
 import dev.redflag.agent.mode.twins.round.Twin;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.TwinOptions;
@@ -11,6 +12,7 @@ import dev.redflag.agent.tests.TestExtension;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which tests run as twins, and whose own failures count. */
@@ -45,11 +47,22 @@ public final class TwinSelection {
     this.instrument = instrument;
   }
 
-  /** Reports that a framework is about to create the instance of a test. */
-  void prepare(Class<?> type, @Nullable Method method) {
-    if (options.all() || Hidden.get(() -> markOf(type, method).equals(TWINS), false)) {
+  /**
+   * Reports that a framework is about to create the instance of a test.
+   *
+   * @param hasObstacle whether the test runs once unless it is marked
+   */
+  void prepare(Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
+    String mark = Hidden.get(() -> markOf(type, method), "");
+    if (options.all() || mark.equals(TWINS)) {
       Hidden.run(instrument);
-      rounds.prepare();
+      boolean runsOnce =
+          Hidden.get(
+              () ->
+                  isExcluded(type, second.test(), mark)
+                      || (mark.isEmpty() && hasObstacle.getAsBoolean()),
+              true);
+      rounds.prepare(runsOnce ? null : second);
     }
   }
 
@@ -76,10 +89,7 @@ public final class TwinSelection {
     if (!options.all() && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
-    boolean excluded = options.excludes(name) || (!mark.isEmpty() && !mark.equals(TWINS));
-    for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
-      excluded |= options.excludes(outer.getName());
-    }
+    boolean excluded = isExcluded(type, name, mark);
     if (!excluded && mark.equals(TWINS)) {
       return Mode.STRICT;
     }
@@ -89,6 +99,14 @@ public final class TwinSelection {
     }
     log.addNotTwinned(name, reason);
     return Mode.ONCE;
+  }
+
+  private boolean isExcluded(Class<?> type, String name, String mark) {
+    boolean excluded = options.excludes(name) || (!mark.isEmpty() && !mark.equals(TWINS));
+    for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
+      excluded |= options.excludes(outer.getName());
+    }
+    return excluded;
   }
 
   private static String markOf(Class<?> type, @Nullable Method method) {
@@ -125,7 +143,10 @@ public final class TwinSelection {
   /** Runs a test as twins, and throws its failure. */
   void run(String name, Mode mode, Twin.Script first, Twin.Script second) throws Throwable {
     Throwable failure = rounds.start(name, mode == Mode.STRICT, first, second).finish();
-    if (failure != null) {
+    if (failure
+        instanceof OutOfMemoryError) { // JUnit would end the whole run for this class of error.
+      throw new AssertionError("the twins ran out of memory", failure);
+    } else if (failure != null) {
       throw failure;
     }
   }

@@ -9,6 +9,7 @@ import dev.redflag.instrument.mode.twins.TwinWeaver.Role;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import dev.redflag.instrument.sharing.SharedByDesign.Intent;
 import java.lang.ref.WeakReference;
+import java.net.URL;
 import java.security.ProtectionDomain;
 import java.util.Collections;
 import java.util.List;
@@ -54,8 +55,8 @@ public final class CodeRoles {
    * Returns true if the classes of a domain belong to the project, or if the user has named this
    * one.
    */
-  public boolean concerns(String className, ProtectionDomain domain) {
-    return (declared.selects(className) || locationOf(domain).isProject())
+  public boolean concerns(String className, ClassLoader loader, ProtectionDomain domain) {
+    return (declared.selects(className) || locationOf(className, loader, domain).isProject())
         && !Frames.isTool(className);
   }
 
@@ -66,6 +67,16 @@ public final class CodeRoles {
     Role role = isTest ? Role.TEST : Role.MAIN;
     roles.put(className, role);
     return role;
+  }
+
+  /** A loader that names no source for its classes can still show the jar of a class file. */
+  private CodeLocation locationOf(String className, ClassLoader loader, ProtectionDomain domain) {
+    CodeLocation location = locationOf(domain);
+    URL file =
+        (location.isProject() && location.path() == null)
+            ? loader.getResource(className.replace('.', '/') + ".class")
+            : null;
+    return file == null ? location : CodeLocation.ofResource(file, outputs);
   }
 
   private CodeLocation locationOf(ProtectionDomain domain) {
@@ -128,10 +139,22 @@ public final class CodeRoles {
   /** Records that a container shares an object, whatever its class declares. */
   public void addSingleton(Object bean) {
     if (mainClassOf(bean.getClass()) != null && intentOf(bean) == Intent.NONE) {
-      List<WeakReference<Object>> singletons = sharing.get(bean.getClass()).singletons;
-      singletons.removeIf(singleton -> singleton.refersTo(null));
-      singletons.add(new WeakReference<>(bean));
+      markShared(bean);
     }
+  }
+
+  /** Records that a spy stands for the class that Mockito has extended. */
+  public void addSpy(Object spy) {
+    Class<?> type = spy.getClass();
+    if (isMockOrTest(type) && sharing.get(type.getSuperclass()).intent != Intent.NONE) {
+      markShared(spy);
+    }
+  }
+
+  private void markShared(Object instance) {
+    List<WeakReference<Object>> singletons = sharing.get(instance.getClass()).singletons;
+    singletons.removeIf(singleton -> singleton.refersTo(null));
+    singletons.add(new WeakReference<>(instance));
   }
 
   /** A generated subclass has no class file, and stands for the class that it extends. */

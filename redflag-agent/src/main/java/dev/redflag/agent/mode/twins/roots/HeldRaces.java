@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class HeldRaces {
   private static final int CAPTURED_OBJECTS = 16;
 
   private static final int MAX_OBJECTS = 200_000;
+  private static final int MAX_SEARCHED_OBJECTS = 1_000_000;
 
   private record Pair(LocationKind kind, String variable, int site, int earlierSite) {}
 
@@ -49,6 +51,8 @@ public final class HeldRaces {
   private record Rooted(Pair pair, RaceRecord race, SharedPath path, long count) {}
 
   private final CodeRoles roles;
+  private final Supplier<Roots> roots;
+  private final FormerContainers containers;
   private final BiConsumer<String, Drop> dropped;
 
   /** Guarded by this object, like the other mutable state. */
@@ -61,13 +65,22 @@ public final class HeldRaces {
   private boolean judged;
 
   /** Creates an empty collection, given the receiver of each variable that is dropped. */
-  public HeldRaces(CodeRoles roles, BiConsumer<String, Drop> dropped) {
+  public HeldRaces(CodeRoles roles, Supplier<Roots> roots, BiConsumer<String, Drop> dropped) {
+    this.roots = roots;
+    this.containers = new FormerContainers(roles, roots);
     this.roles = roles;
     this.dropped = dropped;
   }
 
   /** Keeps or drops the race that the current thread has just found. */
-  public synchronized void add(RaceScreen.Candidate race) {
+  public void add(RaceScreen.Candidate race) {
+    keep(race);
+    if (race.kind() == LocationKind.OBJECT && race.holder() != null) {
+      containers.note(race.holder());
+    }
+  }
+
+  private synchronized void keep(RaceScreen.Candidate race) {
     Drop drop = dropAtOnce(race);
     if (drop != null) {
       dropped.accept(race.variable(), drop);
@@ -107,17 +120,16 @@ public final class HeldRaces {
   /**
    * Reports the races that have a root, and drops the others. Only the first call has an effect.
    */
-  public void judge(TestCase test, Roots roots) {
+  public void judge(TestCase test) {
     synchronized (this) {
       boolean isDone = judged || held.isEmpty();
-      judged =
-          true; // Now no other thread changes the races. It must not wait, because it may hold any
-      // lock.
+      // Now no other thread changes the races. It must not wait, because it may hold any lock.
+      judged = true;
       if (isDone) {
         return;
       }
     }
-    RootSearch search = new RootSearch(roles, roots);
+    RootSearch search = new RootSearch(roles, roots.get(), MAX_SEARCHED_OBJECTS);
     List<Rooted> rooted = new ArrayList<>();
     held.forEach((pair, occurrences) -> rooted.addAll(rootsOf(pair, occurrences, search)));
     held.clear();
@@ -146,7 +158,7 @@ public final class HeldRaces {
     IdentityHashMap<RaceSink.Captured, RaceRecord> described = new IdentityHashMap<>();
     occurrences.byObject.forEach(
         (object, captured) -> {
-          RootSearch.Step step = object == null ? null : search.find(object);
+          RootSearch.Step step = object == null ? null : find(object, search);
           if (object != null && step == null) {
             dropped.accept(pair.variable, search.isExhausted() ? Drop.LIMIT : Drop.NO_PATH);
             return;
@@ -163,6 +175,11 @@ public final class HeldRaces {
           }
         });
     return byRoot.values();
+  }
+
+  private RootSearch.@Nullable Step find(Object object, RootSearch search) {
+    RootSearch.Step step = search.find(object);
+    return step == null ? search.find(containers.of(object)) : step;
   }
 
   /** A static field, and a field of a shared instance, is its own root. */

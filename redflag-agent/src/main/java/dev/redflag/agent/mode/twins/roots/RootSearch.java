@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * It runs no code of the program.
  */
 final class RootSearch {
-  private static final int MAX_OBJECTS = 1_000_000;
+
   private static final ReferenceFields FIELDS = new ReferenceFields();
 
   /** These hold everything that was ever registered with them. */
@@ -67,6 +67,15 @@ final class RootSearch {
       return new SharedPath(names, isStatic);
     }
 
+    /** Returns the value of the last field that the path shows, such as the map of an entry. */
+    Object container() {
+      Step step = this;
+      while (step.previous != null && (step.field == null || step.field.isOfJdk())) {
+        step = step.previous;
+      }
+      return step.object;
+    }
+
     Object first() {
       return previous == null ? object : previous.first();
     }
@@ -85,17 +94,19 @@ final class RootSearch {
   }
 
   private final CodeRoles roles;
+  private final int maxObjects;
   private final IdentityHashMap<Object, @Nullable Step> reached = new IdentityHashMap<>();
   private final Map<Class<?>, Boolean> passable = new HashMap<>();
   private final Queue<Step> frontier = new ArrayDeque<>();
 
-  RootSearch(CodeRoles roles, Roots roots) {
+  RootSearch(CodeRoles roles, Roots roots, int maxObjects) {
+    this.maxObjects = maxObjects;
     this.roles = roles;
     roots.fixtures().forEach(fixture -> reached.put(fixture, null));
     roots.mocks().forEach(this::excludeMock);
     roots.instances().stream()
         .sorted(Comparator.comparing(instance -> instance.getClass().getName()))
-        .forEach(instance -> add(instance, null, null));
+        .forEach(instance -> reach(new Step(instance, null, null)));
     // The fields of instances come first, so that a static field that holds one is not its root.
     for (int left = frontier.size(); left > 0; left--) {
       expand(frontier.remove());
@@ -118,7 +129,7 @@ final class RootSearch {
 
   /** Returns true if the search has stopped at its limit, so that it may have missed a path. */
   boolean isExhausted() {
-    return reached.size() >= MAX_OBJECTS;
+    return reached.size() >= maxObjects;
   }
 
   /** A spy is a shallow copy, which uses the parts of its original without that object's lock. */
@@ -160,11 +171,14 @@ final class RootSearch {
 
   private void add(
       @Nullable Object object, @Nullable Step previous, ReferenceFields.@Nullable Member field) {
-    if (object != null
-        && passable.computeIfAbsent(object.getClass(), this::isPassable)
-        && !reached.containsKey(object)) {
-      Step step = new Step(object, previous, field);
-      reached.put(object, step);
+    if (object != null && passable.computeIfAbsent(object.getClass(), this::isPassable)) {
+      reach(new Step(object, previous, field));
+    }
+  }
+
+  private void reach(Step step) {
+    if (!reached.containsKey(step.object)) {
+      reached.put(step.object, step);
       frontier.add(step);
     }
   }

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
+import dev.redflag.agent.tests.Reflective;
 import dev.redflag.instrument.sharing.SharedByDesign.Intent;
 import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
@@ -29,6 +30,11 @@ public abstract class CodeEvents implements TwinEvents {
 
   @Override
   public void onStaticUpdate(int site) {
+    Preparation preparation = Threads.current().inRuntime ? null : rounds.prepared.get();
+    if (preparation != null) {
+      preparation.meetAtUpdate(site);
+      return;
+    }
     Round round = roundAt(site);
     if (round != null) {
       round.meetAtUpdate(site);
@@ -84,8 +90,22 @@ public abstract class CodeEvents implements TwinEvents {
   }
 
   @Override
-  public void onMock(Object mock) {
-    withCaller(caller -> caller.instances.addMock(caller.twin, mock));
+  public void onMock(Object mock, Object settings) {
+    withCaller(
+        caller -> {
+          boolean isSpy = isSpy(settings);
+          if (isSpy) {
+            rounds.roles.addSpy(mock);
+          }
+          caller.instances.addMock(
+              caller.twin, mock, isSpy && rounds.roles.intentOf(mock) != Intent.NONE);
+        });
+  }
+
+  private static boolean isSpy(Object settings) {
+    return Reflective.field(settings, "spiedInstance") != null
+        || (Reflective.field(settings, "defaultAnswer") instanceof Enum<?> answer
+            && answer.name().equals("CALLS_REAL_METHODS"));
   }
 
   @Override
@@ -111,7 +131,9 @@ public abstract class CodeEvents implements TwinEvents {
     if (round != null && twin != null) {
       return new Caller(round.instances(), twin.index);
     }
-    Instances prepared = rounds.prepared.get();
-    return prepared == null ? null : new Caller(prepared, 0);
+    Preparation prepared = rounds.prepared.get();
+    return prepared == null
+        ? null
+        : new Caller(prepared.instances, Thread.currentThread() instanceof Twin.Runner ? 1 : 0);
   }
 }

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.twins.round;
 
 import dev.redflag.agent.mode.twins.roots.Roots;
 import dev.redflag.runtime.mode.twins.TwinSites;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +37,13 @@ final class Instances {
   private final IdentityHashMap<Object, Offer> agreed = new IdentityHashMap<>();
   private final Set<Object> used = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Map<Integer, Integer> usesBySite = new HashMap<>();
-  private final List<Object> fixtures = new ArrayList<>();
+
+  /** They are held weakly, because a test may wait until one is collected. */
+  private final List<WeakReference<Object>> fixtures = new ArrayList<>();
 
   private final Map<Source, List<Mock>> mocksByType = new HashMap<>();
   private final Set<Object> mocks = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<Object> sharedSpies = new ArrayList<>();
   private final @Nullable Object[] lastInterceptors = new Object[2];
 
   /** For each twin, its own counterparts of the other's mocks and interceptors. */
@@ -88,7 +93,7 @@ final class Instances {
 
   synchronized void addFixture(Object object) {
     if (fixtures.size() < MAX_FIXTURES) {
-      fixtures.add(object);
+      fixtures.add(new WeakReference<>(object));
     }
   }
 
@@ -96,11 +101,15 @@ final class Instances {
     lastInterceptors[twin] = interceptor;
   }
 
-  /** Pairs the twins' nth mocks of one class. */
-  synchronized void addMock(int twin, Object object) {
+  /**
+   * Pairs the twins' nth mocks of one class.
+   *
+   * @param isSharedSpy whether it runs the real code of a class that is meant to be shared
+   */
+  synchronized void addMock(int twin, Object object, boolean isSharedSpy) {
     Mock own = new Mock(object, lastInterceptors[twin]);
     lastInterceptors[twin] = null;
-    mocks.add(object);
+    (isSharedSpy ? sharedSpies : mocks).add(object);
     List<Mock> mine =
         mocksByType.computeIfAbsent(
             new Source(twin, 0, object.getClass()), source -> new ArrayList<>());
@@ -127,6 +136,18 @@ final class Instances {
   }
 
   synchronized Roots roots(Supplier<Class<?>[]> classes) {
-    return new Roots(classes, List.copyOf(used), List.copyOf(fixtures), List.copyOf(mocks));
+    // Two spies of one original have the same parts, but different monitors. So they count as
+    // mocks.
+    List<Object> ends = new ArrayList<>(mocks);
+    sharedSpies.stream()
+        .filter(used::contains)
+        .collect(Collectors.groupingBy(Object::getClass))
+        .values()
+        .stream()
+        .filter(spies -> spies.size() > 1)
+        .forEach(ends::addAll);
+    List<Object> living =
+        fixtures.stream().map(WeakReference::get).filter(Objects::nonNull).toList();
+    return new Roots(classes, List.copyOf(used), living, ends);
   }
 }

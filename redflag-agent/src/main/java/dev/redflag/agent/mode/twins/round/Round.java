@@ -54,16 +54,16 @@ public final class Round {
   Round(
       Rounds rounds,
       TestCase test,
-      Instances instances,
+      Preparation preparation,
       boolean strict,
       Twin.Script one,
       Twin.Script other) {
     this.rounds = rounds;
     this.test = test;
-    this.instances = instances;
+    instances = preparation.instances;
     first = new Twin(0, test, twin -> run(twin, one));
     second = new Twin(1, test, twin -> run(twin, other));
-    races = new HeldRaces(rounds.roles, rounds.log::addDropped);
+    races = preparation.races;
     meetings = new Meetings(first, second, rounds.attempts);
     supervision = new Supervision(first, second, strict, () -> judging);
   }
@@ -173,7 +173,7 @@ public final class Round {
   private void judge() {
     synchronized (judgement) { // Each caller needs the findings before it goes on.
       judging = true;
-      Hidden.run(() -> races.judge(test, instances.roots(rounds.classes)));
+      Hidden.run(() -> races.judge(test));
       judging = false;
     }
   }

@@ -7,7 +7,10 @@ import dev.redflag.runtime.race.RaceScreen;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -23,9 +26,12 @@ public final class Rounds implements RaceScreen {
   final boolean hasTimeLimits;
   final char[] attempts = new char[TwinSites.COUNT];
 
-  /** The objects of the test that a framework's thread is preparing, as the first twin. */
+  /** The test that a framework's thread is preparing, as the first twin. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
-  final ThreadLocal<@Nullable Instances> prepared = new ThreadLocal<>();
+  final ThreadLocal<@Nullable Preparation> prepared = new ThreadLocal<>();
+
+  /** By the part of its second twin, each test whose two instances are being created at once. */
+  final Map<TestCase, Preparation> early = Collections.synchronizedMap(new HashMap<>());
 
   private final Semaphore turn = new Semaphore(1);
 
@@ -47,14 +53,28 @@ public final class Rounds implements RaceScreen {
     this.hasTimeLimits = hasTimeLimits;
   }
 
-  /** Reports that the current thread is about to create the first twin's test instance. */
-  public void prepare() {
-    prepared.set(new Instances());
+  /**
+   * Reports that the current thread is about to create the first twin's test instance.
+   *
+   * @param second null if the second instance must not be created early
+   */
+  public void prepare(@Nullable SecondInstance second) {
+    cancel();
+    prepared.set(new Preparation(this, second));
   }
 
   /** Reports that the test that the current thread has prepared runs once. */
   public void cancel() {
+    endPreparation();
+  }
+
+  private @Nullable Preparation endPreparation() {
+    Preparation preparation = prepared.get();
     prepared.remove();
+    if (preparation != null) {
+      preparation.finish();
+    }
+    return preparation;
   }
 
   /**
@@ -68,11 +88,11 @@ public final class Rounds implements RaceScreen {
         (work != null && work.test().isRunningTest())
             ? work.test()
             : new TestCase(name, false, Threads.current().epoch);
-    Instances instances = Objects.requireNonNullElseGet(prepared.get(), Instances::new);
-    prepared.remove();
+    Preparation preparation =
+        Objects.requireNonNullElseGet(endPreparation(), () -> new Preparation(this, null));
     turn.acquireUninterruptibly();
     try {
-      Round round = new Round(this, test, instances, strict, first, second);
+      Round round = new Round(this, test, preparation, strict, first, second);
       current = round;
       round.start();
       return round;
@@ -132,9 +152,12 @@ public final class Rounds implements RaceScreen {
 
   @Override
   public boolean tryHold(Candidate race) {
+    Preparation preparation = preparationOf(race);
     Round round = current;
     if (isAbandoned(race.current()) || isAbandoned(race.earlier())) {
       log.addDropped(race.variable(), Drop.BLOCKED);
+    } else if (preparation != null) {
+      preparation.hold(race);
     } else if (!mayBeBetweenTwins(round, race.current(), race.earlier())) {
       return false;
     } else if (round == null) {
@@ -165,6 +188,11 @@ public final class Rounds implements RaceScreen {
       }
     }
     return round != null && !round.isOfOtherTest(one) && !round.isOfOtherTest(other);
+  }
+
+  private @Nullable Preparation preparationOf(Candidate race) {
+    Preparation found = race.current() == null ? null : early.get(race.current().test());
+    return (found != null || race.earlier() == null) ? found : early.get(race.earlier().test());
   }
 
   private boolean isAbandoned(@Nullable Work work) {
