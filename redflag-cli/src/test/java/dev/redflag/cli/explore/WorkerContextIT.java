@@ -223,6 +223,31 @@ class WorkerContextIT {
   }
 
   @Test
+  void classesWithACachedApplicationShareAWorker() throws IOException {
+    String names =
+        "First Racy TornDown Next Disturbed Plain".replaceAll("\\w+", "Applications\\$$0");
+    Outcome outcome = assertStatus(1, "--explore --schedules 5", names);
+    assertThat(
+            outcome
+                .stdout()
+                .lines()
+                .filter(line -> line.startsWith("RESULT"))
+                .map(line -> line.endsWith("FAILED")))
+        .containsExactly(false, true, false, false, false, false);
+    assertThat(user().tests()).hasSize(6).allMatch(ExploredTest::isExplored);
+    assertThat(Files.readAllLines(directory.resolve("events.log")))
+        .filteredOn(line -> !line.equals("listener"))
+        .containsExactly(
+            "First",
+            "First Racy",
+            "First Racy TornDown",
+            "Next",
+            "Next Disturbed",
+            "Disturbed",
+            "Plain");
+  }
+
+  @Test
   void anExcludedTestStillRuns() throws IOException {
     Outcome outcome =
         assertStatus(0, "--explore --not-explored *Excluded#byPat*", "Contexts$Excluded");

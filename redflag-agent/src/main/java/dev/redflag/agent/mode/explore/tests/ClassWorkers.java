@@ -4,6 +4,7 @@ import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.frameworks.TestSettings;
+import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.worker.Investigation;
@@ -13,6 +14,7 @@ import dev.redflag.agent.mode.explore.worker.Supervisor;
 import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -32,8 +34,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one worker JVM for the class whose tests are being explored. Callers synchronize. */
+/**
+ * Keeps one worker JVM for the class whose tests are being explored. Classes with {@link
+ * CachedApplications} pass it on. Callers synchronize.
+ */
 final class ClassWorkers {
+  /** A worker never returns from a class, so each one makes its stack deeper. */
+  private static final int MAX_CLASSES = 20;
+
   private final Results results;
   private final Supervisor supervisor;
   private final String classPath;
@@ -49,6 +57,12 @@ final class ClassWorkers {
 
   private volatile @Nullable Worker worker;
   private String className = "";
+
+  /** The classes that the worker has been asked for. */
+  private final Set<String> served = new HashSet<>();
+
+  /** Whether the worker may go on to another class. */
+  private boolean shareable;
 
   ClassWorkers(Results results, String classPath, Supervisor supervisor) {
     this.classPath = classPath;
@@ -101,9 +115,12 @@ final class ClassWorkers {
     return results.investigation(job, limits -> search(job, limits), () -> start(job));
   }
 
-  /** Returns true if a running worker serves the class of a test. */
+  /** Returns true if a running worker can serve the class of a test. */
   boolean serves(FoundTest test) {
-    return worker != null && className.equals(test.id().className());
+    String wanted = test.id().className();
+    return worker != null
+        && (className.equals(wanted)
+            || (shareable && !served.contains(wanted) && CachedApplications.areUsedBy(test)));
   }
 
   /** Returns the findings since the last call. */
@@ -146,8 +163,11 @@ final class ClassWorkers {
     }
     boolean wasRunning = serves(job.test);
     Reply reply = ask(job, limits);
-    if (reply.state() == Reply.State.NOT_REACHED && wasRunning) {
-      reply = ask(job, limits); // A worker cannot go back in its class, so a new one starts.
+    // A worker cannot go back in its class, and what another class has left may disturb this one.
+    if (wasRunning
+        && (reply.state() == Reply.State.NOT_REACHED || (served.size() > 1 && wasRefused(reply)))) {
+      close();
+      reply = ask(job, limits);
     }
     if (reply.state() == Reply.State.NOT_REACHED && !known(id).equals(id.byPosition())) {
       byPosition.add(id.method());
@@ -169,13 +189,28 @@ final class ClassWorkers {
     return reply.search();
   }
 
+  private boolean wasRefused(Reply reply) {
+    ExploredTest test = reply.search().test();
+    return !test.isExplored()
+        && !Explorer.NO_SECOND_THREAD.equals(test.reason())
+        && !supervisor.isOverdue();
+  }
+
   private Reply ask(Job job, Limits limits) throws IOException {
-    if (!serves(job.test)) {
+    Worker current = worker;
+    if (current == null || !serves(job.test)) {
       close();
+      served.clear();
+      shareable = CachedApplications.areUsedBy(job.test);
+      current = start(job);
+      worker = current;
     }
-    Worker current = worker == null ? start(job) : worker;
-    worker = current;
     className = job.test.id().className();
+    served.add(className);
+    shareable =
+        shareable
+            && served.size() < MAX_CLASSES
+            && !CachedApplications.needTearDownOf(job.test.type());
     Reply reply = current.search(job.target(), limits);
     if (reply.search().damaged()) {
       close();
@@ -208,9 +243,16 @@ final class ClassWorkers {
     return String.join(File.pathSeparator, entries);
   }
 
-  /** Ends the worker unless it serves this class, or a class that encloses it. */
-  void closeUnlessOf(String otherClass) {
+  /** Reports that a test starts, which ends any class that does not contain it. */
+  void onTestOf(String otherClass) {
     if (!(otherClass + '$').startsWith(className + '$')) {
+      onClassEnd();
+    }
+  }
+
+  /** Ends the worker, unless a later class may use it. */
+  void onClassEnd() {
+    if (!shareable) {
       close();
     }
   }

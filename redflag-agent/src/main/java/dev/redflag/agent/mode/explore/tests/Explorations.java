@@ -80,11 +80,11 @@ final class Explorations {
 
   /** Reports that a test of this class starts, so that the worker of another class can end. */
   void onTestOf(String className) {
-    unlessExploring(() -> workers.closeUnlessOf(className));
+    unlessExploring(() -> workers.onTestOf(className));
   }
 
   void onClassEnd() {
-    unlessExploring(workers::close);
+    unlessExploring(workers::onClassEnd);
   }
 
   private void unlessExploring(Runnable step) {

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.Repeaters;
 import dev.redflag.agent.mode.explore.frameworks.TestFinder;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.frameworks.TestIds;
@@ -12,8 +11,10 @@ import dev.redflag.agent.mode.explore.worker.Investigation;
 import dev.redflag.agent.mode.explore.worker.Supervisor;
 import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.options.ExploreOptions;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
 import dev.redflag.runtime.thread.TestCase;
@@ -29,10 +30,9 @@ import org.jspecify.annotations.Nullable;
  * Explores tests in the test JVM itself, for classes that a worker cannot set up. The schedules
  * take the place of a test's ordinary run, and no new JVM confirms a failure.
  */
-public final class InPlaceTests implements ControlledTests {
+public final class InPlaceTests extends LocalTests {
   private final ControlledJvm jvm;
   private final ExploreOptions options;
-  private final Repeaters repeaters = new Repeaters(this);
 
   /** It has ids of its own, because creating an id counts an invocation. */
   private final TestFinder finder = new TestFinder(new TestIds());
@@ -61,19 +61,6 @@ public final class InPlaceTests implements ControlledTests {
   }
 
   @Override
-  public Repeaters repeaters() {
-    return repeaters;
-  }
-
-  @Override
-  public boolean isWorker() {
-    return false;
-  }
-
-  @Override
-  public void onClassEnd(@Nullable Throwable failure) {}
-
-  @Override
   public synchronized void onTestsBegin() {
     if (Turns.active() == null) {
       runner = Thread.currentThread();
@@ -98,15 +85,18 @@ public final class InPlaceTests implements ControlledTests {
   public Addition onFinish(Object source, TestCase execution, Result result) {
     FoundTest missed = pending.remove(Thread.currentThread());
     if (missed != null) {
-      jvm.results()
-          .add(
-              Exploration.of(
-                  ExploredTest.notExplored(
-                      missed.id().name(),
-                      "the option in-place needs JUnit tests that run one at a time"),
-                  jvm.results().seed(),
-                  List.of(),
-                  Map.of()));
+      String reason =
+          supports(missed.id())
+              ? "the option in-place needs JUnit tests that run one at a time"
+              : "the option in-place does not support TestNG";
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "the tests of "
+              + missed.id().className()
+              + " run only once, because "
+              + reason
+              + ". Remove that option to explore them in a worker JVM.");
+      jvm.results().addQuietly(ExploredTest.notExplored(missed.id().name(), reason));
     }
     return Addition.NONE;
   }
@@ -125,13 +115,7 @@ public final class InPlaceTests implements ControlledTests {
   public void run(TestId id, Schedules.Test body) throws Throwable {
     TestSubject subject =
         new TestSubject(id.name(), List.of(id.path()), body, new CapturedOutput());
-    Exploration result;
-    Schedules.endSetUp();
-    try {
-      result = ControlledJvm.unobserved(() -> explore(id, subject));
-    } finally {
-      Schedules.beginSetUp(0);
-    }
+    Exploration result = betweenSetUps(() -> explore(id, subject));
     ExploredTest entry = result.tests().get(0);
     if (!result.openFailures().isEmpty() && options.failsTests()) {
       throw TestSubject.errorOf(result.openFailures().get(0));

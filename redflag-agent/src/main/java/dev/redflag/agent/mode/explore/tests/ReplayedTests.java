@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.Repeaters;
 import dev.redflag.agent.mode.explore.frameworks.TestFinder;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
@@ -25,10 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Runs tests under the scheduler in the test JVM itself, where a debugger can stop them. It does so
  * for a replay, which skips all other tests, and for {@code redflag confirm}.
  */
-public final class ReplayedTests implements ControlledTests {
+public final class ReplayedTests extends LocalTests {
   private final ControlledJvm jvm;
   private final @Nullable String replayed;
-  private final Repeaters repeaters = new Repeaters(this);
 
   /**
    * The earlier tests, followed by the replayed one. Older files name the test only as the subject.
@@ -47,11 +45,6 @@ public final class ReplayedTests implements ControlledTests {
   }
 
   @Override
-  public Repeaters repeaters() {
-    return repeaters;
-  }
-
-  @Override
   public synchronized void onTestsBegin() {
     if (Turns.active() == null && (replayed != null || jvm.steering() != null)) {
       Schedules.beginSetUp(replayed == null ? 0 : TestId.classOf(replayed).hashCode());
@@ -62,7 +55,7 @@ public final class ReplayedTests implements ControlledTests {
   public boolean skipsMethod(Class<?> type, @Nullable Method method) {
     if (replayed == null || !replayed.contains("#")) {
       return false;
-    } else if (repeaters.skipsTestNgMethod()) {
+    } else if (repeaters().skipsTestNgMethod()) {
       return true;
     }
     Stream<String> methods =
@@ -81,7 +74,7 @@ public final class ReplayedTests implements ControlledTests {
   public boolean skipsNode(Object descriptor) {
     return Schedules.isInSetUp()
         && TestFinder.isJupiterTest(descriptor)
-        && admit(repeaters.ids().ofJupiter(descriptor)) == Admission.SKIP;
+        && admit(repeaters().ids().ofJupiter(descriptor)) == Admission.SKIP;
   }
 
   private static boolean isSuite(Class<?> type) {
@@ -102,31 +95,11 @@ public final class ReplayedTests implements ControlledTests {
   }
 
   @Override
-  public boolean isWorker() {
-    return false;
-  }
-
-  @Override
-  public void onClassEnd(@Nullable Throwable failure) {}
-
-  @Override
   public void run(TestId test, Schedules.Test body) {
-    Schedules.endSetUp();
-    AssertionError error;
-    try {
-      error =
-          ControlledJvm.unobserved(
-                  () ->
-                      run(
-                          new TestSubject(
-                              replayed == null ? test.name() : replayed,
-                              paths,
-                              body,
-                              new CapturedOutput())))
-              .orElse(null);
-    } finally {
-      Schedules.beginSetUp(0);
-    }
+    String name = replayed == null ? test.name() : replayed;
+    AssertionError error =
+        betweenSetUps(() -> run(new TestSubject(name, paths, body, new CapturedOutput())))
+            .orElse(null);
     if (error != null && jvm.results().options().failsTests()) {
       throw error;
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The main loop of a worker JVM. It runs a test class, skips its tests until it reaches the
  * requested one, and waits there for the next request. The class's set-up thus runs only once, and
- * its tear-down never.
+ * its tear-down never. A request for another class starts that class in place of the tear-down.
  */
 public final class WorkerTests implements ControlledTests {
   private final ControlledJvm jvm;
@@ -33,7 +33,8 @@ public final class WorkerTests implements ControlledTests {
   private @Nullable Request request;
   private boolean hasSeenTest;
 
-  private final Launchers launchers = new Launchers();
+  private Launchers launchers = new Launchers();
+  private String runningClass = "";
 
   public WorkerTests(ControlledJvm jvm, WorkerChannel channel) {
     this.jvm = jvm;
@@ -53,12 +54,15 @@ public final class WorkerTests implements ControlledTests {
     request = ControlledJvm.unobserved(channel::next);
     System.setIn(InputStream.nullInputStream());
     output.install();
-    jvm.project().setSubject(wanted().name());
     Schedules.beginSetUp(wanted().className().hashCode());
     onClassEnd(runClass());
   }
 
   private @Nullable Throwable runClass() {
+    runningClass = wanted().className();
+    hasSeenTest = false;
+    launchers = new Launchers();
+    jvm.project().setSubject(wanted().name());
     try {
       launchers.runClassOf(wanted(), target().parameters());
       return null;
@@ -69,9 +73,17 @@ public final class WorkerTests implements ControlledTests {
     }
   }
 
-  /** Refuses all requests until the JVM is killed, so that the framework tears nothing down. */
+  /** Goes on with other classes and never returns, so that the framework tears nothing down. */
   @Override
   public void onClassEnd(@Nullable Throwable ofSetUp) {
+    refuseRequests(ofSetUp);
+    while (true) {
+      refuseRequests(runClass());
+    }
+  }
+
+  /** Refuses all requests until one names another class. */
+  private void refuseRequests(@Nullable Throwable ofSetUp) {
     Throwable failure = ofSetUp == null ? launchers.firstFailure() : ofSetUp;
     // A later failure may be that of another test, or of one method's arguments.
     Reply.State state =
@@ -82,7 +94,7 @@ public final class WorkerTests implements ControlledTests {
             : "its class failed in a worker JVM ("
                 + failure.toString().lines().findFirst().orElse("")
                 + ")";
-    while (true) {
+    while (wanted().className().equals(runningClass)) {
       answer(current -> channel.refuse(current, state, wanted().name(), reason));
     }
   }
