@@ -51,7 +51,7 @@ public final class Bench {
       } else if (words.contains("--whole")) {
         BenchOptions options =
             WholeBench.options(without("--whole", words, List.of("fasttrack")), root);
-        status = new Bench(options).report(WholeBench.run(options));
+        status = new Bench(options).report(WholeBench.run(options, root));
       } else if (words.contains("--suites")) {
         status = suites(words, root);
       } else if (words.contains("--compare")) {

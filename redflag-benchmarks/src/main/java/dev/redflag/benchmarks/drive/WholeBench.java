@@ -51,13 +51,14 @@ final class WholeBench {
   }
 
   /** Measures all programs. Plain and checked JVMs alternate. */
-  static Results run(BenchOptions options)
+  static Results run(BenchOptions options, Path root)
       throws IOException, InterruptedException, UsageException {
     Results results = new Results();
     for (String kernel : options.kernels()) {
       String label = null;
       try {
         int rounds = calibrate(options, kernel);
+        LaterCaperRuns caper = new LaterCaperRuns(options, root, kernel, rounds);
         Samples plain = new Samples();
         Map<DetectorSpec, Samples> checked = new LinkedHashMap<>();
         for (int fork = 0; fork < options.forks(); fork++) {
@@ -68,7 +69,7 @@ final class WholeBench {
             label = detector.label();
             checked
                 .computeIfAbsent(detector, d -> new Samples())
-                .add(Fork.whole(options, kernel, detector, rounds));
+                .add(Fork.whole(options, kernel, caper.prepare(detector), rounds));
           }
         }
         checked.forEach(

@@ -129,6 +129,18 @@ public final class ClassCache {
     files.write(fileName(key, 0), out.toByteArray());
   }
 
+  /** Returns an entry whose format is the caller's own, if it is cached. */
+  public byte @Nullable [] findBytes(String key) {
+    EntryReader in = open(key, 0);
+    (in == null ? misses : hits).incrementAndGet();
+    return in == null ? null : in.bytes();
+  }
+
+  /** Stores an entry that depends on nothing but its key. */
+  public void storeBytes(String key, byte[] content) {
+    files.write(fileName(key, 0), new EntryWriter().string(key).bytes(content).toByteArray());
+  }
+
   /** Returns true if {@link #remember} was called with this text, in this configuration. */
   public boolean remembers(String fact) {
     return open(configuration + ' ' + Checksums.of(fact), 0) != null;

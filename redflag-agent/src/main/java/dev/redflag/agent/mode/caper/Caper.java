@@ -1,8 +1,10 @@
 package dev.redflag.agent.mode.caper;
 
 import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.transform.ClassCaches;
 import dev.redflag.analysis.pairs.PairGroup;
 import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
@@ -40,6 +42,7 @@ public final class Caper {
   private final Path file;
   private final PairsIndex pairs;
   private final List<String> sites;
+  private final UnseenSites unseen;
 
   /** The sites of all pairs, with the numbers by which they are counted; null without counts. */
   private final Map<SiteName, Integer> counted;
@@ -56,11 +59,13 @@ public final class Caper {
       Path file,
       PairsIndex pairs,
       List<String> sites,
+      UnseenSites unseen,
       Map<SiteName, Integer> counted,
       SeenJournal journal) {
     this.file = file;
     this.pairs = pairs;
     this.sites = sites;
+    this.unseen = unseen;
     this.counted = counted;
     this.journal = journal;
     this.heat = Files.exists(SeenSites.hotFileOf(file)) ? Escape.measureHeat() : null;
@@ -78,7 +83,7 @@ public final class Caper {
       compare(pairs, RunningMain.name(), file);
       recover(SeenSites.fileOf(file));
       SeenSites seen = SeenSites.read(SeenSites.fileOf(file));
-      Set<String> sites = pairs.sites();
+      List<String> sites = List.copyOf(pairs.sites());
       Map<SiteName, Integer> counted = counts ? new HashMap<>() : null;
       if (counts) {
         for (PairGroup group : PairsFile.read(file).groups()) {
@@ -87,13 +92,19 @@ public final class Caper {
           }
         }
       }
-      sites.removeAll(seen.sites());
+
       SeenJournal journal = journal(file, sites);
       Escape.install(sites.size(), journal);
       if (counts) {
         Escape.count(counted.size() + 1);
       }
-      return new Caper(file, pairs, List.copyOf(sites), counted, journal);
+      return new Caper(
+          file,
+          pairs,
+          sites,
+          new UnseenSites(sites, new HashSet<>(seen.sites())),
+          counted,
+          journal);
     } catch (PairsFileException e) {
       throw new OptionException(e.getMessage());
     } catch (IOException e) {
@@ -135,25 +146,28 @@ public final class Caper {
   }
 
   /** A folder that cannot be written is said at the end. */
-  private static SeenJournal journal(Path file, Set<String> sites) throws PairsFileException {
+  private static SeenJournal journal(Path file, List<String> sites) throws PairsFileException {
     try {
-      return SeenJournal.begin(SeenSites.fileOf(file), List.copyOf(sites));
+      return SeenJournal.begin(SeenSites.fileOf(file), sites);
     } catch (IOException e) {
       return null;
     }
   }
 
   /** Weaves the classes that come from now on. */
-  public void begin(Coverage coverage, Instrumentation instrumentation, Path dump, boolean escape) {
+  public void begin(Coverage coverage, Instrumentation instrumentation, Options options) {
+    boolean escape = options.caper().escape();
+    JdkNames jdkNames = new JdkNames();
     transformer =
         new CaperTransformer(
-            new JdkNames(),
-            new UnseenSites(sites),
+            jdkNames,
+            unseen,
+            ClassCaches.open(options, "caper " + jdkNames.packages(), StandardError::say),
             escape,
             counted,
             coverage,
             StandardError::say,
-            dump);
+            options.classDump());
     instrumentation.addTransformer(transformer, true);
     if (escape) {
       HiddenClasses.weaver(transformer);
@@ -203,14 +217,14 @@ public final class Caper {
         journal.close();
       }
       Pairs possible = pairs.among(new HashSet<>(seen.sites()));
-      int all = pairs.sites().size();
+      int all = sites.size();
       StandardError.say(
           Plural.format(
               "%,d of %,d access{es} "
                   + (transformer.analyzesEscape() ? "met shared objects" : "ran")
                   + ", %,d of them first in this run; %,d"
                   + " of %,d pair{s} may have raced, in %,d run{s}.",
-              all - sites.size() + names.size(),
+              all - unseen.size() + names.size(),
               all,
               names.size(),
               possible.pairs(),

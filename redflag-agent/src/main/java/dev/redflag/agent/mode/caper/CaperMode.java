@@ -29,8 +29,7 @@ public record CaperMode(Options options) implements AgentMode {
           if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
             CompilerDirectives.give(instrumentation);
           }
-          caper.begin(
-              context.coverage(), instrumentation, options.classDump(), options.caper().escape());
+          caper.begin(context.coverage(), instrumentation, options);
           return caper::end;
         });
   }

@@ -4,8 +4,10 @@ import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.ClassDump;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.HookAccess;
+import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.escape.EscapeWeaver;
+import dev.redflag.instrument.mode.escape.MarkSlots;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
 import dev.redflag.instrument.reflect.MemberFilterWeaver;
 import dev.redflag.runtime.hook.HiddenClasses;
@@ -16,10 +18,11 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Weaves escape analysis into every class outside the JDK. One that cannot be woven could share
@@ -30,7 +33,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   private static final String INVISIBLE = "dev/redflag/invisible/";
 
   private final EscapeWeaver weaver;
-  private final Function<String, Map<SiteName, Integer>> chosen;
+  private final UnseenSites chosen;
+  private final @Nullable ClassCache cache;
   private final boolean escape;
 
   /** The numbers by which accesses are counted; null where they are not. */
@@ -57,7 +61,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
    */
   CaperTransformer(
       Predicate<String> isJdk,
-      Function<String, Map<SiteName, Integer>> sites,
+      UnseenSites sites,
+      @Nullable ClassCache cache,
       boolean escape,
       Map<SiteName, Integer> counted,
       Coverage coverage,
@@ -69,6 +74,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
     this.says = says;
     this.dump = new ClassDump(dump, says);
     this.chosen = sites;
+    this.cache = counted == null ? cache : null;
     this.escape = escape;
   }
 
@@ -129,18 +135,13 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   }
 
   private byte[] weave(ClassLoader loader, String name, EscapeWeaver.Kind kind, byte[] bytes) {
-    Map<SiteName, Integer> sites = chosen.apply(name);
+    List<Integer> sites = chosen.numbersOf(name);
     if (!escape && sites.isEmpty() && counted == null) {
       coverage.woven(true);
       return null;
     }
     EscapeWeaver.Woven woven =
-        weaver.weave(
-            bytes,
-            kind,
-            new EscapeWeaver.Chosen(
-                sites, sites.isEmpty() || isOfOneClass(name, loader), Escape.measuresHeat()),
-            counted);
+        findOrWeave(name, bytes, kind, sites.isEmpty() || isOfOneClass(name, loader));
     if (woven.isNative()) {
       shareEverything(name.replace('/', '.') + " has native methods");
     }
@@ -148,8 +149,30 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
       noteLost(sites.size() - woven.sites());
     }
     coverage.woven(true);
-    dump.write(name, woven.bytes());
-    return woven.bytes();
+    byte[] linked = MarkSlots.assign(woven);
+    dump.write(name, linked);
+    return linked;
+  }
+
+  private EscapeWeaver.Woven findOrWeave(
+      String name, byte[] bytes, EscapeWeaver.Kind kind, boolean oneClass) {
+    boolean heat = Escape.measuresHeat();
+    String key =
+        cache == null
+            ? ""
+            : cache.key(
+                name, bytes, kind + " " + oneClass + " " + heat + " " + chosen.checksumOf(name));
+    byte[] entry = cache == null ? null : cache.findBytes(key);
+    if (entry != null) {
+      return CachedClass.decode(entry);
+    }
+    EscapeWeaver.Woven woven =
+        weaver.weave(
+            bytes, kind, new EscapeWeaver.Chosen(chosen.parse(name), oneClass, heat), counted);
+    if (cache != null) {
+      cache.storeBytes(key, CachedClass.encode(woven));
+    }
+    return woven;
   }
 
   /** Whether a class is the first one of its name: the only one that gets such hooks. */
@@ -194,9 +217,8 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   public byte[] weave(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
     try {
       HookAccess.grant(host, bytes);
-      return weaver
-          .weave(bytes, EscapeWeaver.Kind.HIDDEN, EscapeWeaver.Chosen.NONE, counted)
-          .bytes();
+      return MarkSlots.assign(
+          weaver.weave(bytes, EscapeWeaver.Kind.HIDDEN, EscapeWeaver.Chosen.NONE, counted));
     } catch (RuntimeException error) {
       giveUp("a hidden class of " + host.getName(), "instrumentation failed with " + error);
       return null;

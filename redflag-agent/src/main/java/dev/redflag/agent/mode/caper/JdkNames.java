@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.caper;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Says by its internal name whether a class is the JDK's: by the packages of its modules. */
@@ -27,6 +28,11 @@ final class JdkNames implements Predicate<String> {
         && module.getLayer() == ModuleLayer.boot()
         && (module.getName().startsWith("java.") || module.getName().startsWith("jdk."))
         && !module.getName().startsWith("jdk.proxy");
+  }
+
+  /** Lists the packages, which depend on the modules that the JVM was started with. */
+  String packages() {
+    return String.join(" ", new TreeSet<>(packages));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.redflag.instrument.mode.escape;
 
-import dev.redflag.runtime.mode.escape.MarkCache;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.InsnList;
@@ -12,9 +10,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /** Creates the calls of {@code EscapeHook}. */
 @NullMarked
 final class EscapeHooks {
-  private static final String OWNER = "java/redflag/EscapeHook";
-
-  private static final AtomicInteger NEXT_SLOT = new AtomicInteger();
+  static final String OWNER = "java/redflag/EscapeHook";
 
   private EscapeHooks() {}
 
@@ -30,7 +26,7 @@ final class EscapeHooks {
   /** Returns the call of a hook whose last argument is the first of two slots in the mark cache. */
   static InsnList cachingHook(String name, String descriptor) {
     InsnList code = new InsnList();
-    code.add(new IntInsnNode(Opcodes.SIPUSH, NEXT_SLOT.getAndAdd(2) & (MarkCache.SLOTS - 1)));
+    code.add(new IntInsnNode(Opcodes.SIPUSH, MarkSlots.SHARED));
     code.add(hook(name, descriptor));
     return code;
   }

@@ -68,8 +68,9 @@ public final class EscapeWeaver {
    * @param bytes its class file
    * @param sites how many of the chosen accesses were found in it
    * @param isNative whether it has methods in native code, which may keep and share what they get
+   * @param barriers how many of its hooks should get {@link MarkSlots}
    */
-  public record Woven(byte[] bytes, int sites, boolean isNative) {}
+  public record Woven(byte[] bytes, int sites, boolean isNative, int barriers) {}
 
   /**
    * @param isJdk whether a class of an internal name is the JDK's
@@ -90,7 +91,8 @@ public final class EscapeWeaver {
     WovenClassWriter writer = new WovenClassWriter(reader);
     Weaving weaving = new Weaving(reader, writer, kind, chosen, counted);
     reader.accept(weaving, 0);
-    return new Woven(writer.toByteArray(), weaving.probes.sitesFound(), weaving.isNative);
+    return new Woven(
+        writer.toByteArray(), weaving.probes.sitesFound(), weaving.isNative, weaving.barrierCount);
   }
 
   private final class Weaving extends ClassVisitor {
@@ -99,6 +101,7 @@ public final class EscapeWeaver {
     private final EscapeClass owner;
     private final SiteProbes probes;
     private boolean isNative;
+    private int barrierCount;
 
     Weaving(
         RecordedMethod.Reader reader,
@@ -141,6 +144,7 @@ public final class EscapeWeaver {
           int firstSpare = maxLocals;
           Weaving.this.weave(this);
           SpareLocals.clear(this, firstSpare);
+          barrierCount += MarkSlots.count(instructions);
           accept(to);
         }
       };
