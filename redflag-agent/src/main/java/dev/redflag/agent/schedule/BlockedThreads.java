@@ -25,8 +25,7 @@ final class BlockedThreads {
   private static final long THREAD_ID = Memory.offset(Thread.class, "tid");
   private static final long OWNER =
       Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
-  private static final boolean MANAGEMENT =
-      ModuleLayer.boot().findModule("java.management").isPresent();
+  static final boolean MANAGEMENT = ModuleLayer.boot().findModule("java.management").isPresent();
 
   /**
    * A thread that holds a lock.
@@ -65,7 +64,7 @@ final class BlockedThreads {
     }
   }
 
-  private static long idOf(Thread thread) {
+  static long idOf(Thread thread) {
     return Memory.U.getLong(thread, THREAD_ID);
   }
 

@@ -44,6 +44,7 @@ final class DeadlockWatchdog implements Runnable {
 
   private Set<Set<Holder>> cycles = Set.of();
   private final Set<Set<Holder>> reported = new HashSet<>();
+  private final CarrierWatch carriers = new CarrierWatch();
 
   @Override
   public void run() {
@@ -105,6 +106,11 @@ final class DeadlockWatchdog implements Runnable {
         found.add(recordOf(cycle));
       }
     }
+    // A cycle of pinned threads also keeps the carriers, which is no second finding.
+    RaceRecord starvation = cycles.isEmpty() ? carriers.poll(threads) : null;
+    if (starvation != null) {
+      found.add(starvation);
+    }
     return !now.isEmpty();
   }
 
@@ -155,37 +161,44 @@ final class DeadlockWatchdog implements Runnable {
 
   private static RaceRecord recordOf(List<Holder> cycle) {
     List<StepRecord> steps = new ArrayList<>();
-    List<TestCase> tests = new ArrayList<>();
     for (int i = 0; i < cycle.size(); i++) {
-      Holder holder = cycle.get(i);
-      ThreadState t = holder.thread();
-      StackTraceElement[] stack = stackOf(t.thread);
-      Site site =
-          holder.sync() == null ? null : Sites.site(ScheduleThread.siteOf(t, holder.sync()));
-      String name = Threads.nameOf(t.thread);
-      steps.add(
-          new StepRecord(
-              Role.HOLDS,
-              name,
-              holder.lock(),
-              DeadlockRecords.stackOfHold(stack, site, holder.lock())));
-      steps.add(new StepRecord(Role.WANTS, name, cycle.get((i + 1) % cycle.size()).lock(), stack));
+      steps.addAll(stepsOf(cycle.get(i), cycle.get((i + 1) % cycle.size()).lock()));
+    }
+    return recordOf(Claim.ACTUAL_DEADLOCK, steps, cycle.stream().map(Holder::thread).toList());
+  }
+
+  /** Returns the record of a deadlock, which belongs to the tests of the given threads. */
+  static RaceRecord recordOf(Claim claim, List<StepRecord> steps, List<ThreadState> threads) {
+    List<TestCase> tests = new ArrayList<>();
+    for (ThreadState t : threads) {
       TestCase test = RunningTests.haveStarted() ? Attribution.likelyTest(t) : null;
       if (test != null && !tests.contains(test)) {
         tests.add(test);
       }
     }
     return DeadlockRecords.of(
-        Claim.ACTUAL_DEADLOCK,
-        steps.toArray(new StepRecord[0]),
-        new String[0],
-        new Attribution(null, null, tests));
+        claim, steps.toArray(new StepRecord[0]), new String[0], new Attribution(null, null, tests));
+  }
+
+  /** Returns what a blocked thread holds and what it wants. */
+  static List<StepRecord> stepsOf(Holder holder, String wanted) {
+    ThreadState t = holder.thread();
+    StackTraceElement[] stack = stackOf(t.thread);
+    Site site = holder.sync() == null ? null : Sites.site(ScheduleThread.siteOf(t, holder.sync()));
+    String name = Threads.nameOf(t.thread);
+    return List.of(
+        new StepRecord(
+            Role.HOLDS,
+            name,
+            holder.lock(),
+            DeadlockRecords.stackOfHold(stack, site, holder.lock())),
+        new StepRecord(Role.WANTS, name, wanted, stack));
   }
 
   /**
    * Returns a stack trace without the frames in which the thread parks, and without hidden ones.
    */
-  private static StackTraceElement[] stackOf(Thread thread) {
+  static StackTraceElement[] stackOf(Thread thread) {
     return Stream.of(thread.getStackTrace())
         .dropWhile(
             frame ->

@@ -106,6 +106,12 @@ public enum RaceClass {
       "each thread can end up waiting for a lock that another one holds",
       "take the locks in one order everywhere, or release the first lock before calling code that takes the second",
       false),
+  /** Pinned virtual threads wait for one that has no carrier. */
+  CARRIER_STARVATION(
+      "carrier-starvation",
+      "pinned virtual threads keep all carriers, so no other virtual thread can run",
+      "do not block where a virtual thread is pinned; initialize the class beforehand, or replace the monitor with a ReentrantLock",
+      false),
   /** An update of a thread-safe container depends on an earlier check of it. */
   CHECK_THEN_ACT(
       "check-then-act",
@@ -123,7 +129,7 @@ public enum RaceClass {
   public String title() {
     Finding.Kind kind =
         switch (this) {
-          case LOCK_ORDER -> Finding.Kind.DEADLOCK;
+          case LOCK_ORDER, CARRIER_STARVATION -> Finding.Kind.DEADLOCK;
           case CHECK_THEN_ACT, CACHE_FILL -> Finding.Kind.ATOMICITY;
           default -> Finding.Kind.FIELD;
         };

@@ -3,6 +3,7 @@ package dev.redflag.analysis.finding;
 import dev.redflag.analysis.finding.Evidence.Step;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
+import dev.redflag.runtime.race.DeadlockRecords;
 import dev.redflag.runtime.race.EvidenceRecord;
 import dev.redflag.runtime.race.EvidenceRecord.Claim;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
@@ -53,6 +54,9 @@ public final class ScheduleFindings {
    * thread inexactly. A deadlock thus keeps its id when it happens.
    */
   private static Finding deadlock(Finding finding, Evidence evidence, Confidence confidence) {
+    if (evidence.steps().stream().anyMatch(ScheduleFindings::wantsCarrier)) {
+      return starvation(finding, evidence, confidence);
+    }
     String locks = sorted(evidence.steps().stream().map(step -> lockClass(step.subject())), ", ");
     String holds = sorted(evidence.steps(Role.HOLDS).stream().map(step -> place(step, true)), " ");
     String wants = sorted(evidence.steps(Role.WANTS).stream().map(step -> place(step, false)), " ");
@@ -63,6 +67,21 @@ public final class ScheduleFindings {
         Kind.DEADLOCK,
         confidence,
         RaceClass.LOCK_ORDER);
+  }
+
+  private static boolean wantsCarrier(Step step) {
+    return step.subject().equals(DeadlockRecords.CARRIER);
+  }
+
+  /**
+   * The threads that lack a carrier vary between runs, so only the pinned ones identify the
+   * finding.
+   */
+  private static Finding starvation(Finding finding, Evidence evidence, Confidence confidence) {
+    String variable = "the carriers of virtual threads";
+    Stream<Step> pinned = evidence.steps(Role.WANTS).stream().filter(step -> !wantsCarrier(step));
+    String id = FindingId.hash(variable, "", sorted(pinned.map(step -> place(step, false)), " "));
+    return as(finding, id, variable, Kind.DEADLOCK, confidence, RaceClass.CARRIER_STARVATION);
   }
 
   /** The other thread's update varies between runs, so the id leaves it out. */
@@ -127,7 +146,11 @@ public final class ScheduleFindings {
    */
   public static String name(Finding finding) {
     Role role = finding.kind() == Kind.DEADLOCK ? Role.WANTS : Role.ACT;
-    return sorted(Evidence.of(finding).steps(role).stream().map(step -> method(frame(step))), "+");
+    return sorted(
+        Evidence.of(finding).steps(role).stream()
+            .filter(step -> !wantsCarrier(step))
+            .map(step -> method(frame(step))),
+        "+");
   }
 
   /** Returns the methods of all steps of a finding. */
@@ -159,6 +182,8 @@ public final class ScheduleFindings {
     String harm = evidence.harm() == null ? "" : " The outcome differed: " + evidence.harm() + ".";
     if (finding.confidence() == Confidence.PROVED && !note.isEmpty()) {
       return note + harm;
+    } else if (finding.raceClass() == RaceClass.CARRIER_STARVATION) {
+      return "Possible, not proved: no virtual thread could run for ten seconds, but a platform thread may still end one of these waits.";
     }
     String reason =
         switch (finding.kind()) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds the records of deadlocks, which travel to the reports like those of races. */
 @NullMarked
 public final class DeadlockRecords {
+  /** What a virtual thread wants if pinned threads keep all carriers. Session files contain it. */
+  public static final String CARRIER = "a free carrier";
+
   private static final StackTraceElement[] UNKNOWN = {};
 
   private DeadlockRecords() {}
