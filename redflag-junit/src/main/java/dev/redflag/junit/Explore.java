@@ -23,4 +23,7 @@ import org.junit.jupiter.api.Test;
 public @interface Explore {
   /** Returns the number of schedules. The option {@code redflag.schedules} overrides it. */
   int schedules() default 1000;
+
+  /** Returns whether reads may also return the older values that the Java memory model allows. */
+  boolean weakMemory() default false;
 }

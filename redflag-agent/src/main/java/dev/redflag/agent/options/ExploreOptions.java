@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param program whether the main class is explored, unless it is a test runner
  * @param worker whether this JVM runs schedules for another one
  * @param inPlace whether tests are explored in the test JVM itself
+ * @param weakMemory whether reads may be stale
  * @param supported whether the detector and the mode allow exploration
  * @param schedules the number of schedules, or 0 for the default
  * @param millis the time budget of a program or of one test, or 0 for the default
@@ -37,6 +38,7 @@ public record ExploreOptions(
     boolean program,
     boolean worker,
     boolean inPlace,
+    boolean weakMemory,
     boolean supported,
     int schedules,
     long millis,
@@ -55,8 +57,9 @@ public record ExploreOptions(
     boolean all = Options.flag(Option.EXPLORE, texts);
     boolean supported = isSupported(texts);
     boolean inPlace = Options.flag(Option.IN_PLACE, texts);
+    boolean weakMemory = Options.flag(Option.WEAK_MEMORY, texts);
     Path replay = Options.path(Option.REPLAY, texts.get(Option.REPLAY));
-    if (!supported && (all || inPlace || replay != null)) {
+    if (!supported && (all || inPlace || weakMemory || replay != null)) {
       throw new OptionException("exploration needs the default detector in precise mode");
     }
     Path cache = Options.path(Option.CACHE_DIR, texts.get(Option.CACHE_DIR));
@@ -66,6 +69,7 @@ public record ExploreOptions(
         Options.flag(Option.EXPLORE_MAIN, texts),
         Options.flag(Option.WORKER, texts),
         inPlace && replay == null,
+        weakMemory,
         supported,
         count(Option.SCHEDULES, texts.get(Option.SCHEDULES)),
         (limited && texts.containsKey(Option.FOR))

@@ -74,6 +74,12 @@ public enum Option {
       Place.BOTH,
       "off",
       "For exploration: run the schedules of JUnit tests in the test JVM itself, if a second JVM cannot set them up."),
+  WEAK_MEMORY(
+      "weak-memory",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "For exploration: let reads return the older values that the Java memory model allows."),
   EARLY_TIMEOUTS(
       "early-timeouts",
       Type.FLAG,

@@ -80,7 +80,8 @@ public record Failure(
   public enum Need {
     STALL,
     SPURIOUS_WAKEUP,
-    EARLY_TIMEOUT;
+    EARLY_TIMEOUT,
+    STALE_READ;
 
     /** Returns the name of this need in files. */
     public String key() {

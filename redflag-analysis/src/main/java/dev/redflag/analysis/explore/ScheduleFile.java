@@ -1,6 +1,7 @@
 package dev.redflag.analysis.explore;
 
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,13 +32,16 @@ import java.util.TreeSet;
  * which that step lies, and an "enters" line does so for the first step of the call. A "turn" line
  * lists the consecutive steps of one thread, where {@code 2*3} repeats step 2 three times. The
  * "end" line holds the total number of steps. The lines "points", "jdk-points", "carriers",
- * "must-end" and "tolerates" hold the {@link Rules}. The lines "runs", "project-code" and
- * "test-code" hold the {@link ReplayContext}. Version 1 has neither rules nor calls.
+ * "weak-memory", "must-end" and "tolerates" hold the {@link Rules}. The lines "runs",
+ * "project-code" and "test-code" hold the {@link ReplayContext}. Version 1 has neither rules nor
+ * calls.
  *
  * @param subject the main class or the test
  * @param racy the variables, or the methods with racy array accesses and calls, that were points
  * @param decisive the indices of the steps whose switches the failure was shown to depend on; the
  *     line "decisive" holds them
+ * @param stale the reads that return older values; a line "stale" holds the thread, the occurrence,
+ *     the age, "once" or "lasting", and the site of one
  */
 public record ScheduleFile(
     String subject,
@@ -48,7 +52,8 @@ public record ScheduleFile(
     List<String> racy,
     List<Entry> steps,
     ReplayContext context,
-    List<Integer> decisive) {
+    List<Integer> decisive,
+    List<StaleChoice> stale) {
   /** Creates a file that marks no step. */
   public ScheduleFile(
       String subject,
@@ -59,13 +64,13 @@ public record ScheduleFile(
       List<String> racy,
       List<Entry> steps,
       ReplayContext context) {
-    this(subject, seed, startNanos, startMillis, rules, racy, steps, context, List.of());
+    this(subject, seed, startNanos, startMillis, rules, racy, steps, context, List.of(), List.of());
   }
 
   /** Returns this file with other decisive steps. */
   public ScheduleFile marking(List<Integer> indices) {
     return new ScheduleFile(
-        subject, seed, startNanos, startMillis, rules, racy, steps, context, indices);
+        subject, seed, startNanos, startMillis, rules, racy, steps, context, indices, stale);
   }
 
   /** Creates a file without a context. */
@@ -106,6 +111,7 @@ public record ScheduleFile(
     racy = List.copyOf(racy);
     steps = List.copyOf(steps);
     decisive = List.copyOf(decisive);
+    stale = List.copyOf(stale);
   }
 
   /** Reads a file. The message of an exception names the file, the line and the cause. */
@@ -124,12 +130,14 @@ public record ScheduleFile(
       out.append("points " + points + " " + rules.endlessAfter() + "\n");
       out.append(rules.jdkPoints() ? "jdk-points on\n" : "");
       out.append(rules.carriers() > 0 ? "carriers " + rules.carriers() + "\n" : "");
+      out.append(rules.weakMemory() ? "weak-memory on\n" : "");
       new TreeSet<>(rules.mustEnd()).forEach(key -> out.append("must-end " + key + "\n"));
       new TreeSet<>(rules.tolerated()).forEach(type -> out.append("tolerates " + type + "\n"));
     }
     out.append(context.text());
     decisive.forEach(index -> out.append("decisive " + index + "\n"));
     racy.forEach(name -> out.append("racy " + name + "\n"));
+    stale.forEach(choice -> out.append(lineOf(choice)));
     Map<Entry, Integer> numbers = new LinkedHashMap<>();
     steps.forEach(step -> numbers.putIfAbsent(step.by(""), numbers.size() + 1));
     numbers.forEach((definition, number) -> out.append(define(number, definition)));
@@ -160,5 +168,16 @@ public record ScheduleFile(
         + step.point
         + "\n"
         + (step.call.isEmpty() ? "" : call);
+  }
+
+  private static String lineOf(StaleChoice choice) {
+    return String.format(
+        Locale.ROOT,
+        "stale %s %d %d %s %s\n",
+        choice.thread(),
+        choice.occurrence(),
+        choice.age(),
+        choice.lasts() ? "lasting" : "once",
+        choice.site());
   }
 }

@@ -2,6 +2,7 @@ package dev.redflag.analysis.explore;
 
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
 import dev.redflag.text.Line;
 import dev.redflag.text.LineReader;
@@ -37,6 +38,7 @@ final class ScheduleParser {
   private Rules.Granularity granularity = Rules.Granularity.VERSION_1;
   private long endlessAfter = Long.MAX_VALUE;
   private final List<Integer> decisive = new ArrayList<>();
+  private final List<StaleChoice> stale = new ArrayList<>();
   private int carriers;
   private int version;
   private String subject = "";
@@ -76,7 +78,8 @@ final class ScheduleParser {
             Set.copyOf(mustEnd),
             Set.copyOf(tolerated),
             keywords.contains("jdk-points"),
-            carriers);
+            carriers,
+            keywords.contains("weak-memory") || !stale.isEmpty());
     return new ScheduleFile(
         subject,
         seed,
@@ -86,7 +89,8 @@ final class ScheduleParser {
         racy,
         steps,
         new ReplayContext(tests, projectCode, testCode),
-        decisive);
+        decisive,
+        stale);
   }
 
   private void parseLine(Line line, String text) throws IOException {
@@ -123,7 +127,8 @@ final class ScheduleParser {
         granularity = Rules.Granularity.valueOf(parts[0].toUpperCase(Locale.ROOT));
         endlessAfter = Long.parseLong(parts[1]);
       }
-      case "jdk-points" -> require(value.equals("on"), "the value must be on");
+      case "stale" -> addStale(fields(value, 5));
+      case "jdk-points", "weak-memory" -> require(value.equals("on"), "the value must be on");
       case "carriers" -> {
         carriers = Integer.parseInt(value);
         require(carriers > 0, "a count is out of range");
@@ -154,6 +159,14 @@ final class ScheduleParser {
               value + " steps are announced, but the file has " + steps.size());
       default -> require(false, "the keyword is not known");
     }
+  }
+
+  private void addStale(String[] fields) {
+    int occurrence = Integer.parseInt(fields[1]);
+    int age = Integer.parseInt(fields[2]);
+    require(occurrence > 0 && age > 0, "a count is out of range");
+    require(Set.of("once", "lasting").contains(fields[3]), "a stale read must be once or lasting");
+    stale.add(new StaleChoice(fields[0], fields[4], occurrence, age, fields[3].equals("lasting")));
   }
 
   private void define(String[] fields) {

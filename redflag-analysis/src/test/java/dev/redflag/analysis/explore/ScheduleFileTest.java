@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.schedule.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +83,21 @@ class ScheduleFileTest {
     assertThat(read(schedule.text())).isEqualTo(schedule);
   }
 
+  @Test
+  void staleReadsAreKept() throws IOException {
+    String text =
+        VERSION_1
+            .replace("schedule 1", "schedule 2")
+            .replace(
+                "racy a.Cart.total\n",
+                "points fine 9\nweak-memory on\nstale main.1 2 3 lasting a.Cart.total;a.Cart.adds two\n");
+
+    assertThat(read(text).rules().weakMemory()).isTrue();
+    assertThat(read(text).stale())
+        .containsExactly(new StaleChoice("main.1", "a.Cart.total;a.Cart.adds two", 2, 3, true));
+    assertThat(read(text).text()).isEqualTo(text);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -90,6 +106,8 @@ class ScheduleFileTest {
           redflag-schedule 1 | redflag-schedule 3 | in line 1, version 3 needs a newer Redflag
           redflag-schedule 1 | redflag-schedule 2 | incomplete: it has no line 'points'
           racy a.Cart.total  | points medium 5    | the points must be fine or coarse
+          racy a.Cart.total  | stale m 1 0 once x | a count is out of range
+          racy a.Cart.total  | stale m 1 1 ever x | must be once or lasting
           racy a.Cart.total  | in 1 START;;       | in line 5, step 1 is not defined
           redflag-schedule 1 | {                  | is not a schedule file
           end 4              | ''                 | incomplete: it has no line 'end'

@@ -56,6 +56,7 @@ final class ExploreCommand implements Callable<Integer> {
           Option.JOBS,
           Option.MAX_STALL,
           Option.EARLY_TIMEOUTS,
+          Option.WEAK_MEMORY,
           Option.IN_PLACE,
           Option.REPLAY,
           Option.SCHEDULE_DIR,

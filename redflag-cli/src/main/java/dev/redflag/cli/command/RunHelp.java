@@ -94,6 +94,7 @@ final class RunHelp {
             Option.SCHEDULES,
             Option.MAX_STALL,
             Option.EARLY_TIMEOUTS,
+            Option.WEAK_MEMORY,
             Option.IN_PLACE,
             Option.REPLAY,
             Option.SCHEDULE_DIR));

@@ -120,6 +120,11 @@ public final class MethodCode {
     changed = true;
   }
 
+  /** Returns the local variable in which {@link #below} keeps the first operand. */
+  public int firstOperand() {
+    return scratch + 1;
+  }
+
   /** Inserts code before an instruction, and runs it with the topmost operands set aside. */
   public void below(AbstractInsnNode insn, Type[] operands, AbstractInsnNode... code) {
     int local = scratch + 1;

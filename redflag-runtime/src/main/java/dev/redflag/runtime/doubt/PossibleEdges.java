@@ -76,7 +76,7 @@ public final class PossibleEdges {
   }
 
   /** Returns a call that may order an earlier access before the thread's present, or null. */
-  static synchronized @Nullable String between(long earlier, ThreadState t) {
+  public static synchronized @Nullable String between(long earlier, ThreadState t) {
     for (int age = 1; age <= CAPACITY; age++) {
       Edge edge = EDGES[(next - age) & (CAPACITY - 1)];
       if (edge == null) {

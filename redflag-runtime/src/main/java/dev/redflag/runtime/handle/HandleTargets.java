@@ -229,12 +229,15 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
 
   /** The index of the element that lies at an offset. */
   public static long indexOf(Object array, long offset) {
+    return (offset - firstOffset(array)) / Memory.U.arrayIndexScale(array.getClass());
+  }
+
+  /** Returns the offset of the first element of an array. */
+  public static long firstOffset(Object array) {
     Class<?> element = array.getClass().getComponentType();
-    long base =
-        element == long.class || element == double.class
-            ? Memory.LONGS
-            : element.isPrimitive() ? Memory.INTS : Memory.REFERENCES;
-    return (offset - base) / Memory.U.arrayIndexScale(array.getClass());
+    return element == long.class || element == double.class
+        ? Memory.LONGS
+        : element.isPrimitive() ? Memory.INTS : Memory.REFERENCES;
   }
 
   /** How many elements an access of that width covers. */

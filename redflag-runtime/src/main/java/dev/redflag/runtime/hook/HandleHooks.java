@@ -423,7 +423,7 @@ public final class HandleHooks {
 
   /** The sync object of a location; null where nobody wrote it and {@code make} is false. */
   @DontInline
-  static SyncObject sync(HandleTarget place, Object target, long index, boolean make) {
+  public static SyncObject sync(HandleTarget place, Object target, long index, boolean make) {
     if (!VolatileHooks.EDGES) {
       return null;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * of the class, so it is only the fallback.
  */
 @NullMarked
-final class StaticOffsets {
+public final class StaticOffsets {
   /** Whether the lookup by name has failed once. Racy: a stale value only repeats the attempt. */
   private static boolean refused;
 
@@ -22,7 +22,7 @@ final class StaticOffsets {
    *
    * @throws LinkageError if the field, or the type of another field of the class, is missing
    */
-  static long of(Class<?> declaring, String name) {
+  public static long of(Class<?> declaring, String name) {
     if (!refused) {
       try {
         return Memory.U.objectFieldOffset(declaring, name);

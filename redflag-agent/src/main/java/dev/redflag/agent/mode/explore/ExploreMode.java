@@ -106,10 +106,11 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     for (Class<?> type : instrumentation.getAllLoadedClasses()) {
       loaded.add(type);
     }
-    instrumentation.addTransformer(new PointTransformer(false, loaded, project), true);
+    boolean weak = replay == null ? options.explore().weakMemory() : replay.rules().weakMemory();
+    instrumentation.addTransformer(new PointTransformer(false, loaded, project, weak), true);
     Runnable finish = full.starter().start(context);
     LoneThread.endForGood(); // Every access can matter in some schedule.
-    instrumentation.addTransformer(new PointTransformer(true, loaded, project), true);
+    instrumentation.addTransformer(new PointTransformer(true, loaded, project, weak), true);
     weaveLoadedJdkClasses(instrumentation);
     OwnThread.start("Redflag scheduler watchdog", new Watchdog(Debugger.isPresent()));
 

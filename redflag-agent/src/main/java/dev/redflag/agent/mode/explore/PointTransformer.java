@@ -37,6 +37,7 @@ final class PointTransformer implements ClassFileTransformer {
   private final boolean forJdk;
   private final Set<Class<?>> loadedBefore;
   private final ProjectCode project;
+  private final boolean weakMemory;
   private final Scope scope = Scope.standard();
   private final Declarations ofJdk = new Declarations(ClassLoader.getPlatformClassLoader());
   private final Map<ClassLoader, Declarations> declarations =
@@ -50,7 +51,9 @@ final class PointTransformer implements ClassFileTransformer {
    *
    * @param loadedBefore the classes whose synchronized methods can no longer be rewritten
    */
-  PointTransformer(boolean forJdk, Set<Class<?>> loadedBefore, ProjectCode project) {
+  PointTransformer(
+      boolean forJdk, Set<Class<?>> loadedBefore, ProjectCode project, boolean weakMemory) {
+    this.weakMemory = weakMemory;
     this.project = project;
     this.forJdk = forJdk;
     this.loadedBefore = loadedBefore;
@@ -78,7 +81,7 @@ final class PointTransformer implements ClassFileTransformer {
     boolean outer = state.enterRuntime();
     try {
       if (forJdk) {
-        return ExploreWeaver.weave(bytes, Role.JDK, ofJdk);
+        return ExploreWeaver.weave(bytes, Role.JDK, ofJdk, false);
       }
       boolean skips = redefined != null && loadedBefore.contains(redefined);
       return (skips || loader == null) ? null : weaveOrReuse(loader, name, domain, bytes);
@@ -122,10 +125,9 @@ final class PointTransformer implements ClassFileTransformer {
         className, bytes, hasPoints ? project.roleOf(className, domain) : Role.FRAMEWORK, known);
   }
 
-  private static byte @Nullable [] weave(
-      String className, byte[] bytes, Role role, Declarations known) {
+  private byte @Nullable [] weave(String className, byte[] bytes, Role role, Declarations known) {
     try {
-      return ExploreWeaver.weave(bytes, role, known);
+      return ExploreWeaver.weave(bytes, role, known, weakMemory);
     } catch (ExploreWeaver.TooLargeException e) {
       Role reduced = ExploreWeaver.reduced(role);
       if (reduced == null) {

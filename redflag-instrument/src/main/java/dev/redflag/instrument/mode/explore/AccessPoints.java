@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /** Inserts the points before the accesses, calls and backward jumps of an application method. */
 final class AccessPoints {
   /** In the order of the array opcodes. */
-  private static final List<String> ARRAYS =
+  static final List<String> ARRAYS =
       List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
 
   /** The types whose instances may be shared synchronizers or collections. */

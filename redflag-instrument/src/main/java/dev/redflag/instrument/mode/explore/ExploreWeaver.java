@@ -72,9 +72,11 @@ public final class ExploreWeaver {
   /**
    * Returns the instrumented class, or null if it needs no change.
    *
+   * @param weakMemory whether the memory model gets its hooks
    * @throws TooLargeException if the class or a method would be too large
    */
-  public static byte @Nullable [] weave(byte[] bytes, Role role, Declarations declarations) {
+  public static byte @Nullable [] weave(
+      byte[] bytes, Role role, Declarations declarations, boolean weakMemory) {
     ClassReader reader = new ClassReader(bytes);
     ClassNode owner = new ClassNode();
     boolean hasFrames = reader.readUnsignedShort(6) >= Opcodes.V1_6; // The JVM ignores older ones.
@@ -91,7 +93,7 @@ public final class ExploreWeaver {
         changed |=
             role == Role.JDK
                 ? weaveJdk(new MethodCode(owner, method), declarations)
-                : weave(owner, method, role, declarations);
+                : weave(owner, method, role, declarations, weakMemory);
       }
     }
     if (!changed) {
@@ -109,16 +111,29 @@ public final class ExploreWeaver {
   }
 
   private static boolean weave(
-      ClassNode owner, MethodNode method, Role role, Declarations declarations) {
+      ClassNode owner,
+      MethodNode method,
+      Role role,
+      Declarations declarations,
+      boolean weakMemory) {
     SynchronizedMethods.turnIntoBlock(owner, method);
     MethodCode code = new MethodCode(owner, method);
     Sites sites = new Sites(code, role);
+    if (weakMemory && role.isProject()) {
+      sites.markOnlyExits();
+    }
     if (role.hasPoints()) {
       new AccessPoints(code, sites, declarations).weave();
+      if (weakMemory) {
+        MemoryCalls.reserveOperands(code);
+      }
       if (role.isProject()) {
         ProjectCalls.weave(code, sites, declarations);
       }
       ClassUses.weave(code, sites, declarations);
+      if (weakMemory) {
+        new MemoryAccesses(code, sites, declarations).weave();
+      }
       if (!ExploreHooks.isComparison(method)) {
         HashOrders.weave(code);
       }

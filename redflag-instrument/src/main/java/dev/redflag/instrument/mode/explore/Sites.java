@@ -33,6 +33,9 @@ final class Sites {
   /** The instructions of statements that add to a variable and discard the result. */
   private final BitSet increments;
 
+  private final BitSet onlyExits = new BitSet();
+  private boolean getter;
+
   Sites(MethodCode code, Role role) {
     this.code = code;
     this.project = role.isProject();
@@ -116,6 +119,12 @@ final class Sites {
     return opcode == Opcodes.IINC || (opcode >= Opcodes.IADD && opcode <= Opcodes.LUSHR);
   }
 
+  /** Gives the points the flags {@link Point#ONLY_EXIT} and {@link Point#IN_GETTER}. */
+  void markOnlyExits() {
+    onlyExits.or(OnlyExits.in(code.owner, code.original));
+    getter = OnlyExits.isGetter(code.original);
+  }
+
   boolean isProject() {
     return project;
   }
@@ -150,6 +159,8 @@ final class Sites {
     String location = code.className() + '.' + code.method.name + '(' + file + line + ')';
     String all = flags + more + ((project && polling.get(index)) ? Point.IN_LOOP : "");
     all += increments.get(index) ? Point.INCREMENTS : "";
+    all += onlyExits.get(index) ? Point.ONLY_EXIT : "";
+    all += getter ? Point.IN_GETTER : "";
     return Point.text(operation, subject, location) + (all.isEmpty() ? "" : ";" + all);
   }
 }

@@ -17,8 +17,8 @@ public record FoundTest(
    *
    * @param schedules the number of schedules in {@code @Explore}, or 0 without it
    */
-  public record Mark(int schedules, boolean excluded) {
-    static final Mark NONE = new Mark(0, false);
+  public record Mark(int schedules, boolean excluded, boolean weakMemory) {
+    static final Mark NONE = new Mark(0, false, false);
   }
 
   public boolean isMarked() {

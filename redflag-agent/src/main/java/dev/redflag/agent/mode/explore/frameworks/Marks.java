@@ -22,7 +22,14 @@ final class Marks {
       return Mark.NONE;
     }
     return mark.annotationType().getName().equals(EXPLORE)
-        ? new Mark(Math.max(1, (Integer) Reflective.get(mark, "schedules")), false)
-        : new Mark(0, true);
+        ? new Mark(
+            Math.max(1, (Integer) Reflective.get(mark, "schedules")), false, hasWeakMemory(mark))
+        : new Mark(0, true, false);
+  }
+
+  /** The annotation of an earlier release lacks the element. */
+  private static boolean hasWeakMemory(Annotation mark) {
+    return Reflective.declared(mark.annotationType(), "weakMemory", 0) != null
+        && (Boolean) Reflective.get(mark, "weakMemory");
   }
 }

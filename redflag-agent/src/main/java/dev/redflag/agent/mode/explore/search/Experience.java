@@ -51,14 +51,15 @@ final class Experience {
     return passes;
   }
 
-  Rules rules(Rules.Granularity granularity) {
+  Rules rules(Rules.Granularity granularity, boolean weakMemory) {
     return new Rules(
         granularity,
         Progress.WORK_FACTOR * endlessAfter,
         Set.copyOf(mustEnd),
         tolerated,
         true,
-        carriers());
+        carriers(),
+        weakMemory);
   }
 
   /** Returns the number of carriers that this JVM would give its virtual threads. */

@@ -19,7 +19,7 @@ public final class Explorer {
   final RacyVariables racy = new RacyVariables();
 
   final Suppressions suppressions;
-  private final Supplier<List<Finding>> findings;
+  final Supplier<List<Finding>> findings;
 
   /** The ids of the findings that have a schedule, or that occurred outside of one. */
   private final Set<String> knownFindings = new HashSet<>();

@@ -40,13 +40,13 @@ public record FileReplay(Subject subject, ScheduleFile file) {
     long start = System.nanoTime();
     List<Step> steps = Plan.stepsOf(file);
     Plan plan = Plan.of(subject, file).reportingRaces(reportsRaces);
-    boolean version1 = file.rules().equals(ScheduleFile.VERSION_1);
-    Replay replay = new Replay(steps, version1);
+
+    Replay replay = replayOf(steps);
     Outcome outcome = plan.run(replay, limitMillis);
     // A second run with the same random numbers may collide with what the first one has stored.
     boolean mayDiffer = replay.difference() != null || !outcome.drewRandomNumbers();
     if (mayRunTwice && mayDiffer && outcome.ending() instanceof Ending.Passed) {
-      replay = new Replay(steps, version1);
+      replay = replayOf(steps);
       outcome = plan.run(replay, limitMillis);
     }
     boolean failed = outcome.ending().isFailure();
@@ -76,6 +76,12 @@ public record FileReplay(Subject subject, ScheduleFile file) {
       text = "the replay did not end, because it has " + given.reason() + ".";
     }
     return new Result(test, null, null, text);
+  }
+
+  private Replay replayOf(List<Step> steps) {
+    Replay replay = new Replay(steps, file.rules().equals(ScheduleFile.VERSION_1));
+    replay.reading(file.stale());
+    return replay;
   }
 
   /**

@@ -195,7 +195,9 @@ record Plan(
         rules,
         sorted,
         entries,
-        ProjectCode.contextOf(subject.tests()));
+        ProjectCode.contextOf(subject.tests()),
+        List.of(),
+        trace.staleChoices());
   }
 
   private static ScheduleFile.Entry entryOf(Step step) {

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.agent.options.StallOptions;
+import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
@@ -17,9 +17,12 @@ final class Planner {
   /** A test first runs this often without preemptions, which shows whether it can be repeated. */
   private static final int PLAIN_RUNS = 2;
 
+  /** With weak memory, one schedule in this many still has no stale reads. */
+  private static final int FRESH_PERIOD = 5;
+
   private final Subject subject;
   private final Limits limits;
-  private final StallOptions options;
+  private final ExploreOptions options;
   private final Experience experience;
   private final Dice seeds;
   private final Rotation rotation;
@@ -27,7 +30,7 @@ final class Planner {
   private boolean patient;
   private boolean spurious = true;
 
-  Planner(Subject subject, Limits limits, StallOptions options, Experience experience) {
+  Planner(Subject subject, Limits limits, ExploreOptions options, Experience experience) {
     this.subject = subject;
     this.limits = limits;
     this.options = options;
@@ -37,7 +40,8 @@ final class Planner {
     boolean mayStall = !limits.hasOwnJvm() && !limits.earlier().hasMargin();
     this.stalls =
         new Stalls(
-            ~limits.seed() + subject.name().hashCode(), mayStall ? options.searchedMillis() : 0);
+            ~limits.seed() + subject.name().hashCode(),
+            mayStall ? options.stalls().searchedMillis() : 0);
     // No second run could show that a failure needs virtual time.
     this.patient = limits.hasOwnJvm();
     for (int i = 0; i < limits.learned().schedules(); i++) {
@@ -66,7 +70,7 @@ final class Planner {
     if (subject.isProgram() || number >= PLAIN_RUNS) {
       Rotation.Choice choice = rotation.next(~seed, spurious);
       granularity = choice.granularity();
-      strategy = configure(choice.strategy());
+      strategy = configure(choice.strategy(), number);
     }
     return new Attempt(
         Attempt.Kind.ORDINARY, planOf(seed, granularity, number, racy), strategy, null);
@@ -78,7 +82,7 @@ final class Planner {
         Plan.of(
                 subject,
                 seed,
-                experience.rules(granularity),
+                experience.rules(granularity, options.weakMemory()),
                 racy,
                 patient ? experience.patience() : 0,
                 experience.leaks())
@@ -88,9 +92,12 @@ final class Planner {
     return varies ? plan : plan.withFixedConstants();
   }
 
-  private Strategy configure(PriorityStrategy strategy) {
-    if (options.earlyTimeouts()) {
-      strategy.allowEarlyTimeouts(TimeUnit.MILLISECONDS.toNanos(options.failingMillis()));
+  private Strategy configure(PriorityStrategy strategy, int number) {
+    if (options.weakMemory() && number % FRESH_PERIOD != 0) {
+      strategy.allowStaleReads();
+    }
+    if (options.stalls().earlyTimeouts()) {
+      strategy.allowEarlyTimeouts(TimeUnit.MILLISECONDS.toNanos(options.stalls().failingMillis()));
     }
     if (patient) {
       strategy.forbidHaste();

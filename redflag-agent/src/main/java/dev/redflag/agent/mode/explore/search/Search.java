@@ -28,6 +28,7 @@ final class Search {
   private final Planner planner;
   private final Triage triage;
   private final Budget budget;
+  private final MemoryNotices memoryNotices;
   private final long start = System.nanoTime();
 
   Search(Explorer explorer, Subject subject, Limits limits, SearchListener listener) {
@@ -37,7 +38,7 @@ final class Search {
     this.listener = listener;
     this.experience = new Experience(subject, limits);
     this.novelty = new Novelty(limits.learned());
-    this.planner = new Planner(subject, limits, explorer.options.stalls(), experience);
+    this.planner = new Planner(subject, limits, explorer.options, experience);
     this.triage =
         new Triage(
             explorer,
@@ -46,6 +47,7 @@ final class Search {
             experience,
             planner,
             stop -> listener.onProgress(resultOf(stop, true)));
+    this.memoryNotices = new MemoryNotices(explorer);
     this.budget = new Budget(limits, novelty, this::millis);
   }
 
@@ -56,6 +58,7 @@ final class Search {
       Stop stop = run(planner.next(budget.schedules(), explorer.racy.triggers()));
       stop = stop == null ? budget.check(planner.hasStallsLeft()) : stop;
       if (stop != null) {
+        memoryNotices.publish(subject.name());
         return resultOf(stop, false);
       }
       SearchResult soFar = resultOf(Stop.TIME, false);
@@ -89,6 +92,7 @@ final class Search {
 
   private void record(Attempt attempt, Outcome outcome, Meaning meaning) {
     planner.learn(attempt, outcome, meaning);
+    memoryNotices.add(outcome.trace());
     if (attempt.isOrdinary()) {
       triage.saveNewRaces(attempt.plan(), outcome);
     }

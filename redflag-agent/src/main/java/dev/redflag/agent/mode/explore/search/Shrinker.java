@@ -2,9 +2,11 @@ package dev.redflag.agent.mode.explore.search;
 
 import dev.redflag.agent.mode.explore.story.Story;
 import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.StaleRead;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.Guided.Turn;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simplifies a failed schedule by experiment, and finds the races that it needs. */
@@ -45,17 +48,24 @@ final class Shrinker {
   static Guided following(Trace trace) {
     Map<String, WakeUp.Kind> early = earlyIn(trace);
     early.values().removeIf(kind -> kind == WakeUp.Kind.HASTY);
-    return new Guided(turnsOf(trace, Set.of()), notifiedIn(trace), early).waitingForTurns();
+    return guided(turnsOf(trace, Set.of()), trace, early).waitingForTurns();
   }
 
   /**
-   * Removes the early wake-ups, and then ever smaller groups of turns while the failure remains, as
-   * in delta debugging.
+   * Returns a strategy that takes some turns, with the notifications and stale reads of a trace.
+   */
+  private static Guided guided(List<Turn> turns, Trace model, Map<String, WakeUp.Kind> early) {
+    return new Guided(turns, notifiedIn(model), early).reading(model.staleChoices());
+  }
+
+  /**
+   * Removes stale reads and early wake-ups, and then ever smaller groups of turns while the failure
+   * remains, as in delta debugging.
    */
   Outcome shrink(Outcome failed) {
-    Outcome best = failed;
-    List<Turn> turns = turnsOf(failed.trace(), Set.of());
-    Map<String, WakeUp.Kind> early = earlyIn(failed.trace());
+    Outcome best = withFewestStaleReads(failed);
+    List<Turn> turns = turnsOf(best.trace(), Set.of());
+    Map<String, WakeUp.Kind> early = earlyIn(best.trace());
     for (WakeUp.Kind kind : WakeUp.Kind.values()) {
       Map<String, WakeUp.Kind> fewer = new HashMap<>(early);
       Outcome outcome = fewer.values().removeIf(kind::equals) ? tryFail(turns, best, fewer) : null;
@@ -73,7 +83,39 @@ final class Shrinker {
         }
       }
     }
-    return best;
+    return withFewestStaleReads(best);
+  }
+
+  /**
+   * Removes each stale read that the failure does not need, and shortens each that need not last.
+   */
+  private Outcome withFewestStaleReads(Outcome failed) {
+    Trace trace = failed.trace();
+    List<StaleChoice> choices = trace.staleChoices();
+    for (int i = choices.size() - 1; i >= 0; i--) {
+      for (List<StaleChoice> weaker : weaken(choices, i)) {
+        Outcome outcome =
+            runner.apply(guided(turnsOf(trace, Set.of()), trace, earlyIn(trace)).reading(weaker));
+        if (outcome != null && failsAlike.test(outcome)) {
+          return withFewestStaleReads(outcome);
+        }
+      }
+    }
+    return failed;
+  }
+
+  private static List<List<StaleChoice>> weaken(List<StaleChoice> choices, int index) {
+    StaleChoice choice = choices.get(index);
+    List<StaleChoice> without = new ArrayList<>(choices);
+    without.remove(index);
+    // A loop that reads the latest value ends, so its later reads must move up to occur at all.
+    List<StaleChoice> movedUp = without.stream().map(other -> other.without(choice)).toList();
+    List<StaleChoice> brief = new ArrayList<>(choices);
+    brief.set(index, choice.with(choice.age(), false));
+    return Stream.of(without, movedUp, brief)
+        .distinct()
+        .filter(other -> !other.equals(choices))
+        .toList();
   }
 
   /** Returns the indices of the steps whose switches a shrunk failure depends on. */
@@ -116,8 +158,7 @@ final class Shrinker {
     boolean anyPassed = false;
     while (fails - passes > 1) {
       int middle = (passes + fails) / 2;
-      Outcome outcome =
-          runner.apply(new Guided(turns.subList(0, middle), notifiedIn(trace), earlyIn(trace)));
+      Outcome outcome = runner.apply(guided(turns.subList(0, middle), trace, earlyIn(trace)));
       if (outcome == null) {
         return -1;
       } else if (failsAlike.test(outcome)) {
@@ -148,7 +189,7 @@ final class Shrinker {
   private @Nullable Outcome tryFail(
       List<Turn> turns, Outcome model, Map<String, WakeUp.Kind> early) {
     runs++;
-    Outcome outcome = runner.apply(new Guided(turns, notifiedIn(model.trace()), early));
+    Outcome outcome = runner.apply(guided(turns, model.trace(), early));
     return failsAlike.test(outcome) ? outcome : null;
   }
 
@@ -163,7 +204,8 @@ final class Shrinker {
 
   /**
    * Returns the racy variables that a failure depends on. The failure either disappears if no
-   * thread is preempted before an access to the variable, or directly follows a read of it.
+   * thread is preempted before an access to the variable, or needs a stale read of it or behind it,
+   * or directly follows a read of it.
    */
   Set<String> harmfulRaces(Outcome failed, Set<String> racy, String failingThread) {
     Set<String> harmful = new HashSet<>();
@@ -173,6 +215,12 @@ final class Shrinker {
       List<Turn> later = turnsOf(failed.trace(), Set.of(trigger));
       if (!later.equals(turns) && isAvoided(later, failed)) {
         harmful.add(trigger);
+      }
+    }
+    for (StaleRead stale : failed.trace().staleReads()) {
+      harmful.add(stale.read().point().trigger);
+      if (stale.cause() != null) {
+        harmful.add(stale.cause().read().point().trigger);
       }
     }
     Step last = steps.isEmpty() ? null : steps.get(steps.size() - 1);
@@ -185,8 +233,7 @@ final class Shrinker {
   }
 
   private boolean isAvoided(List<Turn> turns, Outcome failed) {
-    Outcome outcome =
-        runner.apply(new Guided(turns, notifiedIn(failed.trace()), earlyIn(failed.trace())));
+    Outcome outcome = runner.apply(guided(turns, failed.trace(), earlyIn(failed.trace())));
     return outcome != null && !failsAlike.test(outcome);
   }
 

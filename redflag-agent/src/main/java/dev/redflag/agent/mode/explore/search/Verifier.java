@@ -11,6 +11,7 @@ import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Roster;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
 import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
 import dev.redflag.runtime.mode.explore.strategy.Replay;
@@ -168,7 +169,9 @@ final class Verifier {
         inLibrary && !coarse.equals(fine.plan) && i < COARSE_SCHEDULES && millis() < end;
         i++) {
       Strategy strategy =
-          i == 0 ? new Replay(steps, false) : new PartialOrderSampling(coarse.seed() + i);
+          i == 0
+              ? new Replay(steps, false).reading(fine.outcome.trace().staleChoices())
+              : new PartialOrderSampling(coarse.seed() + i);
       Outcome outcome = run(coarse, strategy, RUN_MILLIS);
       if (outcome != null && failsAlike(outcome, diagnosis)) {
         return new Run(coarse, outcome);
@@ -180,18 +183,21 @@ final class Verifier {
   }
 
   /**
-   * Looks for the same failure without a spurious wake-up: first by order alone, and then with a
-   * short stall. Waiting in a loop would not repair such a failure.
+   * Looks for the same failure without a spurious wake-up or a stale read: first by order alone,
+   * and for a wake-up then with a short stall. Waiting in a loop, or a stronger access mode, would
+   * not repair such a failure.
    */
   private Run weaken(Run failed, Diagnosis diagnosis) {
-    if (failed.outcome.trace().steps().stream()
-        .noneMatch(step -> step.operation() == Operation.SPURIOUS)) {
+    Trace trace = failed.outcome.trace();
+    boolean spurious =
+        trace.steps().stream().anyMatch(step -> step.operation() == Operation.SPURIOUS);
+    if (!spurious && trace.staleReads().isEmpty()) {
       return failed;
     }
-    Plan plan = failed.plan.reportingRaces(false);
+    Plan plan = spurious ? failed.plan.reportingRaces(false) : failed.plan;
     Stalls stalls = new Stalls(plan.seed(), SHORT_STALL_MILLIS);
     long end = millis() + WEAKER_MILLIS;
-    for (int i = 0; i < 2 * WEAKER_SCHEDULES && millis() < end; i++) {
+    for (int i = 0; i < (spurious ? 2 : 1) * WEAKER_SCHEDULES && millis() < end; i++) {
       Moment moment = i < WEAKER_SCHEDULES ? null : stalls.next();
       Strategy unstalled =
           i == 0 ? Guided.withoutPreemptions() : new PartialOrderSampling(plan.seed() + i);
@@ -292,7 +298,10 @@ final class Verifier {
   }
 
   private @Nullable Outcome replay(Plan plan, Outcome outcome) {
-    return run(plan, new Replay(outcome.trace().steps(), false), RUN_MILLIS);
+    return run(
+        plan,
+        new Replay(outcome.trace().steps(), false).reading(outcome.trace().staleChoices()),
+        RUN_MILLIS);
   }
 
   /** Runs a schedule, and returns null if no time is left. */

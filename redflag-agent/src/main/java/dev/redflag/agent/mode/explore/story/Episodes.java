@@ -22,6 +22,10 @@ final class Episodes {
       return step.thread();
     }
 
+    boolean contains(int index) {
+      return first <= index && index < end;
+    }
+
     boolean isInProject() {
       return step.site() != Point.NONE;
     }

@@ -51,6 +51,7 @@ public final class Failures {
                         + woken.call().subject
                         + FailureText.at(woken.location())
                         + ", which Java allows. Wait in a loop that checks the condition."));
+    notes.addAll(StaleText.notesOf(trace.staleReads()));
     String method = ExploredTest.methodOf(subject);
     return new Failure(
         diagnosis.id(),
@@ -110,6 +111,9 @@ public final class Failures {
       } else if (early.stalled() != null && early.nanos() > 0) {
         needs.add(early.polls() ? Need.STALL : Need.EARLY_TIMEOUT);
       }
+    }
+    if (!trace.staleReads().isEmpty()) {
+      needs.add(Need.STALE_READ);
     }
     return needs;
   }

@@ -3,11 +3,13 @@ package dev.redflag.agent.mode.explore.story;
 import dev.redflag.agent.mode.explore.story.Episodes.Episode;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.report.text.FailureText;
+import dev.redflag.runtime.mode.explore.memory.Access;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.StaleRead;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -91,6 +93,7 @@ public final class Story {
       selectLastOf(episodes.get(size - 1).thread());
     }
     critical.stream().forEach(this::selectAround);
+    trace.staleReads().forEach(this::selectStale);
     selectLatest(ENOUGH, i -> i > 0 && episodes.get(i).preempts(), this::selectAround);
     selectLatest(FEWEST, i -> episodes.get(i).isInProject(), shown::set);
     if (shown.isEmpty()) {
@@ -107,6 +110,26 @@ public final class Story {
         selection.accept(i);
         count = shown.cardinality();
       }
+    }
+  }
+
+  /**
+   * Selects a stale read, the write that it misses, and the accesses that should have ordered them.
+   */
+  private void selectStale(StaleRead stale) {
+    StaleRead.Message cause = stale.cause();
+    for (Access access :
+        cause == null
+            ? List.of(stale.read(), stale.missed())
+            : List.of(stale.read(), stale.missed(), cause.write(), cause.read())) {
+      IntStream.range(0, episodes.size())
+          .filter(
+              i ->
+                  episodes.get(i).first() <= stale.step()
+                      && episodes.get(i).step().point() == access.point()
+                      && episodes.get(i).thread().equals(access.thread()))
+          .max()
+          .ifPresent(shown::set);
     }
   }
 
@@ -194,7 +217,7 @@ public final class Story {
               !critical.get(gap, i + 1).isEmpty(),
               inner.size(),
               linesOf(inner),
-              valueOf(episode),
+              valueOf(episode, names),
               omitted(gap, i, names)));
     }
     return steps;
@@ -204,7 +227,12 @@ public final class Story {
     return episode.isInProject() ? episode.step().site().location : libraryLocation(episode.step());
   }
 
-  private @Nullable String valueOf(Episode episode) {
+  private @Nullable String valueOf(Episode episode, ThreadNames names) {
+    for (StaleRead stale : trace.staleReads()) {
+      if (episode.contains(stale.step())) {
+        return StaleText.valueOf(stale, names);
+      }
+    }
     return episode.isInProject() ? trace.value(episode.end() - 1) : null;
   }
 
@@ -220,7 +248,7 @@ public final class Story {
                 + names.of(episode.thread())
                 + ": "
                 + FailureText.stepOf(
-                    locationOf(episode), action(episode.step()), valueOf(episode)));
+                    locationOf(episode), action(episode.step()), valueOf(episode, names)));
       } else if (i - from == OMITTED_LINES / 2) {
         lines.add("...");
       }

@@ -13,6 +13,7 @@ import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.mode.explore.worker.Supervisor;
 import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
+import dev.redflag.agent.mode.explore.worker.WorkerCommand;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Finding;
@@ -63,6 +64,9 @@ final class ClassWorkers {
 
   /** Whether the worker may go on to another class. */
   private boolean shareable;
+
+  /** Whether the worker was started for a test that asks for stale reads. */
+  private boolean weakMemory;
 
   ClassWorkers(Results results, String classPath, Supervisor supervisor) {
     this.classPath = classPath;
@@ -119,6 +123,7 @@ final class ClassWorkers {
   boolean serves(FoundTest test) {
     String wanted = test.id().className();
     return worker != null
+        && weakMemory == test.mark().weakMemory()
         && (className.equals(wanted)
             || (shareable && !served.contains(wanted) && CachedApplications.areUsedBy(test)));
   }
@@ -201,6 +206,7 @@ final class ClassWorkers {
     if (current == null || !serves(job.test)) {
       close();
       served.clear();
+      weakMemory = job.test.mark().weakMemory();
       shareable = CachedApplications.areUsedBy(job.test);
       current = start(job);
       worker = current;
@@ -222,8 +228,11 @@ final class ClassWorkers {
     Class<?> type = Objects.requireNonNull(job.test.type());
     List<String> main = new ArrayList<>(type.desiredAssertionStatus() ? List.of("-ea") : List.of());
     main.addAll(List.of("-cp", classPathOf(type), ExploreMain.class.getName()));
+    WorkerCommand command = results.command(main, job.context.properties(), new byte[0]);
     return Worker.start(
-        results.command(main, job.context.properties(), new byte[0]), reports::add, supervisor);
+        job.test.mark().weakMemory() ? command.withWeakMemory() : command,
+        reports::add,
+        supervisor);
   }
 
   /**

@@ -129,6 +129,12 @@ public final class InPlaceTests extends LocalTests {
 
   private Exploration explore(TestId id, TestSubject subject) {
     FoundTest found = Objects.requireNonNull(pending.remove(Thread.currentThread()));
+    if (found.mark().weakMemory() && !options.weakMemory()) {
+      RunNotices.add(
+          Notice.Kind.INCOMPLETE,
+          id.name()
+              + " asks for stale reads, but had none. With the option in-place, add the option weak-memory.");
+    }
     Supervisor supervisor = explorations.supervisor();
     SearchListener progress =
         soFar -> {

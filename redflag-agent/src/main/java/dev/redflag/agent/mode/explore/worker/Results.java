@@ -175,7 +175,8 @@ public final class Results {
   /** Takes over a worker's notices, and returns those of its findings that no worker had before. */
   public synchronized List<Finding> takeNew(Run ofWorker) {
     for (Notice notice : ofWorker.notices()) {
-      if (notice.kind() == Notice.Kind.WARNING || notice.kind() == Notice.Kind.INCOMPLETE) {
+      if (Set.of(Notice.Kind.WARNING, Notice.Kind.HINT, Notice.Kind.INCOMPLETE)
+          .contains(notice.kind())) {
         RunNotices.add(notice.kind(), notice.text());
       }
     }

@@ -70,6 +70,13 @@ public record WorkerCommand(
   private static final Set<String> ARGUMENT_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
+  /** Returns this command for a worker whose reads may be stale. */
+  public WorkerCommand withWeakMemory() {
+    Map<Option, String> more = new HashMap<>(options);
+    more.put(Option.WEAK_MEMORY, "true");
+    return new WorkerCommand(more, layout, main, properties, input);
+  }
+
   /** Writes the worker's settings, and returns its process. */
   ProcessBuilder prepare(WorkerDirectory directory) throws IOException {
     Map<Option, String> texts = new EnumMap<>(Option.class);

@@ -25,6 +25,12 @@ public final class Point {
   /** The flag of a point that belongs to an increment whose result is discarded. */
   public static final char INCREMENTS = 'i';
 
+  /** The flag of a read or a call whose result alone decides whether its loop ends. */
+  public static final char ONLY_EXIT = 'x';
+
+  /** The flag of a read whose value alone decides the result of its method. */
+  public static final char IN_GETTER = 'g';
+
   /**
    * Calls that a thread can repeat forever without getting closer to the end of its loop, and calls
    * whose arguments or results show whether it does.
@@ -95,6 +101,8 @@ public final class Point {
   public final boolean project;
   public final boolean test;
   public final boolean inLoop;
+  public final boolean onlyExit;
+  public final boolean inGetter;
   public final boolean sinceVersion2;
 
   /** Whether {@link #trigger} is racy. It changes only between schedules. */
@@ -112,6 +120,8 @@ public final class Point {
     this.project = text.indexOf(PROJECT, end) >= 0;
     this.test = text.indexOf(TEST, end) >= 0;
     this.inLoop = text.indexOf(IN_LOOP, end) >= 0;
+    this.onlyExit = text.indexOf(ONLY_EXIT, end) >= 0;
+    this.inGetter = text.indexOf(IN_GETTER, end) >= 0;
     this.sinceVersion2 = text.indexOf(SINCE_VERSION_2, end) >= 0;
     this.method = subject.substring(subject.lastIndexOf('.') + 1);
     this.reads = operation == Operation.READ || (operation == Operation.CALL && isGetter(subject));

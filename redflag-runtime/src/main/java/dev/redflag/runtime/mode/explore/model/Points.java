@@ -1,5 +1,7 @@
 package dev.redflag.runtime.mode.explore.model;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,17 @@ public final class Points {
     @Nullable Point[] points = table;
     Point point = points[slot(points, text)];
     return (point != null && point.text.equals(text)) ? point : add(text);
+  }
+
+  /** Returns the points that have been reached. */
+  public static List<Point> all() {
+    List<Point> all = new ArrayList<>();
+    for (Point point : table) {
+      if (point != null) {
+        all.add(point);
+      }
+    }
+    return all;
   }
 
   /** Returns false if no plain access is a scheduling point. */

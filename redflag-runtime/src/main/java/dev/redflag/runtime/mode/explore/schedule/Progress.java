@@ -105,6 +105,11 @@ public final class Progress {
     return novel;
   }
 
+  /** Ignores what the running thread has counted, because its loop cannot end by counting. */
+  void discount() {
+    countedBefore = counted;
+  }
+
   /** Notes that time has jumped, because no thread could run. */
   void onJump(long nanos) {
     repeating.sleptNanos += nanos;

@@ -3,6 +3,7 @@ package dev.redflag.runtime.mode.explore.schedule;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +118,11 @@ public final class Referee {
 
   /** Ends a schedule whose threads keep repeating their steps. */
   void endLoop(Cause cause, long steps) {
-    long kept = Math.min(progress.lastNovelStep() + REPEATED_STEPS, Integer.MAX_VALUE);
+    List<StaleRead> stale = trace.staleReads();
+    long lastNew =
+        Math.max(
+            progress.lastNovelStep(), stale.isEmpty() ? 0 : stale.get(stale.size() - 1).step());
+    long kept = Math.min(lastNew + REPEATED_STEPS, Integer.MAX_VALUE);
     trace.close((int) kept, progress.longest());
     long since = Math.max(progress.lastNovelStep() + 1, steps - RECENT_STEPS);
     end(Hangs.describe(cause, roster.living, settings.rules(), since));

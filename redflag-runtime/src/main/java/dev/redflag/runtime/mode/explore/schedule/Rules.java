@@ -10,6 +10,7 @@ import java.util.Set;
  * @param tolerated the classes of uncaught exceptions that are not failures, or {@link #ANY}
  * @param jdkPoints whether threads also stop where the JDK forks a task or grows a concurrent map
  * @param carriers the number of carriers of virtual threads, or 0 for no limit
+ * @param weakMemory whether reads may be stale
  */
 public record Rules(
     Granularity granularity,
@@ -17,16 +18,17 @@ public record Rules(
     Set<String> mustEnd,
     Set<String> tolerated,
     boolean jdkPoints,
-    int carriers) {
-  /** Creates rules without points in the JDK, and without a limit on carriers. */
+    int carriers,
+    boolean weakMemory) {
+  /** Creates rules without points in the JDK, a limit on carriers, or stale reads. */
   public Rules(
       Granularity granularity, long endlessAfter, Set<String> mustEnd, Set<String> tolerated) {
-    this(granularity, endlessAfter, mustEnd, tolerated, false, 0);
+    this(granularity, endlessAfter, mustEnd, tolerated, false, 0, false);
   }
 
   /** Returns these rules with other points. */
   public Rules with(Granularity other) {
-    return new Rules(other, endlessAfter, mustEnd, tolerated, jdkPoints, carriers);
+    return new Rules(other, endlessAfter, mustEnd, tolerated, jdkPoints, carriers, weakMemory);
   }
 
   /** Stands for every class of exceptions. */

@@ -46,6 +46,7 @@ public final class Scheduler {
   private final Referee referee;
   private final Trace trace = new Trace();
   private final Progress progress = new Progress();
+  private final @Nullable StaleReads staleReads;
 
   /** Scratch lists of {@link #dispatch}. */
   private final List<ProgramThread> ready = new ArrayList<>();
@@ -70,6 +71,10 @@ public final class Scheduler {
     this.clock = new VirtualClock(settings.startNanos(), settings.startMillis());
     this.timekeeper = new Timekeeper(clock, settings, outside, progress);
     this.referee = new Referee(settings, roster, trace, progress);
+    this.staleReads =
+        (settings.rules().weakMemory() && strategy.readsStale())
+            ? new StaleReads(strategy, trace, progress)
+            : null;
   }
 
   // ---- threads ----------------------------------------------------------------------------------
@@ -165,6 +170,9 @@ public final class Scheduler {
   /** Takes the turn from a thread that has been blocked outside the model since a real time. */
   public void stall(ProgramThread thread, String cause, long sinceNanos) {
     thread.status = Status.STALLED;
+    if (staleReads != null) {
+      staleReads.stop();
+    }
     referee.markUncontrolled(cause);
     clock.flowSince(sinceNanos);
     vacate(thread);
@@ -202,6 +210,9 @@ public final class Scheduler {
   }
 
   private void vacate(ProgramThread thread) {
+    if (staleReads != null && running == thread) {
+      staleReads.onStop(thread);
+    }
     running = running == thread ? null : running;
   }
 
@@ -331,6 +342,9 @@ public final class Scheduler {
       }
     }
     timekeeper.onStep(chosen, progress.onStep(chosen, steps, clock.now()), ready, living);
+    if (staleReads != null) {
+      staleReads.onStep(chosen);
+    }
     chosen.status = Status.RUNNING;
     chosen.target = null;
     chosen.steps++;
@@ -426,6 +440,11 @@ public final class Scheduler {
   /** Returns the clock. This needs no lock. */
   public VirtualClock clock() {
     return clock;
+  }
+
+  /** Returns the stale reads, if the schedule may have any. This needs no lock. */
+  public @Nullable StaleReads staleReads() {
+    return staleReads;
   }
 
   public Referee referee() {

@@ -3,6 +3,7 @@ package dev.redflag.runtime.mode.explore.schedule;
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.Point;
 import dev.redflag.runtime.mode.explore.model.RecentObjects;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.model.Step;
 import dev.redflag.runtime.mode.explore.strategy.WakeUp;
 import java.lang.ref.WeakReference;
@@ -41,6 +42,8 @@ public final class Trace {
   private final BitSet preempting = new BitSet();
   private final List<EarlyWakeUp> earlyWakeUps = new ArrayList<>();
   private final Set<Long> orders = new HashSet<>();
+  private final List<StaleRead> staleReads = new ArrayList<>();
+  private long droppedValues;
   private long hash;
   private final BitSet decisions = new BitSet();
   private final Map<Integer, Object> values = new HashMap<>();
@@ -103,9 +106,41 @@ public final class Trace {
     return value == null ? null : value.toString();
   }
 
+  /** Returns true while steps are recorded. */
+  boolean isOpen() {
+    return !closed && !truncated;
+  }
+
+  void addStaleRead(StaleRead read) {
+    hash = Dice.mix(hash + (read.choice().lasts() ? -1 : read.choice().age()));
+    staleReads.add(read);
+  }
+
+  public List<StaleRead> staleReads() {
+    return staleReads;
+  }
+
+  /** Returns the decisions that repeat the stale reads. */
+  public List<StaleChoice> staleChoices() {
+    List<StaleChoice> choices = new ArrayList<>();
+    for (StaleRead read : staleReads) {
+      choices.add(read.choice());
+    }
+    return choices;
+  }
+
+  void setDroppedValues(long count) {
+    droppedValues = count;
+  }
+
+  /** Returns how many older values the memory model has dropped because of its bounds. */
+  public long droppedValues() {
+    return droppedValues;
+  }
+
   /** Notes that the next step ends a wait early. */
   void addEarlyWakeUp(WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {
-    if (!closed && !truncated) {
+    if (isOpen()) {
       earlyWakeUps.add(new EarlyWakeUp(steps.size(), kind, stalled, nanos, polls));
     }
   }
@@ -113,7 +148,7 @@ public final class Trace {
   /** Notes that another thread's wait ends this long after the next step. */
   void addDeadline(long nanos) {
     hasDeadlines = true;
-    if (nanos <= NEAR_NANOS && !closed && !truncated) {
+    if (nanos <= NEAR_NANOS && isOpen()) {
       nearDeadline.set(steps.size());
     }
   }
@@ -154,6 +189,9 @@ public final class Trace {
       truncated = false;
       preempting.clear(length, steps.size());
       steps.subList(length, steps.size()).clear();
+      while (!staleReads.isEmpty() && staleReads.get(staleReads.size() - 1).step() >= length) {
+        staleReads.remove(staleReads.size() - 1);
+      }
       while (!earlyWakeUps.isEmpty() && earlyWakeUps.get(earlyWakeUps.size() - 1).step >= length) {
         earlyWakeUps.remove(earlyWakeUps.size() - 1);
       }

@@ -58,7 +58,7 @@ public final class Values {
   }
 
   /** Numbers are formatted later, because that may use thread-local state. */
-  private static @Nullable Object copyOf(@Nullable Object value) {
+  static @Nullable Object copyOf(@Nullable Object value) {
     if (value instanceof String text) {
       int length = Math.min(text.length(), MAX_LENGTH);
       return new StringBuilder("\"")

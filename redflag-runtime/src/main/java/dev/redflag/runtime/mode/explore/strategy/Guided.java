@@ -1,6 +1,7 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ public class Guided implements Strategy {
   private final Map<String, WakeUp.Kind> early;
   private final Map<String, Integer> extraSteps = new HashMap<>();
   private final Pollers pollers = new Pollers();
+  private List<StaleChoice> stale = List.of();
   private boolean patient;
   private int turn;
   private int notification;
@@ -109,6 +111,34 @@ public class Guided implements Strategy {
   public final Guided waitingForTurns() {
     patient = true;
     return this;
+  }
+
+  /** Makes these reads stale, as far as they occur and the memory model allows it. */
+  public final Guided reading(List<StaleChoice> choices) {
+    stale = choices;
+    return this;
+  }
+
+  @Override
+  public final boolean readsStale() {
+    return !stale.isEmpty();
+  }
+
+  @Override
+  public final @Nullable StaleChoice chooseStale(StaleChoice utmost) {
+    for (StaleChoice wanted : stale) {
+      if (wanted.occurrence() == utmost.occurrence()
+          && wanted.site().equals(utmost.site())
+          && wanted.thread().equals(roleOf(utmost.thread()))) {
+        return utmost.with(Math.min(wanted.age(), utmost.age()), wanted.lasts() && utmost.lasts());
+      }
+    }
+    return null;
+  }
+
+  /** Returns the id of the recorded thread whose steps a thread takes. */
+  protected String roleOf(String actor) {
+    return actor;
   }
 
   private int extraSteps(ProgramThread thread) {

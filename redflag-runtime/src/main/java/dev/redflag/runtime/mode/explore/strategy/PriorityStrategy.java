@@ -2,6 +2,7 @@ package dev.redflag.runtime.mode.explore.strategy;
 
 import dev.redflag.runtime.mode.explore.model.Dice;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import dev.redflag.runtime.mode.explore.model.Wait;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,17 @@ public abstract class PriorityStrategy implements Strategy {
 
   private static final int MAX_SPURIOUS = 3;
 
+  /** One of this many reads that could be stale is stale. The seed selects a period. */
+  private static final int[] STALE_PERIODS = {2, 2, 4, 16, 64};
+
+  /** This bound also lets every loop see an opaque or stronger write eventually. */
+  private static final int MAX_STALE = 16;
+
   protected final Dice dice;
   private final Pollers pollers = new Pollers();
   private int spuriousLeft;
+  private int staleLeft;
+  private int stalePeriod;
   private boolean hasty = true;
 
   /** How far early timeouts may still advance the clock. */
@@ -41,6 +50,26 @@ public abstract class PriorityStrategy implements Strategy {
   /** Lets a few of the waits that project code calls return spuriously. */
   public final void allowSpuriousWakeUps() {
     spuriousLeft = MAX_SPURIOUS;
+  }
+
+  /** Lets a few reads return older values. */
+  public final void allowStaleReads() {
+    staleLeft = MAX_STALE;
+    stalePeriod = STALE_PERIODS[dice.nextInt(STALE_PERIODS.length)];
+  }
+
+  @Override
+  public final boolean readsStale() {
+    return stalePeriod > 0;
+  }
+
+  @Override
+  public final @Nullable StaleChoice chooseStale(StaleChoice utmost) {
+    if (staleLeft == 0 || dice.nextInt(stalePeriod) != 0) {
+      return null;
+    }
+    staleLeft--;
+    return utmost.with(1 + dice.nextInt(utmost.age()), utmost.lasts() && dice.nextInt(2) == 0);
   }
 
   /** Keeps busy threads from advancing the clock for a poller. */

@@ -223,7 +223,8 @@ public final class Replay extends Guided {
     return actors.getOrDefault(role, role);
   }
 
-  private String roleOf(String actor) {
+  @Override
+  protected String roleOf(String actor) {
     for (Map.Entry<String, String> cast : actors.entrySet()) {
       if (cast.getValue().equals(actor)) {
         return cast.getKey();

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.mode.explore.strategy;
 
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.StaleChoice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,5 +41,19 @@ public interface Strategy {
   /** Returns true if no ready thread may run yet, because a stalled one should be next. */
   default boolean waitsForOutside(List<ProgramThread> waiting) {
     return false;
+  }
+
+  /** Returns false if {@link #chooseStale} never chooses a read. */
+  default boolean readsStale() {
+    return false;
+  }
+
+  /**
+   * Returns the older value that a read returns, or null for the latest one.
+   *
+   * @param utmost the oldest and longest-lasting choice that the memory model allows
+   */
+  default @Nullable StaleChoice chooseStale(StaleChoice utmost) {
+    return null;
   }
 }

@@ -1,0 +1,182 @@
+package dev.redflag.instrument.mode.explore;
+
+import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
+import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
+
+import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.runtime.handle.AccessModes;
+import dev.redflag.runtime.mode.explore.memory.Access;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import java.util.Map;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Reports the instructions that the memory model must know: accesses, and the ends of constructors.
+ * {@link MemoryCalls} reports the calls.
+ */
+final class MemoryAccesses {
+  private static final int VOLATILE = AccessModes.ATOMIC | Access.VOLATILE;
+
+  private final MethodCode code;
+  private final Sites sites;
+  private final Declarations declarations;
+  private final boolean constructor;
+
+  MemoryAccesses(MethodCode code, Sites sites, Declarations declarations) {
+    this.code = code;
+    this.sites = sites;
+    this.declarations = declarations;
+    this.constructor = code.method.name.equals("<init>");
+  }
+
+  static MethodInsnNode hook(String name, String descriptor) {
+    return new MethodInsnNode(
+        Opcodes.INVOKESTATIC, "java/redflag/ExploreMemoryHook", name, descriptor, false);
+  }
+
+  /** Runs after the points are inserted, so that no thread stops between a hook and its access. */
+  void weave() {
+    MemoryCalls calls = new MemoryCalls(code, sites, declarations);
+    boolean initializer = code.method.name.equals("<clinit>");
+    // The objects that still need their constructor call; the first one is this.
+    int uninitialized = constructor ? 1 : 0;
+    for (int i = 0; i < code.original.length; i++) {
+      AbstractInsnNode insn = code.original[i];
+      int opcode = insn.getOpcode();
+      if (initializer) {
+        if (opcode == Opcodes.RETURN) {
+          code.before(insn, hook("unobserved", "()V"));
+        }
+      } else if (opcode == Opcodes.NEW && uninitialized > 0) {
+        uninitialized++;
+      } else if (insn instanceof MethodInsnNode call) {
+        uninitialized -= (uninitialized > 0 && call.name.equals("<init>")) ? 1 : 0;
+        calls.weave(i, call);
+      } else if (insn instanceof InvokeDynamicInsnNode dynamic) {
+        calls.reportResult(dynamic, dynamic.desc);
+      } else if (insn instanceof FieldInsnNode field) {
+        if (uninitialized == 0 || opcode != Opcodes.PUTFIELD) {
+          weaveField(i, field);
+        }
+      } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
+        weaveLoad(i);
+      } else if (Elements.isStore(opcode)) {
+        weaveStore(i);
+      } else if (opcode == Opcodes.RETURN && constructor) {
+        reportFinalFields(insn);
+      }
+    }
+  }
+
+  private void weaveField(int index, FieldInsnNode insn) {
+    Declarations.Field field =
+        insn.owner.startsWith("java/")
+            ? null
+            : declarations.field(insn.owner, insn.name, insn.desc);
+    int opcode = insn.getOpcode();
+    boolean reads = opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC;
+    if (field == null
+        || (field.access() & Opcodes.ACC_FINAL) != 0
+        || insn.name.startsWith("$jacoco")
+        || (reads && keepsRead(index))) {
+      return;
+    } else if (opcode == Opcodes.GETFIELD) {
+      code.before(insn, new InsnNode(Opcodes.DUP));
+    } else if (opcode == Opcodes.PUTFIELD && Type.getType(insn.desc).getSize() == 1) {
+      code.before(
+          insn, new InsnNode(Opcodes.DUP2), new InsnNode(Opcodes.POP)); // object value object
+    } else if (opcode == Opcodes.PUTFIELD) {
+      code.before(insn, new InsnNode(Opcodes.DUP2_X1), new InsnNode(Opcodes.POP2)); // value object
+      code.before(insn, new InsnNode(Opcodes.DUP_X2)); // object value object
+    } else if ((code.owner.version & 0xFFFF) >= Opcodes.V1_5) {
+      code.before(insn, new LdcInsnNode(Type.getObjectType(insn.owner)));
+    } else {
+      code.after(insn, hook("unobserved", "()V")); // The class file cannot name a class.
+      return;
+    }
+    int mode = reads ? AccessModes.READ : AccessModes.WRITE;
+    if ((field.access() & Opcodes.ACC_VOLATILE) != 0) {
+      mode |= VOLATILE | (reads ? AccessModes.ACQUIRE : AccessModes.RELEASE);
+    }
+    code.before(insn, new LdcInsnNode((int) (insn.desc.length() == 1 ? insn.desc.charAt(0) : 'L')));
+    code.before(insn, report(index, mode, field.owner().replace('/', '.') + '.' + insn.name));
+    code.after(insn, hook("accessed", "()V"));
+  }
+
+  /**
+   * Returns true for a read that gets no hooks, because the detector must still see that a
+   * comparison only reads, and that a constructor does not let {@code this} escape.
+   */
+  private boolean keepsRead(int index) {
+    if (constructor && code.original[index].getOpcode() == Opcodes.GETFIELD) {
+      return code.original[index - 1] instanceof VarInsnNode load && load.var == 0;
+    }
+    return ExploreHooks.isComparison(code.method);
+  }
+
+  private void weaveLoad(int index) {
+    AbstractInsnNode insn = code.original[index];
+    if (!keepsRead(index)) {
+      code.before(insn, new InsnNode(Opcodes.DUP2));
+      code.before(
+          insn,
+          report(
+              index, AccessModes.READ, AccessPoints.ARRAYS.get(insn.getOpcode() - Opcodes.IALOAD)));
+      code.after(insn, hook("accessed", "()V"));
+    }
+  }
+
+  private void weaveStore(int index) {
+    AbstractInsnNode insn = code.original[index];
+    AbstractInsnNode[] report =
+        report(
+            index, AccessModes.WRITE, AccessPoints.ARRAYS.get(insn.getOpcode() - Opcodes.IASTORE));
+    AbstractInsnNode value = insn.getPrevious();
+    AbstractInsnNode position = value.getPrevious();
+    if (value.getOpcode() == Opcodes.ICONST_1
+        && Increments.isConstant(position)
+        && position.getPrevious().getOpcode() == Opcodes.ALOAD) {
+      // This may be a coverage probe, which the detector recognizes by adjacent instructions.
+      AbstractInsnNode array = position.getPrevious();
+      code.before(array, array.clone(Map.of()), position.clone(Map.of()));
+      code.before(array, report);
+    } else {
+      Type[] stored = {Elements.storedType(insn.getOpcode())};
+      code.below(insn, stored, new InsnNode(Opcodes.DUP2), report[0], report[1], report[2]);
+    }
+    code.after(insn, hook("accessed", "()V"));
+  }
+
+  /** Returns the call that reports an access. It takes a holder and a number from the stack. */
+  private AbstractInsnNode[] report(int index, int mode, String subject) {
+    Operation operation = (mode & AccessModes.READ) != 0 ? Operation.READ : Operation.WRITE;
+    return new AbstractInsnNode[] {
+      new LdcInsnNode(mode),
+      sites.point(index, operation, subject),
+      hook("access", "(" + OBJECT + "II" + STRING + ")V")
+    };
+  }
+
+  private void reportFinalFields(AbstractInsnNode end) {
+    for (FieldNode field : code.owner.fields) {
+      if ((field.access & (Opcodes.ACC_FINAL | Opcodes.ACC_STATIC)) == Opcodes.ACC_FINAL
+          && MemoryCalls.mayHoldVariables(Type.getType(field.desc))) {
+        code.before(
+            end,
+            new VarInsnNode(Opcodes.ALOAD, 0),
+            new FieldInsnNode(Opcodes.GETFIELD, code.owner.name, field.name, field.desc),
+            hook("frozen", "(" + OBJECT + ")V"));
+      }
+    }
+  }
+}

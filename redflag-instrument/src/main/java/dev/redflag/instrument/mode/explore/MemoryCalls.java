@@ -1,0 +1,187 @@
+package dev.redflag.instrument.mode.explore;
+
+import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
+import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
+import static dev.redflag.instrument.mode.explore.MemoryAccesses.hook;
+
+import dev.redflag.instrument.config.UnsafeModes;
+import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.runtime.handle.AccessModes;
+import dev.redflag.runtime.mode.explore.memory.Access;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.thread.Prefixes;
+import java.util.ArrayList;
+import java.util.List;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Reports the calls that the memory model must know. All of them go to the JDK. */
+record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
+  private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
+
+  private static final Prefixes ATOMICS =
+      Prefixes.of(
+          "java/util/concurrent/atomic/AtomicBoolean",
+          "java/util/concurrent/atomic/AtomicInteger",
+          "java/util/concurrent/atomic/AtomicLong",
+          "java/util/concurrent/atomic/AtomicReference");
+
+  /** The calls that may access the program's variables, although they take no array. */
+  private static final Prefixes UNOBSERVED =
+      Prefixes.of(
+          "java/lang/System.arraycopy",
+          "java/lang/reflect/Array.",
+          "java/lang/reflect/Field.",
+          "java/lang/reflect/Method.invoke",
+          "java/lang/invoke/MethodHandle.invoke",
+          "java/lang/foreign/",
+          "java/nio/",
+          "java/util/Collections.",
+          "java/util/List.set",
+          "java/util/List.sort",
+          "java/util/List.replaceAll",
+          "java/util/ListIterator.set",
+          "sun/misc/Unsafe.",
+          "jdk/internal/misc/Unsafe.");
+
+  /** The calls that take an array of arguments, and only format it. */
+  private static final Prefixes FORMATTING =
+      Prefixes.of("java/lang/String.format", "java/io/PrintStream.", "java/util/logging/");
+
+  /** Keeps later passes from using the local variables in which arguments are set aside. */
+  static void reserveOperands(MethodCode code) {
+    int slots = 2;
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof MethodInsnNode call) {
+        slots = Math.max(slots, Type.getArgumentsAndReturnSizes(call.desc) >> 2);
+      }
+    }
+    code.method.maxLocals = Math.max(code.method.maxLocals, code.firstOperand() + slots);
+  }
+
+  void weave(int index, MethodInsnNode call) {
+    boolean unsafe = call.owner.endsWith("/misc/Unsafe");
+    String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
+    if (!(unsafe || owner.startsWith("java/"))
+        || MethodCode.isHook(call)
+        || ExploreHooks.isComparison(code.method)) {
+      return;
+    }
+    int mode = modeOf(owner, call);
+    if (mode != 0) {
+      reportAccess(index, call, owner, mode);
+    } else if ((unsafe || owner.equals(VAR_HANDLE)) && call.name.endsWith("Fence")) {
+      boolean acquires = !call.name.startsWith("release") && !call.name.startsWith("store");
+      boolean releases = !call.name.startsWith("acquire") && !call.name.startsWith("load");
+      code.before(
+          call,
+          new LdcInsnNode(acquires ? 1 : 0),
+          new LdcInsnNode(releases ? 1 : 0),
+          hook("fence", "(ZZ)V"));
+      return;
+    } else if (call.name.equals("<init>")) {
+      reportConstructor(call);
+    } else {
+      reportResult(call, call.desc);
+    }
+    if (mode == 0 ? isUnobserved(owner, call) : call.desc.contains("/function/")) {
+      code.after(call, hook("unobserved", "()V"));
+    }
+  }
+
+  /**
+   * No specification orders a park after its unpark, but every JVM does, and programs rely on it.
+   */
+  private static boolean isUnobserved(String owner, MethodInsnNode call) {
+    String name = owner + '.' + call.name;
+    boolean takesArray = call.desc.lastIndexOf('[', call.desc.indexOf(')')) >= 0;
+    return UNOBSERVED.match(name)
+        || (takesArray && !FORMATTING.match(name))
+        || name.startsWith("java/util/concurrent/locks/LockSupport.park");
+  }
+
+  /** Returns the {@link Access#mode} of a call, or 0 if it accesses no single variable. */
+  private static int modeOf(String owner, MethodInsnNode call) {
+    if (call.getOpcode() == Opcodes.INVOKESTATIC) {
+      return 0;
+    }
+    String name = ATOMICS.match(owner) ? asVarHandleMethod(call.name) : call.name;
+    int mode = 0;
+    if (owner.equals(VAR_HANDLE) || ATOMICS.match(owner)) {
+      mode = AccessModes.of(name);
+    } else if (owner.endsWith("/misc/Unsafe") && call.desc.startsWith("(" + OBJECT + "J")) {
+      mode = UnsafeModes.of(name);
+    }
+    int both = AccessModes.ACQUIRE | AccessModes.RELEASE;
+    return (mode != 0 && (name.endsWith("Volatile") || (mode & both) == both))
+        ? (mode | Access.VOLATILE)
+        : mode;
+  }
+
+  /**
+   * Returns the method of {@code VarHandle} that has the effects of a method of an atomic class.
+   */
+  private static String asVarHandleMethod(String name) {
+    return switch (name) {
+      case "get", "intValue", "longValue", "floatValue", "doubleValue" -> "getVolatile";
+      case "set" -> "setVolatile";
+      case "lazySet" -> "setRelease";
+      case "getPlain" -> "get";
+      case "setPlain" -> "set";
+      default -> name.endsWith("AndGet") ? "getAndAdd" : name;
+    };
+  }
+
+  private void reportAccess(int index, MethodInsnNode call, String owner, int mode) {
+    Type[] arguments = Type.getArgumentTypes(call.desc);
+    // A value in the place of a coordinate does no harm: the receiver decides which ones count.
+    boolean hasTarget = arguments.length > 0 && arguments[0].getSort() >= Type.ARRAY;
+    int position = hasTarget ? 1 : 0;
+    int sort = position < arguments.length ? arguments[position].getSort() : Type.VOID;
+    List<AbstractInsnNode> report = new ArrayList<>(List.of(new InsnNode(Opcodes.DUP)));
+    report.add(
+        hasTarget
+            ? new VarInsnNode(Opcodes.ALOAD, code.firstOperand())
+            : new InsnNode(Opcodes.ACONST_NULL));
+    if (sort == Type.LONG) {
+      report.add(new VarInsnNode(Opcodes.LLOAD, code.firstOperand() + position));
+    } else if (sort >= Type.CHAR && sort <= Type.INT) {
+      report.add(new VarInsnNode(Opcodes.ILOAD, code.firstOperand() + position));
+      report.add(new InsnNode(Opcodes.I2L));
+    } else {
+      report.add(new LdcInsnNode(-1L));
+    }
+    report.add(new LdcInsnNode(mode));
+    report.add(sites.point(index, Operation.CALL, ExploreHooks.subjectOf(owner, call.name)));
+    report.add(hook("call", "(" + OBJECT + OBJECT + "JI" + STRING + ")V"));
+    code.below(call, arguments, report.toArray(new AbstractInsnNode[0]));
+    code.after(call, hook("accessed", "()V"));
+  }
+
+  private void reportConstructor(MethodInsnNode call) {
+    Type[] arguments = Type.getArgumentTypes(call.desc);
+    for (Type argument : arguments) {
+      if (mayHoldVariables(argument)) {
+        code.below(call, arguments, new InsnNode(Opcodes.DUP));
+        code.after(call, hook("constructed", "(" + OBJECT + ")V"));
+        return;
+      }
+    }
+  }
+
+  /** Reports the result of a call, which may be a new object with final fields. */
+  void reportResult(AbstractInsnNode call, String descriptor) {
+    if (mayHoldVariables(Type.getReturnType(descriptor))) {
+      code.after(call, new InsnNode(Opcodes.DUP), hook("constructed", "(" + OBJECT + ")V"));
+    }
+  }
+
+  static boolean mayHoldVariables(Type type) {
+    return type.getSort() >= Type.ARRAY && !type.getDescriptor().startsWith("Ljava/lang/String");
+  }
+}
