@@ -127,7 +127,10 @@ final class PointTransformer implements ClassFileTransformer {
 
   private byte @Nullable [] weave(String className, byte[] bytes, Role role, Declarations known) {
     try {
-      return ExploreWeaver.weave(bytes, role, known, weakMemory);
+      // The detector sees a framework synchronize, so the memory model needs nothing from it.
+      Scope.Verdict verdict = scope.of(className);
+      boolean concernsModel = verdict == Scope.Verdict.WHOLE || verdict == Scope.Verdict.UNTOUCHED;
+      return ExploreWeaver.weave(bytes, role, known, weakMemory && concernsModel);
     } catch (ExploreWeaver.TooLargeException e) {
       Role reduced = ExploreWeaver.reduced(role);
       if (reduced == null) {

@@ -72,7 +72,8 @@ public final class ExploreWeaver {
   /**
    * Returns the instrumented class, or null if it needs no change.
    *
-   * @param weakMemory whether the memory model gets its hooks
+   * @param weakMemory whether the memory model gets its hooks. A class without points only reports
+   *     that its methods have run.
    * @throws TooLargeException if the class or a method would be too large
    */
   public static byte @Nullable [] weave(
@@ -142,6 +143,9 @@ public final class ExploreWeaver {
     if (role == Role.FRAMEWORK) {
       AccessPoints.weaveFramework(code, sites);
       TestRunners.weave(code);
+      if (weakMemory) {
+        MemoryAccesses.markUnobserved(code);
+      }
     }
     markRun(code);
     return code.changed;

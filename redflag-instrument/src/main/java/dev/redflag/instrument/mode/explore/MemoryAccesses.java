@@ -44,20 +44,29 @@ final class MemoryAccesses {
         Opcodes.INVOKESTATIC, "java/redflag/ExploreMemoryHook", name, descriptor, false);
   }
 
+  /** Reports only the end of a method, which may have accessed anything. */
+  static void markUnobserved(MethodCode code) {
+    for (AbstractInsnNode insn : code.original) {
+      if (ExploreHooks.returns(insn)) {
+        code.before(insn, hook("unobserved", "()V"));
+      }
+    }
+  }
+
   /** Runs after the points are inserted, so that no thread stops between a hook and its access. */
   void weave() {
+    if (code.method.name.equals("<clinit>")) {
+      markUnobserved(code);
+      return;
+    }
     MemoryCalls calls = new MemoryCalls(code, sites, declarations);
-    boolean initializer = code.method.name.equals("<clinit>");
+
     // The objects that still need their constructor call; the first one is this.
     int uninitialized = constructor ? 1 : 0;
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
-      if (initializer) {
-        if (opcode == Opcodes.RETURN) {
-          code.before(insn, hook("unobserved", "()V"));
-        }
-      } else if (opcode == Opcodes.NEW && uninitialized > 0) {
+      if (opcode == Opcodes.NEW && uninitialized > 0) {
         uninitialized++;
       } else if (insn instanceof MethodInsnNode call) {
         uninitialized -= (uninitialized > 0 && call.name.equals("<init>")) ? 1 : 0;

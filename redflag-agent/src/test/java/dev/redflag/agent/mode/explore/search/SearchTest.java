@@ -5,7 +5,8 @@ import static dev.redflag.agent.mode.explore.search.ScriptedSubject.thrown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.mode.explore.story.Story;
-import dev.redflag.agent.options.StallOptions;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
@@ -112,11 +113,12 @@ class SearchTest {
   }
 
   @Test
-  void aTestStartsWithTwoPlainSchedulesAndEachGetsItsOwnSeed() {
+  void aTestStartsWithTwoPlainSchedulesAndEachGetsItsOwnSeed() throws OptionException {
     Subject subject = new ScriptedSubject("i", "i");
     Limits limits = limits(9, true, 0);
     Planner planner =
-        new Planner(subject, limits, new StallOptions(false, -1), new Experience(subject, limits));
+        new Planner(
+            subject, limits, Options.of(Map.of()).explore(), new Experience(subject, limits));
     List<Attempt> attempts =
         IntStream.range(0, 4).mapToObj(number -> planner.next(number, Set.of())).toList();
     assertThat(attempts)
