@@ -42,7 +42,7 @@ public final class BaselineRuns {
       return;
     }
     Set<String> known = new HashSet<>(first.baselineLines());
-    new FirstCounts(run.directory()).keep(first.sharing());
+    new FirstCounts(run.directory()).keep(first.run());
     int runs = 1;
     BuildOptions exploring = options.exploring();
     if (exploring != null) {

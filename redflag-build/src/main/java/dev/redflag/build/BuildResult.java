@@ -7,7 +7,6 @@ import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The merged findings of some test runs, and what a build does with them. */
 public final class BuildResult {
@@ -99,8 +97,8 @@ public final class BuildResult {
     }
   }
 
-  @Nullable Sharing sharing() {
-    return run.coverage().sharing();
+  Run run() {
+    return run;
   }
 
   /** Returns true if no test ran. */

@@ -2,23 +2,19 @@ package dev.redflag.build;
 
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.report.json.JsonReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The numbers of tests in the first run of a baseline. Its repetitions must not add to them. */
 record FirstCounts(Path directory) {
   private static final String FILE = "first-counts";
 
-  void keep(@Nullable Sharing first) throws BuildException {
+  void keep(Run first) throws BuildException {
     try {
-      if (first != null) {
-        Files.writeString(
-            directory.resolve(FILE),
-            first.tests() + "\n" + first.concurrentTests() + "\n" + first.sharingTests());
-      }
+      JsonReport.write(first, directory.resolve(FILE));
     } catch (IOException e) {
       throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
     }
@@ -28,18 +24,18 @@ record FirstCounts(Path directory) {
   Run applyTo(Run all) throws IOException {
     Sharing sum = all.coverage().sharing();
     Path file = directory.resolve(FILE);
-    List<String> counts = Files.exists(file) ? Files.readAllLines(file) : List.of();
-    if (sum == null || counts.size() != 3) {
+    Sharing first = Files.exists(file) ? JsonInput.read(file).coverage().sharing() : null;
+    if (sum == null || first == null) {
       return all;
     }
     Sharing once =
         new Sharing(
-            Long.parseLong(counts.get(0)),
-            Long.parseLong(counts.get(1)),
-            Long.parseLong(counts.get(2)),
+            first.tests(),
+            first.concurrentTests(),
+            first.sharingTests(),
             sum.classes(),
             sum.unknown(),
-            sum.twins());
+            first.twins());
     return new Run(
         all.tool(),
         all.findings(),
