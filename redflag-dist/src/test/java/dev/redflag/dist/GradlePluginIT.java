@@ -73,6 +73,23 @@ class GradlePluginIT {
   }
 
   @Test
+  void twinsFindARaceThatTheOrdinaryRunPasses() throws Exception {
+    Sample sample = withPlugin("junit5");
+    Distribution.delete(sample.file("src"));
+    sample.write(
+        "src/main/java/com/acme/Prices.java",
+        Manual.block("docs/getting-started.md", "java", "class Prices {"));
+    sample.write(
+        "src/test/java/com/acme/PricesTest.java",
+        "package com.acme; class PricesTest { @org.junit.jupiter.api.Test void shows() { Prices.show(3); } }");
+    run(sample, "check").passed();
+
+    assertThat(run(sample, "check", "-Predflag.twins").failed())
+        .contains("Shared through: com.acme.Prices.FORMAT", "1 of 1 test ran as twins");
+    assertThat(sample.failedTests()).containsExactly("shows");
+  }
+
+  @Test
   void findingsOfOtherSchedulesFailTheirTests() throws Exception {
     Sample sample = withPlugin("schedules");
     sample.write(

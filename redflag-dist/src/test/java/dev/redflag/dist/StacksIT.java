@@ -2,17 +2,24 @@ package dev.redflag.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.report.json.JsonInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a real build of each popular stack, a correct test passes and a racy one fails. */
 @EnabledIfSystemProperty(named = "dist.maven4", matches = ".+", disabledReason = "needs -P stacks")
 class StacksIT {
   private static final String WEB_TESTS = "-Dtest=Ordinary*,Concurrent*#correctTickets";
   private static final String RACY_BEAN = "-Dtest=ConcurrentBeanTest#racyQuotes";
+  private static final String TWINS = "-Dredflag.twins";
+  private static final String[] PLANTED = {
+    "shop.QuoteService.served", "shop.QuoteService.prices", "shop.QuoteService.day"
+  };
 
   @Test
   void springBoot() throws IOException {
@@ -25,26 +32,78 @@ class StacksIT {
     checkRaces("quarkus", WEB_TESTS, RACY_BEAN);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"spring", "quarkus", "micronaut"})
+  void twinsFindExactlyThePlantedRacesOfASingleton(String stack) throws IOException {
+    Sample sample = Maven.withPlugin(Sample.copy(stack, "stack"));
+
+    assertRoots(sample, Maven.run(sample, "verify", "-Dtest=Ordinary*", TWINS), PLANTED);
+  }
+
+  @Test
+  void twinsShareServletsAndFiltersButNoTransaction() throws IOException {
+    Sample sample = Maven.withPlugin("servlets");
+
+    Execution build = Maven.run(sample, "verify", TWINS);
+
+    assertRoots(
+        sample,
+        build,
+        "shop.HelloServlet.name",
+        "shop.CountingFilter.requests",
+        "shop.OrderService.placed");
+    assertThat(build.log())
+        .contains("4 of 4 tests ran as twins")
+        .doesNotContain("threw or blocked", "AssertionFailedError");
+  }
+
+  @Test
+  void twinsRunInAPlatformSuiteOnMaven4AndABaselineCountsThemOnce() throws IOException {
+    Sample sample = Maven.withPlugin("junit-suite");
+    sample.replace("src/test/java/shop/AllTest.java", "TicketChecks", "OrdinaryChecks");
+    List<String> command = maven4("verify", TWINS, "-Dredflag.threadSafe=shop.QuoteService");
+
+    assertRoots(sample, Execution.of(sample.directory(), Maven.ENVIRONMENT, command), PLANTED);
+
+    command.addAll(List.of("redflag:baseline", "-Dredflag.stableRuns=1"));
+    assertThat(Execution.of(sample.directory(), Maven.ENVIRONMENT, command).passed())
+        .contains("baseline run 2");
+    assertThat(sample.read(Maven.REPORT)).contains("\"twinned\": 1,");
+  }
+
   @Test
   void cucumber() throws IOException {
-    checkRaces("cucumber", "-Dcucumber.filter.name=correct.*", "-Dcucumber.filter.name=racy.*");
+    Sample sample =
+        checkRaces("cucumber", "-Dcucumber.filter.name=correct.*", "-Dcucumber.filter.name=racy.*");
+
+    assertNotTwinned(sample, "cucumber", "-Dcucumber.filter.name=correct.*");
   }
 
   @Test
   void spock() throws IOException {
-    checkRaces("spock", "-Dtest=TicketSpec", "-Dtest=QuoteSpec");
+    Sample sample = checkRaces("spock", "-Dtest=TicketSpec", "-Dtest=QuoteSpec");
+
+    assertThat(sample.read("target/surefire-reports/shop.QuoteSpec.txt"))
+        .containsPattern("racy quotes\\(QuoteSpec.groovy:\\d");
+    assertNotTwinned(sample, "spock", "-Dtest=TicketSpec");
   }
 
   @Test
   void kotest() throws IOException {
-    checkRaces("kotest", "-Dtest=TicketTest", "-Dtest=QuoteTest");
+    Sample sample = checkRaces("kotest", "-Dtest=TicketTest", "-Dtest=QuoteTest");
+
+    assertThat(sample.read("target/surefire-reports/shop.QuoteTest.txt"))
+        .containsPattern("racy quotes\\(ShopTest.kt:\\d");
+    assertThat(JsonInput.read(sample.file(Maven.REPORT)).coverage().sharing().classes())
+        .extracting(type -> type.name() + " " + type.synchronizes())
+        .containsExactly("shop.Quotes false", "shop.Seats true", "shop.Tickets true");
+    assertNotTwinned(sample, "kotest", "-Dtest=TicketTest");
   }
 
   @Test
   void aPlatformSuiteOnMaven4() throws IOException {
     Sample sample = Maven.withPlugin("junit-suite");
-    List<String> command = Maven.command("verify");
-    command.set(0, Path.of(System.getProperty("dist.maven4"), "bin", "mvn").toString());
+    List<String> command = maven4("verify");
     assertPasses(Execution.of(sample.directory(), Maven.ENVIRONMENT, command));
     sample.replace("src/test/java/shop/AllTest.java", "TicketChecks", "QuoteChecks");
     assertRaces(sample, Execution.of(sample.directory(), Maven.ENVIRONMENT, command));
@@ -67,6 +126,28 @@ class StacksIT {
     assertThat(Maven.run(sample, "verify", replay).failed())
         .contains("WARNING: FAILED SCHEDULE", "Tests run: 1, Failures: 1, Errors: 0")
         .doesNotContain("NullPointerException");
+  }
+
+  private static List<String> maven4(String... arguments) {
+    List<String> command = Maven.command(arguments);
+    command.set(0, Path.of(System.getProperty("dist.maven4"), "bin", "mvn").toString());
+    return command;
+  }
+
+  private static void assertRoots(Sample sample, Execution build, String... roots)
+      throws IOException {
+    assertThat(build.failed()).contains("ran as twins");
+    assertThat(sample.findings(Maven.REPORT, "project"))
+        .as(build.log())
+        .allMatch(finding -> finding.has("sharedThrough"))
+        .extracting(finding -> finding.getAsJsonArray("sharedThrough").get(0).getAsString())
+        .containsOnly(roots);
+  }
+
+  private static void assertNotTwinned(Sample sample, String engine, String tests)
+      throws IOException {
+    assertThat(Maven.run(sample, "verify", tests, TWINS).failed())
+        .contains("the test engine " + engine + " is not supported", "no test ran as twins");
   }
 
   private static String explore(Sample sample, String test) throws IOException {
