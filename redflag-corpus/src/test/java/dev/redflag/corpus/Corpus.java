@@ -67,6 +67,11 @@ final class Corpus {
     return reasons(UNCAUGHT);
   }
 
+  /** The racy programs whose race exploration does not find, each with the reason. */
+  static Map<String, String> unexplored() {
+    return reasons(Path.of("src/test/resources/unexplored.txt"));
+  }
+
   private static Map<String, String> reasons(Path file) {
     Map<String, String> reasons = new TreeMap<>();
     try {
