@@ -42,6 +42,11 @@ public final class ExploreIoHook {
     return blocking ? IoHooks.afterWrite(result, total, complete) : result;
   }
 
+  /** See {@link IoHooks#beforeConnect}. */
+  public static void beforeConnect(int port, int millis) {
+    IoHooks.beforeConnect(port, millis);
+  }
+
   /** See {@link IoHooks#onConnect}. */
   public static void connecting(int port) {
     IoHooks.onConnect(port);

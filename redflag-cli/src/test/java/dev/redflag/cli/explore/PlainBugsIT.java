@@ -95,6 +95,13 @@ class PlainBugsIT {
     assertPasses(user(Jdk.running()), schedules, program);
   }
 
+  @ParameterizedTest
+  @MethodSource("jdks")
+  void aFullBacklogStaysUnderControl(Jdk jdk) throws IOException {
+    assertPasses(user(jdk), 20, "FullBacklog");
+    assertThat(user(jdk).tests()).singleElement().matches(test -> test.uncontrolled() == 0);
+  }
+
   @Test
   void aSpuriousWakeUpIsNotBlamedIfAShortStallSuffices() throws IOException {
     assertThat(

@@ -134,6 +134,16 @@ final class JdkIo {
             new VarInsnNode(Opcodes.ALOAD, local + 3),
             hook("accepted", "(I" + OBJECT + ")V"));
       }
+      case NIO + "Net.connect(" + DESCRIPTOR + "Ljava/net/InetAddress;I)I" -> {
+        if (method.equals("NioSocketImpl.connect")
+            && code.method.desc.equals("(Ljava/net/SocketAddress;I)V")) {
+          code.before(
+              call,
+              new InsnNode(Opcodes.DUP),
+              new VarInsnNode(Opcodes.ILOAD, 2), // port, timeout
+              hook("beforeConnect", "(II)V"));
+        }
+      }
       case NIO + "Net.poll(" + DESCRIPTOR + "IJ)I" -> {
         if (!method.startsWith("Net.")) {
           code.before(

@@ -24,6 +24,11 @@ public final class IoHooks {
   /** The JDK's status of an operation that would block. */
   private static final int UNAVAILABLE = -2;
 
+  /**
+   * How long a client waits for room in a backlog before the kernel decides. It outlasts a stall.
+   */
+  private static final long BACKLOG_MILLIS = 3_000;
+
   /** The JDK's operations on descriptors, which the boot loader's code cannot name. */
   public interface Descriptors {
     /** Returns the event of a descriptor that has input. */
@@ -73,6 +78,49 @@ public final class IoHooks {
     @Override
     public String description() {
       return descriptor instanceof Integer ? "a channel of its selector" : "a socket or a pipe";
+    }
+  }
+
+  /** Room in the backlog of a port of this JVM. */
+  private static final class Backlog implements Wait.Resource {
+    private final int port;
+
+    /** Whether the last look has found room. Guarded by the scheduler's lock. */
+    private boolean hadRoom = true;
+
+    Backlog(int port) {
+      this.port = port;
+    }
+
+    /**
+     * Returns true if the backlog is full, unless a wait has timed out. Another client may have
+     * taken the room.
+     */
+    boolean needsWait() {
+      SchedulerLock.lock();
+      try {
+        boolean timedOut = !hadRoom;
+        hadRoom = false;
+        return !timedOut && Peers.isFull(port);
+      } finally {
+        SchedulerLock.unlock();
+      }
+    }
+
+    @Override
+    public boolean isAvailable() {
+      hadRoom = !Peers.isFull(port);
+      return hadRoom;
+    }
+
+    @Override
+    public @Nullable ProgramThread owner() {
+      return null;
+    }
+
+    @Override
+    public String description() {
+      return "a server to accept a connection";
     }
   }
 
@@ -130,6 +178,26 @@ public final class IoHooks {
   /** Runs after a socket has begun to listen. */
   public static void onListen(Object descriptor, int backlog) {
     Peers.onListen(descriptor, portOf(descriptor), backlog);
+  }
+
+  /**
+   * Runs before a socket connects, and lets the server run if its backlog is full. The kernel would
+   * block the thread in real time.
+   *
+   * @param millis the timeout, or 0. With one, the JDK polls and does not block.
+   */
+  public static void beforeConnect(int port, int millis) {
+    ProgramThread me = millis == 0 ? WaitHooks.blocking() : null;
+    if (me == null) {
+      return;
+    }
+    Backlog backlog = new Backlog(port);
+    while (backlog.needsWait()) {
+      if (WaitHooks.tryBlock(
+          me, Wait.Kind.RESOURCE, backlog, VirtualClock.toNanos(BACKLOG_MILLIS))) {
+        WaitHooks.finish(me);
+      }
+    }
   }
 
   /**

@@ -14,12 +14,14 @@ public final class Peers {
 
   /** A port on which this JVM has listened. */
   private static final class Port {
+    final WeakReference<Object> listener;
     final int backlog;
 
     /** The connections that this JVM has made to the port, and has not accepted yet. */
     int pending;
 
-    Port(int backlog) {
+    Port(Object listener, int backlog) {
+      this.listener = new WeakReference<>(listener);
       this.backlog = backlog;
     }
   }
@@ -61,7 +63,7 @@ public final class Peers {
   static void onListen(Object descriptor, int port, int backlog) {
     SchedulerLock.lock();
     try {
-      PORTS.put(port, new Port(backlog));
+      PORTS.put(port, new Port(descriptor, backlog));
       for (int i = LISTENERS.size() - 1; i >= 0; i--) {
         Object listener = LISTENERS.get(i).get();
         if (listener == null || !IoHooks.isOpen(listener)) {
@@ -85,6 +87,16 @@ public final class Peers {
       return false;
     }
     return ++port.pending > port.backlog;
+  }
+
+  /**
+   * Returns true if a port of this JVM has a full backlog. The caller holds the scheduler's lock.
+   */
+  static boolean isFull(int number) {
+    Port port = PORTS.get(number);
+    // Linux queues one connection more than the backlog says.
+    Object listener = (port != null && port.pending > port.backlog) ? port.listener.get() : null;
+    return listener != null && IoHooks.isOpen(listener);
   }
 
   /**
