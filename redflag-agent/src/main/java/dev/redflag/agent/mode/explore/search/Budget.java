@@ -31,6 +31,7 @@ final class Budget {
   private int uncontrolled;
   private int abandoned;
   private int doubts;
+  private long millisOfEnded;
   private @Nullable String outside;
 
   /**
@@ -75,7 +76,8 @@ final class Budget {
             : Ending.Abandoned.TIME_LIMIT;
     boolean overTime = reason.equals(Ending.Abandoned.TIME_LIMIT);
     if (overTime && limits.millis() > 0) {
-      boolean othersWereShort = millis.getAsLong() / (schedules + 1) < GRACE_MILLIS / 10;
+      long last = Math.max(GRACE_MILLIS, millis.getAsLong() - millisOfEnded);
+      boolean othersWereShort = completed > 0 && millisOfEnded / schedules < last / 10;
       if (outcome.outsideCause() != null || completed == 0) {
         count(outcome.outsideCause());
       }
@@ -101,6 +103,7 @@ final class Budget {
 
   private void count(@Nullable String outsideCause) {
     schedules++;
+    millisOfEnded = millis.getAsLong();
     if (outsideCause != null) {
       uncontrolled++;
       outside = outside == null ? outsideCause : outside;
