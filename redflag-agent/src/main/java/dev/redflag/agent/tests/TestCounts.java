@@ -7,15 +7,11 @@ import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.TestThreads;
 import java.util.HashSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Counts the tests of this JVM, and those of them that use a second thread. */
 public final class TestCounts {
   /** The outermost classes that have tests. Guarded by this object, like the other fields. */
   private final Set<String> classes = new HashSet<>();
-
-  /** The ids of the threads that the test runner had before its first test or class. */
-  private @Nullable Set<Long> ofRunner;
 
   private long total;
   private long concurrent;
@@ -23,13 +19,12 @@ public final class TestCounts {
 
   /** Notes the start of a test or a class of tests. */
   synchronized void onStart(String name) {
-    classes.add(outermostClassOf(name));
-    if (ofRunner == null) {
-      ofRunner = new HashSet<>();
+    if (classes.isEmpty()) {
       for (ThreadState thread : Threads.all()) {
-        ofRunner.add(thread.id);
+        thread.activity.precedesTests = true;
       }
     }
+    classes.add(outermostClassOf(name));
   }
 
   /** Decides whether a test has used a second thread, and counts it. */
@@ -44,10 +39,8 @@ public final class TestCounts {
     sharing += test.contacts.sharedAClass ? 1 : 0;
   }
 
-  private boolean worksForTests(ThreadState thread) {
-    return ofRunner != null
-        && !ofRunner.contains(thread.id)
-        && thread.activity.role != Activity.Role.SYSTEM;
+  private static boolean worksForTests(ThreadState thread) {
+    return !thread.activity.precedesTests && thread.activity.role != Activity.Role.SYSTEM;
   }
 
   public synchronized long total() {

@@ -155,7 +155,7 @@ class WorkerContextIT {
 
   @Test
   void threadsOfEarlierTestsCountOnlyIfATestUsesThem() {
-    assertThat(assertStatus(0, "", "Company").stderr())
+    assertThat(assertStatus(0, "", "-Dreporter=true Company").stderr())
         .contains("3 of 6 tests used a second thread");
   }
 

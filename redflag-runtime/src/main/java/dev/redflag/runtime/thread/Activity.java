@@ -26,6 +26,9 @@ public final class Activity {
 
   public volatile Role role = Role.SYSTEM;
 
+  /** True if the test runner had the thread before its first test or class. */
+  public volatile boolean precedesTests;
+
   /** The slow paths that the thread may take before it reviews the phase. */
   public int untilReview;
 

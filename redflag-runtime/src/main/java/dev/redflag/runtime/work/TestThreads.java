@@ -60,7 +60,11 @@ public final class TestThreads {
       ThreadState t = Threads.peek(Thread.currentThread()); // An ending thread gets no new state.
       Work work = (t == null || t.inRuntime) ? null : t.history.work;
       if (work != null && !work.test().contacts.signalled && !isOfFramework(target)) {
-        work.test().contacts.signalled = true;
+        // Gradle wakes a thread of its own for each event and each line of output.
+        ThreadState woken = Threads.peek(target);
+        if (woken == null || !woken.activity.precedesTests) {
+          work.test().contacts.signalled = true;
+        }
       }
     }
   }
