@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -59,7 +60,14 @@ public final class SeenJournal implements SiteWitness, AutoCloseable {
     head.writeInt(MARK);
     head.writeInt(sites.size());
     for (String site : sites) {
-      head.writeUTF(site);
+      byte[] encoded = site.getBytes(StandardCharsets.UTF_8);
+      if (encoded.length == site.length() && encoded.length <= Short.MAX_VALUE) {
+        // ASCII has the same form, and writeUTF is slow in a JVM that has just started.
+        head.writeShort(encoded.length);
+        head.write(encoded);
+      } else {
+        head.writeUTF(site);
+      }
     }
     return bytes.toByteArray();
   }
