@@ -43,8 +43,8 @@ public final class ExploreIoHook {
   }
 
   /** See {@link IoHooks#beforeConnect}. */
-  public static void beforeConnect(int port, int millis) {
-    IoHooks.beforeConnect(port, millis);
+  public static void beforeConnect(int port, int millis, Object socket) {
+    IoHooks.beforeConnect(port, millis, socket);
   }
 
   /** See {@link IoHooks#onConnect}. */

@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,8 +99,9 @@ class PlainBugsIT {
 
   @ParameterizedTest
   @MethodSource("jdks")
+  @EnabledOnOs(OS.LINUX)
   void aFullBacklogStaysUnderControl(Jdk jdk) throws IOException {
-    assertPasses(user(jdk), 20, "FullBacklog");
+    assertPasses(user(jdk), 20, "FullBacklog cancel");
     assertThat(user(jdk).tests()).singleElement().matches(test -> test.uncontrolled() == 0);
   }
 

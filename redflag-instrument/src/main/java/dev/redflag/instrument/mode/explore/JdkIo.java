@@ -140,8 +140,9 @@ final class JdkIo {
           code.before(
               call,
               new InsnNode(Opcodes.DUP),
-              new VarInsnNode(Opcodes.ILOAD, 2), // port, timeout
-              hook("beforeConnect", "(II)V"));
+              new VarInsnNode(Opcodes.ILOAD, 2),
+              new VarInsnNode(Opcodes.ALOAD, 0), // port, timeout, socket
+              hook("beforeConnect", "(II" + OBJECT + ")V"));
         }
       }
       case NIO + "Net.poll(" + DESCRIPTOR + "IJ)I" -> {

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.explore.hook;
 
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
 import dev.redflag.runtime.mode.explore.model.SchedulerLock;
@@ -24,10 +25,8 @@ public final class IoHooks {
   /** The JDK's status of an operation that would block. */
   private static final int UNAVAILABLE = -2;
 
-  /**
-   * How long a client waits for room in a backlog before the kernel decides. It outlasts a stall.
-   */
-  private static final long BACKLOG_MILLIS = 3_000;
+  /** How long a client waits for room in a backlog: about as long as the kernel would try. */
+  private static final long BACKLOG_MILLIS = 120_000;
 
   /** The JDK's operations on descriptors, which the boot loader's code cannot name. */
   public interface Descriptors {
@@ -84,12 +83,23 @@ public final class IoHooks {
   /** Room in the backlog of a port of this JVM. */
   private static final class Backlog implements Wait.Resource {
     private final int port;
+    private final Object socket;
+    private final long stateOffset;
+    private final int connecting;
 
     /** Whether the last look has found room. Guarded by the scheduler's lock. */
     private boolean hadRoom = true;
 
-    Backlog(int port) {
+    Backlog(int port, Object socket) {
       this.port = port;
+      this.socket = socket;
+      this.stateOffset = Memory.offset(socket.getClass(), "state");
+      this.connecting = Memory.U.getIntVolatile(socket, stateOffset);
+    }
+
+    /** The state of the client's socket changes if another thread closes it. */
+    private boolean blocks() {
+      return Peers.isFull(port) && Memory.U.getIntVolatile(socket, stateOffset) == connecting;
     }
 
     /**
@@ -101,7 +111,7 @@ public final class IoHooks {
       try {
         boolean timedOut = !hadRoom;
         hadRoom = false;
-        return !timedOut && Peers.isFull(port);
+        return !timedOut && blocks();
       } finally {
         SchedulerLock.unlock();
       }
@@ -109,7 +119,7 @@ public final class IoHooks {
 
     @Override
     public boolean isAvailable() {
-      hadRoom = !Peers.isFull(port);
+      hadRoom = !blocks();
       return hadRoom;
     }
 
@@ -186,12 +196,12 @@ public final class IoHooks {
    *
    * @param millis the timeout, or 0. With one, the JDK polls and does not block.
    */
-  public static void beforeConnect(int port, int millis) {
+  public static void beforeConnect(int port, int millis, Object socket) {
     ProgramThread me = millis == 0 ? WaitHooks.blocking() : null;
     if (me == null) {
       return;
     }
-    Backlog backlog = new Backlog(port);
+    Backlog backlog = new Backlog(port, socket);
     while (backlog.needsWait()) {
       if (WaitHooks.tryBlock(
           me, Wait.Kind.RESOURCE, backlog, VirtualClock.toNanos(BACKLOG_MILLIS))) {
