@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,10 +134,14 @@ final class Explorations {
       progress.onStart(test.id().name(), share == null ? 0 : share.leftMillis());
       Limits limits = limitsOf(test, share, stillAlive);
 
+      LongSupplier millis = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+      TotalTime shared = total;
+      progress.follow(shared == null ? null : () -> shared.charge(name, millis.getAsLong()));
       Exploration exploration = results.run(test.id().name(), investigation, limits);
+      progress.follow(null);
       ExploredTest entry = exploration.tests().get(0);
       if (total != null) {
-        total.record(name, entry, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+        total.record(name, entry, millis.getAsLong());
       } else if (limits.inSuite()) {
         long saved = limits.schedules() - exploration.schedules();
         savedSchedules +=

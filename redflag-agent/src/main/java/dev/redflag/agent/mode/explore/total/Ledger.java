@@ -36,7 +36,7 @@ final class Ledger {
    */
   record Entry(int seen, int explored, long costMillis, boolean hungry) {}
 
-  private record Reservation(String test, long millis) {}
+  private record Reservation(String test, long millis, long usedMillis) {}
 
   /** Not final, because Gson assigns it, and JDK 26 warns about such writes of final fields. */
   private Map<String, Entry> tests = new HashMap<>();
@@ -86,8 +86,21 @@ final class Ledger {
     // A failure at the end of the search must still be confirmed.
     long search = Math.min(left, first + Math.max(0, Math.min(extra, left * 3 / 4 - first)));
     running.add(
-        new Reservation(test, search + Math.max(0, mine.costMillis() - FIRST_SHARE_MILLIS)));
+        new Reservation(test, search + Math.max(0, mine.costMillis() - FIRST_SHARE_MILLIS), 0));
     return new Share(search, left);
+  }
+
+  /**
+   * Notes how long a running exploration has taken, and returns the time that all have used. A slow
+   * worker can exceed its reservation.
+   */
+  long charge(String test, long millis) {
+    running.replaceAll(
+        held ->
+            held.test().equals(test)
+                ? new Reservation(test, Math.max(held.millis(), millis), millis)
+                : held);
+    return spentMillis + running.stream().mapToLong(Reservation::usedMillis).sum();
   }
 
   /** Records a test's exploration, which took this long with its JVMs and confirmations. */

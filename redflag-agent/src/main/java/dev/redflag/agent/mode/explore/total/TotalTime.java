@@ -60,6 +60,11 @@ public final class TotalTime {
     return update(current -> current.shareOf(test, totalMillis, marked, warm, random.nextDouble()));
   }
 
+  /** Notes how long a running exploration has taken, and returns what is left of the total. */
+  public long charge(String test, long millis) {
+    return totalMillis - update(current -> current.charge(test, millis));
+  }
+
   /** See {@link Ledger#record}. */
   public void record(String test, ExploredTest result, long millis) {
     update(

@@ -85,4 +85,14 @@ class LedgerTest {
     assertThat(shares).allMatch(millis -> millis > 5_000);
     assertThat(shares.stream().mapToLong(Long::longValue).sum()).isLessThanOrEqualTo(40_000);
   }
+
+  @Test
+  void slowWorkersCountWhileTheyRun() {
+    ledger.shareOf("T#t0", 40_000, false, false, 0);
+    ledger.shareOf("T#t1", 40_000, false, false, 0);
+    ledger.charge("T#t0", 19_000);
+    ledger.charge("T#t0", 20_000);
+    assertThat(ledger.charge("T#t1", 20_000)).isEqualTo(40_000);
+    assertThat(ledger.shareOf("T#t2", 40_000, true, false, 0).searchMillis()).isZero();
+  }
 }
