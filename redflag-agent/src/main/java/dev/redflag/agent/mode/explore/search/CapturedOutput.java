@@ -1,7 +1,5 @@
 package dev.redflag.agent.mode.explore.search;
 
-import dev.redflag.runtime.mode.explore.model.ProgramThread;
-import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
@@ -44,10 +42,6 @@ public final class CapturedOutput {
 
     @Override
     public void write(byte[] bytes, int from, int length) {
-      ProgramThread writer = ProgramThreads.current();
-      if (writer != null && writer.exit != ProgramThread.Exit.NONE) {
-        return; // The schedule is over, and the thread reports that it is being aborted.
-      }
       synchronized (CapturedOutput.this) {
         for (int i = 0; i < length; i++) {
           ring[(int) (written++ % MAX_BYTES)] = bytes[from + i];
