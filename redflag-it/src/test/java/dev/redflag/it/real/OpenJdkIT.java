@@ -69,6 +69,10 @@ class OpenJdkIT {
     boolean detected = !listed.covers(test.name(), OpenJdkDifferences.RUN);
     if (detected) {
       assertThat(runs.runDetected(test)).as(logs, "run").isEmpty();
+      String other = System.getProperty("redflag.openjdk.other");
+      if (other != null) {
+        assertThat(runs.runDetectedOn(Path.of(other), test)).as(logs, "run on " + other).isEmpty();
+      }
     }
     assumeTrue(
         detected && !listed.covers(test.name(), OpenJdkDifferences.EXPLORE),

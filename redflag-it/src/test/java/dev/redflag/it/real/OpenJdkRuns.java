@@ -47,7 +47,10 @@ record OpenJdkRuns(Path directory, Path agent) {
     Path kept = directory.resolve("runs").resolve(test.name()).resolve("plain.txt");
     if (!Files.exists(kept)) {
       Optional<String> problem = compile(test);
-      problem = problem.isPresent() ? problem : launch(test, "plain", List.of(), PLAIN_LIMIT);
+      problem =
+          problem.isPresent()
+              ? problem
+              : launch(Jdk.running().home(), test, "plain", List.of(), PLAIN_LIMIT);
       Files.createDirectories(kept.getParent());
       Files.writeString(kept, problem.orElse(""));
     }
@@ -56,7 +59,7 @@ record OpenJdkRuns(Path directory, Path agent) {
 
   /** Runs a test under the detector. Its data races do not count. */
   Optional<String> runDetected(JtregTest test) throws IOException, InterruptedException {
-    return launch(test, "run", List.of(agentWith("quiet")), RUN_LIMIT);
+    return launch(Jdk.running().home(), test, "run", List.of(agentWith("quiet")), RUN_LIMIT);
   }
 
   /** Explores a test as a program. A suspected failure fails no build, and so does not count. */
@@ -64,7 +67,8 @@ record OpenJdkRuns(Path directory, Path agent) {
     Path report = workOf(test, "explore").resolveSibling("explore.json");
     Files.deleteIfExists(report);
     String flag = agentWith(EXPLORE + ",json=" + report);
-    Optional<String> problem = launch(test, "explore", List.of(flag), EXPLORE_LIMIT);
+    Optional<String> problem =
+        launch(Jdk.running().home(), test, "explore", List.of(flag), EXPLORE_LIMIT);
     if (problem.isPresent() || !Files.exists(report)) {
       return problem.or(() -> Optional.of("it wrote no report"));
     }
@@ -77,6 +81,14 @@ record OpenJdkRuns(Path directory, Path agent) {
         .filter(failure -> !failure.suspected())
         .map(failure -> failure.message() + " at " + failure.location())
         .findFirst();
+  }
+
+  /** Runs a compiled test on another JDK, and returns the problem that only the detector causes. */
+  Optional<String> runDetectedOn(Path home, JtregTest test)
+      throws IOException, InterruptedException {
+    return launch(home, test, "other-plain", List.of(), PLAIN_LIMIT).isPresent()
+        ? Optional.empty()
+        : launch(home, test, "other-run", List.of(agentWith("quiet")), RUN_LIMIT);
   }
 
   private String agentWith(String options) {
@@ -148,7 +160,8 @@ record OpenJdkRuns(Path directory, Path agent) {
     return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
-  private Optional<String> launch(JtregTest test, String run, List<String> flags, Duration limit)
+  private Optional<String> launch(
+      Path home, JtregTest test, String run, List<String> flags, Duration limit)
       throws IOException, InterruptedException {
     Path work = workOf(test, run);
     deleteTree(work);
@@ -157,7 +170,7 @@ record OpenJdkRuns(Path directory, Path agent) {
     copyTree(classesOf(test), classes);
     Path log = work.resolveSibling(run + ".log");
     ProcessBuilder builder =
-        new ProcessBuilder(isolated(commandOf(test, work, classes, flags), flags.isEmpty()));
+        new ProcessBuilder(isolated(commandOf(home, test, work, classes, flags), flags.isEmpty()));
     builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     builder.directory(work.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     Process process = builder.start();
@@ -173,8 +186,9 @@ record OpenJdkRuns(Path directory, Path agent) {
     return status == 0 ? Optional.empty() : Optional.of("it ended with status " + status);
   }
 
-  private List<String> commandOf(JtregTest test, Path work, Path classes, List<String> flags) {
-    List<String> command = new ArrayList<>(List.of(Jdk.running().java().toString()));
+  private List<String> commandOf(
+      Path home, JtregTest test, Path work, Path classes, List<String> flags) {
+    List<String> command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
     command.addAll(
         List.of(
             "-ea", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
@@ -184,7 +198,7 @@ record OpenJdkRuns(Path directory, Path agent) {
     command.add("-Dtest.src=" + test.source().getParent());
     command.add("-Dtest.classes=" + classes);
     command.add("-Dtest.class.path=" + classes);
-    command.add("-Dtest.jdk=" + Jdk.running().home());
+    command.add("-Dtest.jdk=" + home);
     command.add("-Dseed=1");
     command.addAll(List.of("-cp", join(Stream.of(classes, test.source().getParent(), junit()))));
     command.addAll(test.exports());
