@@ -3,11 +3,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -207,6 +209,33 @@ class Benign {
         });
   }
 
+  void optimisticRead() throws Exception {
+    StampedLock lock = new StampedLock();
+    Box box = new Box(0);
+    Stale.both(
+        () -> {
+          long stamp = lock.writeLock();
+          box.value = 1;
+          hash = 1;
+          lock.unlockWrite(stamp);
+        },
+        () -> {
+          long stamp = lock.tryOptimisticRead();
+          boolean equal = box.value == hash;
+          Stale.check(!lock.validate(stamp) || equal);
+        });
+  }
+
+  void behindASize() throws Exception {
+    Map<String, String> map = new ConcurrentHashMap<>();
+    Stale.both(
+        () -> {
+          hash = 1;
+          map.put("a", "b");
+        },
+        () -> Stale.check(map.isEmpty() || hash == 1));
+  }
+
   void loopWithAFence() throws Exception {
     Stale.both(
         () -> done = true,
@@ -233,6 +262,8 @@ class Benign {
     new Benign().finalFieldsBehindAMap();
     new Benign().finalFieldsOfTheJdk();
     new Benign().sameValueFromTheJdk();
+    new Benign().optimisticRead();
+    new Benign().behindASize();
     new Benign().unparkAfterARelease();
     new Benign().loopsOnWeakWrites();
     new Benign().loopWithAFence();

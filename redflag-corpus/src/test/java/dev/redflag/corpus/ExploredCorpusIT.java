@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exploration changes no verdict, finds every race, and fails no race-free program. */
 class ExploredCorpusIT {
@@ -37,13 +37,14 @@ class ExploredCorpusIT {
   }
 
   /** A JVM that replays a schedule has scheduling points, even if it never reaches the subject. */
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"", "weak-memory on\n"})
   @Tag("full")
-  void theSchedulingPointsChangeNoVerdict() throws IOException {
+  void theSchedulingPointsChangeNoVerdict(String rule) throws IOException {
     Path schedule =
         Files.writeString(
             directory.resolve("other.schedule"),
-            "redflag-schedule 1\nsubject Other\nseed 1\nclock 0 0\nend 0\n");
+            "redflag-schedule 1\nsubject Other\nseed 1\nclock 0 0\n" + rule + "end 0\n");
     List<CorpusProgram> programs = Corpus.batchable(Jdk.running());
     Path json = directory.resolve("findings.json");
 
@@ -70,10 +71,21 @@ class ExploredCorpusIT {
   @MethodSource("programs")
   @EnabledIfSystemProperty(named = "corpus.schedules", matches = "\\d+")
   void everySchedulePasses(CorpusProgram program) throws IOException {
+    assertPasses(program, false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("programs")
+  @EnabledIfSystemProperty(named = "corpus.schedules", matches = "\\d+")
+  void everyScheduleWithStaleReadsPasses(CorpusProgram program) throws IOException {
+    assertPasses(program, true);
+  }
+
+  private void assertPasses(CorpusProgram program, boolean weakMemory) throws IOException {
     Path json = directory.resolve("findings.json");
     int schedules = Integer.getInteger("corpus.schedules");
 
-    Outcome outcome = explore(program, schedules, json);
+    Outcome outcome = explore(program, schedules, json, weakMemory);
 
     JsonObject report = JsonParser.parseString(Files.readString(json)).getAsJsonObject();
     assertThat(report.getAsJsonArray("failures")).as(outcome.stderr()).isEmpty();
@@ -96,9 +108,9 @@ class ExploredCorpusIT {
   @EnabledIfSystemProperty(named = "corpus.schedules", matches = "\\d+")
   void everyRaceIsFound(CorpusProgram program) {
     Path json = directory.resolve("findings.json");
-    Outcome outcome = explore(program, 2, json);
+    Outcome outcome = explore(program, 2, json, false);
     if (!hasAllRaces(program, json)) {
-      outcome = explore(program, Integer.getInteger("corpus.schedules"), json);
+      outcome = explore(program, Integer.getInteger("corpus.schedules"), json, false);
     }
     assertThat(hasAllRaces(program, json))
         .as("%s: %s", program, outcome.stderr())
@@ -135,13 +147,14 @@ class ExploredCorpusIT {
     return ForkedJvm.of(jdk).option("--enable-preview");
   }
 
-  private Outcome explore(CorpusProgram program, int schedules, Path json) {
+  private Outcome explore(CorpusProgram program, int schedules, Path json, boolean weakMemory) {
     return jvmFor(program)
         .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
         .agent(
             ForkedJvm.agentJar(),
             "json=" + json,
             "explore,explore-main,seed=1,schedules=" + schedules,
+            "weak-memory=" + weakMemory,
             "cache=on,cache-dir=" + cache,
             "schedule-dir=" + directory)
         .classPath(Corpus.CLASSES, directory)

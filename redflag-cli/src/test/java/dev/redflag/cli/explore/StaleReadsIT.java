@@ -139,7 +139,7 @@ class StaleReadsIT {
 
   @Test
   void theAnnotationAppliesToItsTestAndTheReplayNeedsNoOption() throws IOException {
-    Outcome outcome = user().test("--seed 1", "-ea Annotated");
+    Outcome outcome = user().test("--seed 1 --no-values", "-ea Annotated");
     List<Failure> failures = user().run().openFailures();
 
     assertThat(failures)
@@ -147,9 +147,28 @@ class StaleReadsIT {
         .extracting(Failure::test)
         .containsExactly("Annotated#weak");
     assertThat(outcome.stderr()).contains("add --weak-memory");
+    assertThat(failures.get(0).steps().toString())
+        .contains("a stale value")
+        .doesNotContain("\"old\"", "\"new\"");
     user().test("--replay " + failures.get(0).schedule(), "-ea Annotated");
     assertThat(user().run().openFailures())
         .extracting(Failure::notes)
         .containsExactly(failures.get(0).notes());
+  }
+
+  @Test
+  void theOptionWithoutExplorationIsNotSilent() {
+    Outcome outcome =
+        user()
+            .redflag(
+                "run",
+                "--weak-memory",
+                "--",
+                Jdk.running().java().toString(),
+                "-cp",
+                classes.toString(),
+                "FreedUnderReader");
+
+    assertThat(outcome.stderr()).contains("option 'weak-memory' had no effect");
   }
 }

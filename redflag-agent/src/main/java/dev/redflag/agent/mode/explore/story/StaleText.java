@@ -22,7 +22,8 @@ final class StaleText {
         + names.quoted(stale.missed().thread())
         + " wrote "
         + (stale.missedValue() == null ? "a newer one" : stale.missedValue())
-        + at(stale.missed());
+        + at(stale.missed())
+        + (stale.choice().lasts() ? ". The loop keeps the stale value" : "");
   }
 
   /** Returns the sentences that a failure with these reads gets. */
@@ -47,45 +48,43 @@ final class StaleText {
    */
   private static String fixOf(StaleRead stale) {
     Message cause = stale.cause();
-    if (cause != null) {
-      return strengthen(
-          cause.write(),
-          AccessModes.RELEASE,
-          "release",
-          cause.read(),
-          AccessModes.ACQUIRE,
-          "acquire");
-    }
-    return strengthen(
-        stale.missed(), Access.VOLATILE, "volatile", stale.read(), Access.VOLATILE, "volatile");
-  }
-
-  private static String strengthen(
-      Access write, int writeBit, String writeMode, Access read, int readBit, String readMode) {
-    return Stream.of(
-            write.has(writeBit) ? "" : changeOf(write, writeMode),
-            read.has(readBit) ? "" : changeOf(read, readMode))
+    List<String> changes =
+        cause == null
+            ? List.of(
+                changeOf(stale.missed(), Access.VOLATILE, "setVolatile"),
+                changeOf(stale.read(), Access.VOLATILE, "getVolatile"))
+            : List.of(
+                changeOf(cause.write(), AccessModes.RELEASE, "setRelease"),
+                changeOf(cause.read(), AccessModes.ACQUIRE, "getAcquire"));
+    return changes.stream()
         .filter(change -> !change.isEmpty())
         .distinct()
         .collect(Collectors.joining(", and "));
   }
 
-  private static String changeOf(Access access, String mode) {
+  /**
+   * Returns what gives an access a stronger mode, or nothing if it has that mode.
+   *
+   * @param method the method of {@code VarHandle} with that mode
+   */
+  private static String changeOf(Access access, int mode, String method) {
     String subject = access.point().subject;
-    if (access.point().operation == Operation.CALL) {
-      return "replace "
-          + subject
-          + at(access)
-          + " with "
-          + (mode.equals("acquire") ? "an " : "a ")
-          + mode
-          + (access.has(AccessModes.WRITE) ? " write" : " read");
+    if (access.has(mode)) {
+      return "";
     } else if (subject.endsWith("[]")) {
-      return "replace the " + subject + " with an atomic array";
+      return "access the element" + at(access) + " through an atomic array or VarHandle." + method;
+    } else if (access.point().operation != Operation.CALL) {
+      return "declare "
+          + subject.substring(subject.lastIndexOf('.', subject.lastIndexOf('.') - 1) + 1)
+          + " volatile";
+    } else if (access.has(AccessModes.READ) && access.has(AccessModes.WRITE)) {
+      return "use the volatile form of " + subject + at(access);
     }
-    return "declare "
-        + subject.substring(subject.lastIndexOf('.', subject.lastIndexOf('.') - 1) + 1)
-        + " volatile";
+    return "replace "
+        + subject
+        + at(access)
+        + " with "
+        + (subject.startsWith("Atomic") ? method.replace("Volatile", "") : "VarHandle." + method);
   }
 
   private static String at(Access access) {

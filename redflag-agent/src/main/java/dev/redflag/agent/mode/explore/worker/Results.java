@@ -62,6 +62,8 @@ public final class Results {
       JvmEnd.beforeReport(this::reportIfIdle);
     } else if (options.explore().millis() > 0 && !options.explore().worker()) {
       JvmEnd.beforeReport(this::reportIfUnlimited);
+    } else if (options.explore().weakMemory() && !options.explore().worker()) {
+      JvmEnd.beforeReport(this::reportIfNeverStale);
     }
   }
 
@@ -205,6 +207,14 @@ public final class Results {
       RunNotices.add(
           Notice.Kind.UNUSED,
           "option 'for' had no effect: with this detector it limits only exploration, and no test was explored.");
+    }
+  }
+
+  private void reportIfNeverStale() {
+    if (!log().hasExplored()) {
+      RunNotices.add(
+          Notice.Kind.UNUSED,
+          "option 'weak-memory' had no effect, because nothing was explored. Add the option explore, or mark a test with @Explore.");
     }
   }
 

@@ -13,12 +13,23 @@ import dev.redflag.runtime.mode.explore.model.ProgramThreads;
 import dev.redflag.runtime.mode.explore.schedule.Scheduler;
 import dev.redflag.runtime.mode.explore.schedule.StaleReads;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** Passes accesses, fences and constructed objects to the {@link StaleReads} of a schedule. */
 public final class MemoryHooks {
+  /** The calls that {@link #beforeAccess} reports with their exact modes. */
+  private static final Prefixes ACCESSES =
+      Prefixes.of(
+          "AtomicBoolean",
+          "AtomicInteger",
+          "AtomicLong",
+          "AtomicReference",
+          "VarHandle.",
+          "Unsafe.");
+
   private MemoryHooks() {}
 
   /**
@@ -92,6 +103,14 @@ public final class MemoryHooks {
     StaleReads reads = scheduler == null ? null : scheduler.staleReads();
     if (reads != null && reads.isPending()) {
       enter(ProgramThreads.current(), false);
+    }
+  }
+
+  /** Runs before a call on a concurrent or synchronized object of the JDK. */
+  static void onSharedCall(ProgramThread me, Point call) {
+    StaleReads reads = enter(me, false);
+    if (reads != null && !ACCESSES.match(call.subject)) {
+      reads.model().handOver(me.detectorState());
     }
   }
 

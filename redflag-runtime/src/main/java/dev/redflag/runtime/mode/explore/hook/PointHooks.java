@@ -135,6 +135,9 @@ public final class PointHooks {
       JdkPoints.onCall(me, receiver);
       boolean locks = Receivers.takesMonitor(kind, point.subject);
       step(me, point, receiver, locks ? receiver : null);
+      if (kind == Receivers.Kind.CONCURRENT || kind == Receivers.Kind.SYNCHRONIZED) {
+        MemoryHooks.onSharedCall(me, point);
+      }
       if (kind == Receivers.Kind.THREAD) {
         Deaths.await();
       } else if (kind == Receivers.Kind.CONCURRENT && point.project && Receivers.isBulk(point)) {

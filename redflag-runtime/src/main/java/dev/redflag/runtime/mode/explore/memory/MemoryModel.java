@@ -170,6 +170,15 @@ public final class MemoryModel {
     }
   }
 
+  /**
+   * Records a call on a concurrent object of the JDK. Methods such as {@code isEmpty} synchronize
+   * in fact, although the detector knows only the edges that their documentation promises.
+   */
+  public void handOver(ThreadState t) {
+    see(t, Promise.HANDED_OVER);
+    promise(t, Promise.HANDED_OVER);
+  }
+
   /** Records that a thread has waited. Opaque and stronger writes have reached it meanwhile. */
   public void resume(ThreadState t) {
     see(t, Promise.ATOMIC);

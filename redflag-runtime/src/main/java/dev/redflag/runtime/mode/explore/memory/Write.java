@@ -42,6 +42,8 @@ public final class Write {
      * It precedes a release fence, so a thread sees it after it has acquired, or read a reference.
      */
     FENCED,
+    /** It precedes a call on a concurrent object of the JDK, so a thread sees it after another. */
+    HANDED_OVER,
     /** It was accessed as a volatile or precedes a full fence, so later ones of these see it. */
     SEQUENTIAL
   }

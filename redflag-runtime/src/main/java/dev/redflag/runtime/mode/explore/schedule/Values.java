@@ -59,7 +59,9 @@ public final class Values {
 
   /** Numbers are formatted later, because that may use thread-local state. */
   static @Nullable Object copyOf(@Nullable Object value) {
-    if (value instanceof String text) {
+    if (!enabled) {
+      return null;
+    } else if (value instanceof String text) {
       int length = Math.min(text.length(), MAX_LENGTH);
       return new StringBuilder("\"")
           .append(text, 0, length)

@@ -140,6 +140,16 @@ class MemoryModelTest {
   }
 
   @Test
+  void aConcurrentObjectOfTheJdkPublishesWhatPrecedesItsCalls() {
+    write(writer, x, PLAIN, 1);
+    model.handOver(writer);
+    write(writer, x, PLAIN, 2);
+    model.handOver(reader);
+
+    assertThat(stale(reader, x, PLAIN)).containsExactly(1);
+  }
+
+  @Test
   void aWaitDeliversOpaqueWritesButNoPlainOnes() {
     write(writer, x, PLAIN, 1);
     write(writer, y, OPAQUE, 1);
