@@ -170,6 +170,10 @@ public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] bytes) {
+    Parts known = parts;
+    if (known != null) {
+      known.rounds.onClassLoad();
+    }
     TwinPass active = pass;
     if (active == null
         || name == null

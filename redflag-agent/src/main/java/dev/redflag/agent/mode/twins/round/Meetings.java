@@ -31,6 +31,7 @@ final class Meetings {
 
   private static final long TWIN_NANOS = 1_000_000_000;
   private static final long OTHER_NANOS = 300_000_000;
+  private static final long COLD_NANOS = 10_000_000_000L;
   private static final long SPIN_NANOS = 200_000;
 
   /** After so many waits in vain, the twins, or the other threads, stop waiting in this test. */
@@ -49,6 +50,7 @@ final class Meetings {
 
   private final Twin first;
   private final Twin second;
+  private final Rounds rounds;
 
   /** By site, the number of tests that have reached it. Guarded by this object, like the rest. */
   private final char[] attempts;
@@ -58,10 +60,11 @@ final class Meetings {
   private int timeoutsOfTwins;
   private int timeoutsOfOthers;
 
-  Meetings(Twin first, Twin second, char[] attempts) {
+  Meetings(Twin first, Twin second, Rounds rounds) {
     this.first = first;
     this.second = second;
-    this.attempts = attempts;
+    this.rounds = rounds;
+    this.attempts = rounds.attempts;
   }
 
   /** Returns true if no test has passed a site yet, and the current thread may wait there. */
@@ -145,14 +148,27 @@ final class Meetings {
       waiting.remove(site);
       me.waitsAt = -1;
     }
+    long busy = 0;
     while (me.waitsAt == site && mayCome(other, me)) {
-      if (System.nanoTime() - start > (other == null ? OTHER_NANOS : TWIN_NANOS)) {
+      long now = System.nanoTime();
+      busy = Math.max(busy, isBusyInAgent(me.partner) ? now - start : rounds.lastClassLoad - start);
+      if (hasWaitedInVain(other != null, now - start, now - start - busy)) {
         timeoutsOfTwins += other == null ? 0 : 1;
         timeoutsOfOthers += other == null ? 1 : 0;
         return;
       }
       wait(1);
     }
+  }
+
+  /**
+   * Returns true if a thread is to stop waiting. The other thread may be on its way through cold
+   * code, or may be recording a race.
+   *
+   * @param sinceBusy the nanoseconds since a class was loaded, or the partner worked in the agent
+   */
+  static boolean hasWaitedInVain(boolean isTwin, long waited, long sinceBusy) {
+    return waited > COLD_NANOS || Math.min(waited, sinceBusy) > (isTwin ? TWIN_NANOS : OTHER_NANOS);
   }
 
   /** No thread can follow another into a class initializer. Its sites open again after it. */
@@ -210,6 +226,11 @@ final class Meetings {
   private static boolean isArriving(@Nullable Thread thread) {
     ThreadState state = thread == null ? null : Threads.peek(thread);
     return state != null && state.inRuntime;
+  }
+
+  private boolean isBusyInAgent(@Nullable Thread partner) {
+    Visitor visitor = visitors.get(partner);
+    return isArriving(partner) && (visitor == null || visitor.waitsAt < 0);
   }
 
   /** Compares the lines in the outermost frame in which two stack traces differ. */

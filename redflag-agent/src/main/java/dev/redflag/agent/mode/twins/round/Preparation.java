@@ -70,7 +70,7 @@ final class Preparation {
     Twin first = new Twin(0, test, twin -> {});
     first.worker = Thread.currentThread();
     Twin second = new Twin(1, test, twin -> create(twin, instance));
-    Overlap started = new Overlap(first, second, new Meetings(first, second, rounds.attempts));
+    Overlap started = new Overlap(first, second, new Meetings(first, second, rounds));
     overlap = started;
     Hidden.run(() -> rounds.early.put(second.part, this));
     second.thread.start();

@@ -64,7 +64,7 @@ public final class Round {
     first = new Twin(0, test, twin -> run(twin, one));
     second = new Twin(1, test, twin -> run(twin, other));
     races = preparation.races;
-    meetings = new Meetings(first, second, rounds.attempts);
+    meetings = new Meetings(first, second, rounds);
     supervision = new Supervision(first, second, strict, () -> judging);
   }
 

@@ -39,6 +39,7 @@ public final class Rounds implements RaceScreen {
   private final Set<TestCase> abandoned = new HashSet<>();
 
   volatile @Nullable Round current;
+  volatile long lastClassLoad = System.nanoTime();
 
   /**
    * Creates the runner of a JVM.
@@ -100,6 +101,11 @@ public final class Rounds implements RaceScreen {
       end();
       throw e;
     }
+  }
+
+  /** Reports that some thread is loading a class. */
+  public void onClassLoad() {
+    lastClassLoad = System.nanoTime();
   }
 
   void end() {
