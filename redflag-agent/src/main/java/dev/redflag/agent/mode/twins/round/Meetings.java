@@ -34,6 +34,9 @@ final class Meetings {
   private static final long COLD_NANOS = 10_000_000_000L;
   private static final long SPIN_NANOS = 200_000;
 
+  /** How long the first request at a site waits for a twin that may still be sending its own. */
+  private static final long REQUEST_NANOS = 2_000_000_000;
+
   /** After so many waits in vain, the twins, or the other threads, stop waiting in this test. */
   private static final int TIMEOUTS = 2;
 
@@ -152,6 +155,12 @@ final class Meetings {
     while (me.waitsAt == site && mayCome(other, me)) {
       long now = System.nanoTime();
       busy = Math.max(busy, isBusyInAgent(me.partner) ? now - start : rounds.lastClassLoad - start);
+      if (other == null
+          && attempts[site] == 0
+          && now - start < REQUEST_NANOS
+          && isAnyTwinRunning()) {
+        busy = now - start;
+      }
       if (hasWaitedInVain(other != null, now - start, now - start - busy)) {
         timeoutsOfTwins += other == null ? 0 : 1;
         timeoutsOfOthers += other == null ? 1 : 0;
@@ -226,6 +235,11 @@ final class Meetings {
   private static boolean isArriving(@Nullable Thread thread) {
     ThreadState state = thread == null ? null : Threads.peek(thread);
     return state != null && state.inRuntime;
+  }
+
+  private boolean isAnyTwinRunning() {
+    return first.worker.getState() == Thread.State.RUNNABLE
+        || second.worker.getState() == Thread.State.RUNNABLE;
   }
 
   private boolean isBusyInAgent(@Nullable Thread partner) {
