@@ -27,7 +27,7 @@ public record Variable(Object base, long offset, char type, @Nullable Object ato
   }
 
   /** Returns the present value, boxed if it is primitive. */
-  @Nullable Object load() {
+  public @Nullable Object load() {
     return switch (type) {
       case 'Z' -> Memory.U.getBooleanVolatile(base, offset);
       case 'B' -> Memory.U.getByteVolatile(base, offset);
@@ -42,7 +42,7 @@ public record Variable(Object base, long offset, char type, @Nullable Object ato
   }
 
   /** Stores a value that {@link #load} has returned. */
-  void store(@Nullable Object value) {
+  public void store(@Nullable Object value) {
     if (value == null || isReference()) {
       Memory.U.putReferenceVolatile(base, offset, value);
       return;
