@@ -3,6 +3,7 @@ package dev.redflag.detectors.record;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
+import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.ClassRecord;
@@ -161,7 +162,8 @@ final class RecordedNames {
         String name = named == null ? of.getClass().getName() : named;
         define(n, LocationKind.OBJECT, ofStates, name, name, shadow.length());
       }
-      case FIELDS -> define(n, LocationKind.FIELD, ofFields, of.getClass(), shadow.length());
+      case FIELDS ->
+          define(n, LocationKind.FIELD, ofFields, of.getClass(), ShadowTable.UNWOVEN_LOCATIONS);
       case STATICS -> {
         if (of instanceof Class<?> c) { // that was not woven
           define(n, LocationKind.STATIC, ofStatics, c, shadow.length());

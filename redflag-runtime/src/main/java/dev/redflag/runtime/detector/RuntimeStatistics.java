@@ -30,7 +30,9 @@ public final class RuntimeStatistics {
         .add("shadows of arrays", ShadowTable.ARRAYS.size())
         .add("bytes of them", ShadowTable.ARRAYS.weight())
         .add("shadows of JDK objects", ShadowTable.STATES.size())
-        .add("shadows of objects not woven", ShadowTable.UNWOVEN.size())
+        .add(
+            "shadows of objects not woven",
+            ShadowTable.UNWOVEN.size() + ShadowTable.FIRST_UNWOVEN.size())
         .add("monitors", SyncTable.MONITORS.size())
         .add("locks, tasks and the like", SyncTable.OBJECTS.size())
         .add("vector clocks allocated", ClockCounts.allocations())

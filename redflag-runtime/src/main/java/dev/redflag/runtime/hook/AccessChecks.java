@@ -128,7 +128,8 @@ public final class AccessChecks {
           ? checkAtomic(t, base, slot, side, site, write)
           : check(t, base, slot, side, site, write);
     }
-    TableShadow shadow = b.statics != null ? b.statics : ShadowTable.UNWOVEN.get(target);
+    TableShadow shadow =
+        b.statics != null ? b.statics : ShadowTable.ofUnwovenField(target, b.location);
     return checkTable(t, shadow, b.location, site, write, atomic);
   }
 

@@ -258,7 +258,12 @@ public final class FieldHooks {
     } else {
       race =
           !LoneThread.trySkip(t, Memory.seemsUnhashed(target))
-              && check(t, ShadowTable.UNWOVEN.get(target), b.location, site, moment.writes());
+              && check(
+                  t,
+                  ShadowTable.ofUnwovenField(target, b.location),
+                  b.location,
+                  site,
+                  moment.writes());
     }
     if (race) {
       Races.field(t, target, site, moment);

@@ -41,7 +41,17 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
    */
   public static final ShadowTable UNWOVEN = new ShadowTable(false, UNWOVEN_LOCATIONS, Holds.FIELDS);
 
-  private static final ShadowTable[] ALL = {DIRECT, PAGES, ARRAYS, STATES, UNWOVEN};
+  /** How many fields of such an object have their shadow in {@link #FIRST_UNWOVEN} instead. */
+  private static final int FIRST_LOCATIONS = 16;
+
+  /**
+   * Shadows of the first fields of those objects. Most need no more, because they only inherit a
+   * field from a class of the JDK, such as {@code AbstractList.modCount}.
+   */
+  public static final ShadowTable FIRST_UNWOVEN =
+      new ShadowTable(false, FIRST_LOCATIONS, Holds.FIELDS);
+
+  private static final ShadowTable[] ALL = {DIRECT, PAGES, ARRAYS, STATES, UNWOVEN, FIRST_UNWOVEN};
 
   private static final ShadowTable[] SOFT = {DIRECT, PAGES, ARRAYS, STATES};
 
@@ -72,6 +82,12 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
     super(soft);
     this.locations = locations;
     this.holds = holds;
+  }
+
+  /** Returns the shadow that holds an instance field of a class that was not woven. */
+  public static TableShadow ofUnwovenField(Object target, int location) {
+    boolean isFirst = location < FIRST_LOCATIONS && !(target instanceof Class);
+    return (isFirst ? FIRST_UNWOVEN : UNWOVEN).get(target);
   }
 
   @Override

@@ -43,6 +43,19 @@ class TableShadowTest {
   }
 
   @Test
+  void everyUnwovenFieldHasOnePlaceAndTheFirstOnesAreCheap() {
+    Object target = new Object();
+    for (int location = 0; location < ShadowTable.UNWOVEN_LOCATIONS; location++) {
+      TableShadow shadow = ShadowTable.ofUnwovenField(target, location);
+      assertThat(shadow).isSameAs(ShadowTable.ofUnwovenField(target, location));
+      assertThat(shadow.length()).isGreaterThan(location);
+    }
+    TableShadow first = ShadowTable.ofUnwovenField(target, 0);
+    first.base(0);
+    assertThat(first.weight()).isLessThan(512);
+  }
+
+  @Test
   void arraysHaveAsManyLocationsAsElements() {
     int[] array = new int[3_000];
     TableShadow shadow = ShadowTable.ARRAYS.get(array);
