@@ -81,8 +81,8 @@ public final class ExploreHook {
   }
 
   /** See {@link PointHooks#onLoopEntry}. */
-  public static void loopEntry() {
-    PointHooks.onLoopEntry();
+  public static void loopEntry(int loop) {
+    PointHooks.onLoopEntry(loop);
   }
 
   /** Adds a variable to the hash for {@link #iteration}. */
@@ -91,8 +91,13 @@ public final class ExploreHook {
   }
 
   /** See {@link PointHooks#onIteration}. */
-  public static void iteration(@Nullable Object reference, long numbers) {
-    PointHooks.onIteration(reference, numbers);
+  public static void iteration(@Nullable Object reference, long numbers, int loop) {
+    PointHooks.onIteration(reference, numbers, loop);
+  }
+
+  /** See {@link PointHooks#onLoopStore}. */
+  public static void loopStore(long value, boolean computed, int loop) {
+    PointHooks.onLoopStore(value, computed, loop);
   }
 
   /** See {@link Progress#count}. */

@@ -79,6 +79,8 @@ class PlainBugsIT {
   @CsvSource({
     "EndlessProbe, a loop never ends",
     "Circles links, a loop never ends",
+    "Circles field, a loop never ends",
+    "Circles wrap, a loop never ends",
     "GrowingMap 14, a bin of a ConcurrentHashMap"
   })
   void aHangIsFound(String program, String text) throws IOException {

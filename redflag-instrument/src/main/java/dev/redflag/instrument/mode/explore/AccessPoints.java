@@ -7,6 +7,7 @@ import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
@@ -125,19 +126,16 @@ final class AccessPoints {
   }
 
   void weave() {
-    LoopStates loops = null;
+    BitSet watched = LoopStates.weave(code, sites, progress);
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
-      if (sites.counts(i)) {
-        loops = loops == null ? new LoopStates(code) : loops;
-        if (!loops.tryWeave(i)) {
+      if (!watched.get(i)) {
+        if (sites.counts(i) || progress.counts(i)) {
           count(i);
         }
-      } else if (progress.counts(i)) {
-        count(i);
+        progress.weaveStore(i);
       }
-      progress.weaveStore(i);
       if (sites.isBackwardJump(i)) {
         insert(i, "loop", Operation.LOOP, "");
       } else if (insn instanceof FieldInsnNode field) {

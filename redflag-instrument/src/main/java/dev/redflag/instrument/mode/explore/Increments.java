@@ -1,7 +1,9 @@
 package dev.redflag.instrument.mode.explore;
 
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -29,6 +31,30 @@ final class Increments {
       }
     }
     return found;
+  }
+
+  /**
+   * Removes the increments of the fields that a loop also assigns otherwise. Such a field is a
+   * cursor that wraps around, and no counter.
+   */
+  static void removeCursors(BitSet increments, AbstractInsnNode[] code, int first, int last) {
+    Set<String> assigned = new HashSet<>();
+    for (int i = first; i < last; i++) {
+      String field = storedField(code[i]);
+      if (field != null && !increments.get(i)) {
+        assigned.add(field);
+      }
+    }
+    for (int i = first; i < last; i++) {
+      if (increments.get(i) && assigned.contains(storedField(code[i]))) {
+        increments.clear(i - 3, i + 1);
+      }
+    }
+  }
+
+  private static @Nullable String storedField(AbstractInsnNode insn) {
+    boolean stores = insn.getOpcode() == Opcodes.PUTFIELD || insn.getOpcode() == Opcodes.PUTSTATIC;
+    return (stores && insn instanceof FieldInsnNode field) ? field.owner + '.' + field.name : null;
   }
 
   private static boolean isAtomic(AbstractInsnNode[] code, int index) {

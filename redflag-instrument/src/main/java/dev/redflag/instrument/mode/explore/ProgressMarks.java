@@ -5,11 +5,13 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
+import java.util.Map;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -66,6 +68,26 @@ final class ProgressMarks {
           insn instanceof FieldInsnNode field
               ? Type.getType(field.desc)
               : Elements.storedType(insn.getOpcode()));
+    }
+  }
+
+  /** Reports the integer that a {@linkplain LoopStates watched loop} stores in a field. */
+  void weaveLoopStore(int index, int loop) {
+    FieldInsnNode store = (FieldInsnNode) code.original[index];
+    AbstractInsnNode before = code.original[index - 1];
+    boolean isLong = store.desc.equals("J");
+    AbstractInsnNode[] report = {
+      new InsnNode(isLong ? Opcodes.DUP2 : Opcodes.DUP),
+      new InsnNode(isLong ? Opcodes.NOP : Opcodes.I2L),
+      new InsnNode(Sites.isArithmetic(producerOf(index)) ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
+      new LdcInsnNode(loop),
+      ExploreHooks.call("loopStore", "(JZI)V")
+    };
+    if (Increments.isConstant(before)) { // The detector's pass expects it next to its store.
+      report[0] = before.clone(Map.of());
+      code.after(store, report);
+    } else {
+      code.before(store, report);
     }
   }
 

@@ -70,6 +70,7 @@ final class Sites {
   private void inspectLoop(int first, int last, Map<LabelNode, Integer> labels) {
     int exits = code.original[last].getOpcode() == Opcodes.GOTO ? 0 : 1;
     boolean enumerates = false;
+    Increments.removeCursors(increments, code.original, first, last);
     counting.set(last, carriesState(first, last));
     for (int i = first; i < last; i++) {
       AbstractInsnNode insn = code.original[i];

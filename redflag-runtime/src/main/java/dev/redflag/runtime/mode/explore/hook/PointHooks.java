@@ -234,19 +234,42 @@ public final class PointHooks {
     }
   }
 
-  /** Runs before a loop whose iterations call {@link #onIteration}. */
-  public static void onLoopEntry() {
+  /** Runs before each jump or instruction that may enter a loop that calls {@link #onIteration}. */
+  public static void onLoopEntry(int loop) {
     ProgramThread me = ProgramThreads.current();
     if (me != null) {
-      me.cycle.reset();
+      me.cycle.onEntry(loop);
     }
   }
 
   /** Counts an iteration as progress, unless the loop's variables go round in a circle. */
-  public static void onIteration(@Nullable Object reference, long numbers) {
+  public static void onIteration(@Nullable Object reference, long numbers, int loop) {
     ProgramThread me = ProgramThreads.current();
-    if (me == null || !me.cycle.repeats(reference, numbers)) {
+    if (me != null) {
+      me.cycle.onIteration(loop, reference, numbers);
+    }
+    if (me == null || !me.cycle.isCircling()) {
       Progress.count();
+    }
+  }
+
+  /**
+   * Runs when a loop that calls {@link #onIteration} stores a number in a field.
+   *
+   * @param computed whether the number is the result of arithmetic
+   */
+  public static void onLoopStore(long value, boolean computed, int loop) {
+    ProgramThread me = ProgramThreads.current();
+    if (me != null) {
+      me.cycle.onStore(loop, value);
+    }
+    if (me != null && me.cycle.isCircling()) {
+      return;
+    }
+    if (computed) {
+      Progress.count();
+    } else {
+      Changes.onStore(value);
     }
   }
 
