@@ -74,9 +74,7 @@ final class StaleText {
     } else if (subject.endsWith("[]")) {
       return "access the element" + at(access) + " through an atomic array or VarHandle." + method;
     } else if (access.point().operation != Operation.CALL) {
-      return "declare "
-          + subject.substring(subject.lastIndexOf('.', subject.lastIndexOf('.') - 1) + 1)
-          + " volatile";
+      return "declare " + Story.withoutPackage(subject) + " volatile";
     } else if (access.has(AccessModes.READ) && access.has(AccessModes.WRITE)) {
       return "use the volatile form of " + subject + at(access);
     }

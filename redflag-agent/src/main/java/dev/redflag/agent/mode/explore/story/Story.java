@@ -290,10 +290,14 @@ public final class Story {
     };
   }
 
+  /** Shortens the qualified name of a field to its class and its own name. */
+  static String withoutPackage(String field) {
+    return field.substring(field.lastIndexOf('.', field.lastIndexOf('.') - 1) + 1);
+  }
+
   private static String operationOf(Step step) {
     String subject = step.point().subject;
-    String member = subject.substring(subject.lastIndexOf('.', subject.lastIndexOf('.') - 1) + 1);
-    String variable = subject.endsWith("[]") ? "an element of " + subject : member;
+    String variable = subject.endsWith("[]") ? "an element of " + subject : withoutPackage(subject);
     return switch (step.operation()) {
       case START -> "starts";
       case END -> "ends";

@@ -60,10 +60,8 @@ public final class Results {
     this.seed = options.explore().chooseSeed();
     if (options.explore().all() || options.explore().replay() != null) {
       JvmEnd.beforeReport(this::reportIfIdle);
-    } else if (options.explore().millis() > 0 && !options.explore().worker()) {
-      JvmEnd.beforeReport(this::reportIfUnlimited);
-    } else if (options.explore().weakMemory() && !options.explore().worker()) {
-      JvmEnd.beforeReport(this::reportIfNeverStale);
+    } else if (!options.explore().worker()) {
+      JvmEnd.beforeReport(this::reportUnusedOptions);
     }
   }
 
@@ -202,16 +200,13 @@ public final class Results {
         .toList();
   }
 
-  private void reportIfUnlimited() {
-    if (!log().hasExplored()) {
+  private void reportUnusedOptions() {
+    if (options().millis() > 0 && !log().hasExplored()) {
       RunNotices.add(
           Notice.Kind.UNUSED,
           "option 'for' had no effect: with this detector it limits only exploration, and no test was explored.");
     }
-  }
-
-  private void reportIfNeverStale() {
-    if (!log().hasExplored()) {
+    if (options().weakMemory() && !log().hasExplored()) {
       RunNotices.add(
           Notice.Kind.UNUSED,
           "option 'weak-memory' had no effect, because nothing was explored. Add the option explore, or mark a test with @Explore.");
