@@ -73,7 +73,7 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "For exploration: run the schedules of JUnit tests in the test JVM itself, if a second JVM cannot set them up."),
+      "For exploration: run the schedules of tests in the test JVM itself, if a second JVM cannot set them up."),
   WEAK_MEMORY(
       "weak-memory",
       Type.FLAG,

@@ -247,6 +247,7 @@ final class TestControls implements TestControl {
   private boolean hint(@Nullable String test, @Nullable Object thrown) {
     if (test == null
         || thrown instanceof RaceFailure
+        || extension.isRepeating()
         || extension.hasExplained(test)
         || hinted.getAndSet(true)) {
       return false;

@@ -67,6 +67,14 @@ public interface TestExtension {
     return false;
   }
 
+  /**
+   * Returns true while TestNG runs one test many times. All of those runs count as one test, whose
+   * end is reported after them.
+   */
+  default boolean isRepeating() {
+    return false;
+  }
+
   /** Reports an invocation or a dynamic test of the JUnit Platform, in the order of creation. */
   default void onRegister(Object descriptor) {}
 

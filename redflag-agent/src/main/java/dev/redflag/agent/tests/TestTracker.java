@@ -112,6 +112,9 @@ final class TestTracker implements TestListener {
     if (!onPlatform) {
       unobserved(
           t -> {
+            if (failures.extension().isRepeating() && !isFirstRun(result)) {
+              return false;
+            }
             finish(t, t, null);
             return result != null
                 && start(t, t, result, FrameworkObjects.testNgName(result), false);
@@ -119,9 +122,13 @@ final class TestTracker implements TestListener {
     }
   }
 
+  private boolean isFirstRun(@Nullable Object result) throws ReflectiveOperationException {
+    return running.isEmpty() && result != null && TestControls.isTestNgTest(result);
+  }
+
   @Override
   public @Nullable AssertionError testNgFinishing() {
-    return onPlatform
+    return (onPlatform || failures.extension().isRepeating())
         ? null
         : unobserved(
             t -> {

@@ -59,7 +59,7 @@ record Runners(ProgramExplorer program, ControlledTests tests) implements Takeov
 
   @Override
   public Object listenerFor(Object listener, Class<?> type) {
-    return tests.isWorker() ? Launchers.muted(listener, type) : listener;
+    return tests.repeaters().listenerFor(listener, type);
   }
 
   @Override

@@ -18,7 +18,8 @@ import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * Lets a worker JVM keep a test framework from tearing down a class and from calling the project's
- * listeners. Both would change files and services that belong to the test JVM.
+ * listeners. Both would change files and services that belong to the test JVM. There, the same hook
+ * keeps TestNG from reporting each schedule as a test.
  */
 final class TestSurroundings {
   private static final String JUPITER = "org/junit/jupiter/engine/descriptor/";
@@ -42,7 +43,8 @@ final class TestSurroundings {
           "org/testng/IConfigurationListener2",
           "org/testng/IExecutionListener",
           "org/testng/ISuiteListener",
-          "org/testng/ITestListener");
+          "org/testng/ITestListener",
+          "org/testng/internal/ITestResultNotifier");
 
   private TestSurroundings() {}
 

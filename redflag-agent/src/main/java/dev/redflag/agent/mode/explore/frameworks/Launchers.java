@@ -41,7 +41,7 @@ public final class Launchers {
   }
 
   /** Returns a listener that does nothing, unless the given one is TestNG's own. */
-  public static Object muted(Object listener, Class<?> type) {
+  static Object muted(Object listener, Class<?> type) {
     return listener.getClass().getName().startsWith("org.testng.")
         ? listener
         : Proxy.newProxyInstance(

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.TestHandler.Admission;
-import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.JupiterTests;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestNgInvocation;
@@ -9,16 +8,12 @@ import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Knows how each test framework runs one test again. The scheduler controls the calling thread. */
 public final class Repeaters {
-  private static final int TESTNG_SUCCESS = 1;
-  private static final int TESTNG_FAILURE = 2;
-
   private final TestHandler handler;
 
   /** By Jupiter descriptor, the context from which its test can be prepared again. */
@@ -27,6 +22,7 @@ public final class Repeaters {
 
   private final TestIds ids = new TestIds();
   private volatile boolean skipsTestNgMethod;
+  private volatile @Nullable TestNgRepetition testNg;
 
   /** Whether JUnit 4 runs a test that is not taken. Its tear-down is not that of a class. */
   private volatile boolean inOtherTest;
@@ -130,45 +126,44 @@ public final class Repeaters {
     }
   }
 
-  /**
-   * Lets TestNG repeat a test, so that it selects the configuration methods itself.
-   *
-   * @return the last result, or null if the caller must run the test
-   */
+  /** Returns the result of a TestNG test that the handler has taken, or else null. */
   public @Nullable Object tryRunTestNg(Object invoker, @Nullable Object[] arguments)
       throws Throwable {
-    if (!Schedules.isInSetUp()) {
+    if (!Schedules.isInSetUp() || testNg != null) {
       return null;
     }
     TestNgInvocation test = TestNgInvocation.of(arguments);
     TestId id = ids.ofTestNg(test.testClass(), test.methodName(), test.values());
+    handler.onTestNg(TestFinder.ofTestNg(id, test, test.testClass(), test.values()));
     Admission admission = handler.admit(id);
     skipsTestNgMethod = admission == Admission.SKIP;
     if (admission != Admission.TAKE) {
       return null;
     }
-    @Nullable Object[] last = {null};
+    TestNgRepetition repetition = new TestNgRepetition(invoker, arguments);
+    Throwable thrown = null;
+    testNg = repetition;
     try {
-      handler.run(id, () -> invokeTestNg(invoker, arguments, last));
-    } catch (AssertionError failure) {
-      StandardError.write(failure + "\n"); // TestNG has already reported the plain result.
-      if (last[0] != null) {
-        Reflective.call(last[0], "setThrowable", failure);
-        Reflective.call(last[0], "setStatus", TESTNG_FAILURE);
-      }
+      handler.run(id, repetition::runOnce);
+    } catch (Throwable failure) {
+      thrown = failure;
+    } finally {
+      testNg = null;
     }
-    return last[0];
+    return repetition.finish(thrown);
   }
 
-  private static void invokeTestNg(
-      Object invoker, @Nullable Object[] arguments, @Nullable Object[] last) throws Throwable {
-    Object result =
-        Objects.requireNonNull(Reflective.callDeclared(invoker, "invokeMethod", arguments));
-    last[0] = result;
-    if (!Reflective.get(result, "getStatus").equals(TESTNG_SUCCESS)) {
-      throw Reflective.call(result, "getThrowable") instanceof Throwable thrown
-          ? thrown
-          : new AssertionError("a configuration method has failed");
+  /** Returns true while TestNG runs a test for the handler. */
+  public boolean isRepeatingTestNg() {
+    return testNg != null;
+  }
+
+  /** Returns the object that a framework is to call in place of a listener of this type. */
+  public Object listenerFor(Object listener, Class<?> type) {
+    TestNgRepetition repetition = testNg;
+    if (handler.isWorker()) {
+      return Launchers.muted(listener, type);
     }
+    return repetition == null ? listener : repetition.listenerFor(listener, type);
   }
 }

@@ -52,13 +52,12 @@ public record TestFinder(TestIds ids) {
         (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass");
     String method = (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName");
     Object arguments = Reflective.call(source, "getParameters");
+    return ofTestNg(ids.ofTestNg(type, method, arguments), source, type, arguments);
+  }
+
+  static FoundTest ofTestNg(TestId id, Object source, Class<?> type, @Nullable Object arguments) {
     String shown = Labels.ofArguments(arguments);
-    return new FoundTest(
-        ids.ofTestNg(type, method, arguments),
-        source,
-        type,
-        shown.isEmpty() ? null : shown,
-        markOf(type, method));
+    return new FoundTest(id, source, type, shown.isEmpty() ? null : shown, markOf(type, id));
   }
 
   private FoundTest ofOtherEngine(Object descriptor, String name) {
@@ -70,12 +69,9 @@ public record TestFinder(TestIds ids) {
       Class<?> type = (Class<?>) Reflective.get(source, "getJavaClass");
       String method = (String) Reflective.get(source, "getMethodName");
       String shown = (String) Reflective.get(descriptor, "getDisplayName");
+      TestId id = ids.ofTestNg(type, method, null);
       return new FoundTest(
-          ids.ofTestNg(type, method, null),
-          descriptor,
-          type,
-          shown.equals(method) ? null : shown,
-          markOf(type, method));
+          id, descriptor, type, shown.equals(method) ? null : shown, markOf(type, id));
     }
     TestId id = ids.ofJunit4(TestId.classOf(name), name.replaceFirst("^[^#]*#", ""));
     return new FoundTest(id, descriptor, null, null, Mark.NONE);
@@ -90,8 +86,7 @@ public record TestFinder(TestIds ids) {
   private FoundTest ofJunit4(Object description) {
     TestId id = ids.ofJunit4(description);
     Class<?> type = (Class<?>) Reflective.call(description, "getTestClass");
-    String method = id.method().substring(id.method().indexOf('#') + 1);
-    return new FoundTest(id, description, type, null, markOf(type, method));
+    return new FoundTest(id, description, type, null, markOf(type, id));
   }
 
   /**
@@ -124,10 +119,11 @@ public record TestFinder(TestIds ids) {
     return "of its class";
   }
 
-  private static Mark markOf(@Nullable Class<?> type, String methodName) {
+  private static Mark markOf(@Nullable Class<?> type, TestId test) {
     if (type == null) {
       return Mark.NONE;
     }
+    String methodName = test.method().substring(test.method().indexOf('#') + 1);
     Method method =
         Stream.of(type.getMethods())
             .filter(m -> m.getName().equals(methodName))

@@ -16,6 +16,9 @@ public interface TestHandler {
 
   Admission admit(TestId test);
 
+  /** Describes a test of TestNG before {@link #admit}, because TestNG reports its start later. */
+  default void onTestNg(FoundTest test) {}
+
   /**
    * Returns true if this JVM runs tests for another one, whose fixtures and reports must not
    * change.

@@ -181,7 +181,7 @@ final class ClassWorkers {
     if (reply.state() == Reply.State.SET_UP_FAILED) {
       refusals.put(TestId.classOf(id.name()), String.valueOf(reply.search().test().reason()));
     }
-    if (reply.state() != Reply.State.DONE && InPlaceTests.supports(id)) {
+    if (reply.state() != Reply.State.DONE) {
       String type = id.className();
       RunNotices.add(
           Notice.Kind.WARNING,

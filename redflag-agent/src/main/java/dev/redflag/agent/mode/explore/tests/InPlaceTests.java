@@ -42,7 +42,7 @@ public final class InPlaceTests extends LocalTests {
   /** The only thread whose tests are explored, because a JVM runs one schedule at a time. */
   private volatile @Nullable Thread runner;
 
-  /** The tests that should be explored and have not been taken yet, by their threads. */
+  /** The tests that were selected for exploration and have not been taken yet, by their threads. */
   private final Map<Thread, FoundTest> pending = Collections.synchronizedMap(new HashMap<>());
 
   private record Job(Target target, boolean hasPassed, Supervisor supervisor)
@@ -55,11 +55,6 @@ public final class InPlaceTests extends LocalTests {
     System.setProperty("junit.jupiter.execution.parallel.enabled", "false");
   }
 
-  /** TestNG would report each schedule as a result of its own. */
-  static boolean supports(TestId test) {
-    return test.framework() != TestId.Framework.TESTNG;
-  }
-
   @Override
   public synchronized void onTestsBegin() {
     if (Turns.active() == null) {
@@ -70,25 +65,35 @@ public final class InPlaceTests extends LocalTests {
 
   @Override
   public void onStart(Object source, TestCase execution) {
-    FoundTest test = TestFinder.isTest(source) ? finder.find(source, execution.name()) : null;
-    if (test == null || !(options.all() || test.isMarked())) {
+    if (!TestFinder.isTest(source) || isRepeating()) {
       return;
     }
-    if (Explorations.isExcluded(test, options)) {
-      jvm.results().addQuietly(ExploredTest.notExplored(test.id().name(), Explorations.EXCLUDED));
-    } else {
-      pending.put(Thread.currentThread(), test);
-    }
+    offer(finder.find(source, execution.name()));
+  }
+
+  @Override
+  public void onTestNg(FoundTest test) {
+    ControlledJvm.unobserved(
+        () -> {
+          offer(test);
+          return test;
+        });
+  }
+
+  private void offer(FoundTest test) {
+    pending.compute(
+        Thread.currentThread(), (thread, old) -> (options.all() || test.isMarked()) ? test : null);
   }
 
   @Override
   public Addition onFinish(Object source, TestCase execution, Result result) {
     FoundTest missed = pending.remove(Thread.currentThread());
-    if (missed != null) {
-      String reason =
-          supports(missed.id())
-              ? "the option in-place needs JUnit tests that run one at a time"
-              : "the option in-place does not support TestNG";
+    if (missed == null) {
+      return Addition.NONE;
+    }
+    String reason = Explorations.EXCLUDED;
+    if (!Explorations.isExcluded(missed, options)) {
+      reason = "the option in-place needs tests of JUnit or TestNG that run one at a time";
       RunNotices.add(
           Notice.Kind.WARNING,
           "the tests of "
@@ -96,19 +101,20 @@ public final class InPlaceTests extends LocalTests {
               + " run only once, because "
               + reason
               + ". Remove that option to explore them in a worker JVM.");
-      jvm.results().addQuietly(ExploredTest.notExplored(missed.id().name(), reason));
     }
+    jvm.results().addQuietly(ExploredTest.notExplored(missed.id().name(), reason));
     return Addition.NONE;
   }
 
   @Override
   public Admission admit(TestId test) {
+    return ControlledJvm.unobserved(this::mayTakePending) ? Admission.TAKE : Admission.RUN;
+  }
+
+  private boolean mayTakePending() {
     Thread me = Thread.currentThread();
-    return (supports(test)
-            && me.equals(runner)
-            && ControlledJvm.unobserved(() -> pending.containsKey(me)))
-        ? Admission.TAKE
-        : Admission.RUN;
+    FoundTest test = pending.get(me);
+    return me.equals(runner) && test != null && !Explorations.isExcluded(test, options);
   }
 
   @Override

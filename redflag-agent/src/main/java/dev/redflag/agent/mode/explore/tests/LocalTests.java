@@ -22,6 +22,11 @@ abstract class LocalTests implements ControlledTests {
   @Override
   public final void onClassEnd(@Nullable Throwable failure) {}
 
+  @Override
+  public final boolean isRepeating() {
+    return repeaters.isRepeatingTestNg();
+  }
+
   /** Interrupts the framework's own schedule for work that runs the schedules of a test. */
   static <T> T betweenSetUps(ControlledJvm.Task<T> work) {
     Schedules.endSetUp();

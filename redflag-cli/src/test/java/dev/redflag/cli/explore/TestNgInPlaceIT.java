@@ -1,0 +1,90 @@
+package dev.redflag.cli.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** TestNG reports a test once, however many schedules run in its own JVM. */
+@Tag("full")
+class TestNgInPlaceIT {
+  @TempDir Path classes;
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"testng6", "testng7"})
+  void eachTestHasOneStartAndOneVerdict(String version) throws IOException {
+    String jars = jarsOf(version);
+    Exploring.compile(Jdk.running(), "testng", classes, jars);
+    Exploring user = new Exploring(Jdk.running(), directory, classes);
+
+    Outcome explored =
+        run(user, jars, "--explore", "--in-place", "--seed=1", "--not-explored=*#excluded");
+
+    assertThat(eventsOf(explored))
+        .as(explored.stderr())
+        .containsExactlyElementsOf(
+            Stream.of(
+                    "correct passes",
+                    "losesAnUpdate fails",
+                    "races fails",
+                    "skips skips",
+                    "broken fails",
+                    "excluded passes",
+                    "throwsAsExpected passes")
+                .flatMap(end -> Stream.of(end.replaceFirst(" .*", " starts"), end))
+                .toList());
+    assertThat(explored.stdout()).contains("Total tests run: 7", "Failures: 3, Skips: 1");
+    assertThat(explored.stderr()).contains("of 7 tests");
+    assertThat(user.tests())
+        .filteredOn(test -> test.schedules() > 1 && test.isExplored())
+        .extracting(ExploredTest::test)
+        .contains("OnePortTest#correct", "OnePortTest#throwsAsExpected")
+        .doesNotContain("OnePortTest#excluded");
+    Failure failure = user.run().openFailures().get(0);
+    assertThat(failure.test()).isEqualTo("OnePortTest#losesAnUpdate");
+
+    Outcome replayed = run(user, jars, "--replay=" + failure.schedule());
+
+    assertThat(eventsOf(replayed)).containsOnlyOnce("losesAnUpdate fails");
+    assertThat(replayed.stdout()).contains("calls AtomicInteger.set");
+  }
+
+  private static String jarsOf(String version) throws IOException {
+    try (Stream<Path> jars = Files.list(Path.of("target/frameworks", version).toAbsolutePath())) {
+      return jars.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+  }
+
+  private static List<String> eventsOf(Outcome outcome) {
+    return outcome
+        .stdout()
+        .lines()
+        .filter(line -> line.startsWith("EVENT "))
+        .map(line -> line.substring("EVENT ".length()))
+        .toList();
+  }
+
+  private Outcome run(Exploring user, String jars, String... options) {
+    List<String> words = new ArrayList<>(List.of("run", "--json", "run.json", "--fail-tests"));
+    words.addAll(List.of(options));
+    words.addAll(List.of("--", Jdk.running().java().toString(), "-XX:TieredStopAtLevel=1"));
+    words.addAll(List.of("-cp", classes + File.pathSeparator + jars, "org.testng.TestNG"));
+    words.addAll(List.of("-usedefaultlisteners", "false", "-testclass", "OnePortTest"));
+    return user.redflag(words.toArray(new String[0]));
+  }
+}
