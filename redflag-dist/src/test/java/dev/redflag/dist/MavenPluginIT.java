@@ -48,6 +48,18 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
+  void aTrimmedStackTraceStillShowsTheFinding() throws Exception {
+    Sample sample = Maven.withPlugin("junit4");
+    sample.replace(
+        "pom.xml",
+        "<plugins>",
+        "<plugins><plugin><artifactId>maven-surefire-plugin</artifactId>"
+            + "<version>2.22.2</version></plugin>");
+    assertThat(Maven.run(sample, "test").failed()).contains("WARNING: DATA RACE", "Fix: ");
+  }
+
+  @Test
+  @Tag("full")
   void aTaskOnASharedPoolBelongsToItsTestAlsoInParallel() throws Exception {
     Sample sample = Maven.withPlugin("parallel");
     Maven.run(sample, "test").failed();

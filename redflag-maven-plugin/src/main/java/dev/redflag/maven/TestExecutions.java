@@ -125,7 +125,10 @@ final class TestExecutions {
     if (changed.getChild("argLine") == null) {
       changed.addChild(new Xpp3Dom("argLine"));
     }
-    changed.getChild("argLine").setValue((flag + " " + valueOf(event, "argLine")).strip());
+    // The agent must know this, because a trimmed stack trace shows only the failure's message.
+    String trims =
+        Boolean.parseBoolean(valueOf(event, "trimStackTrace")) ? " -DtrimStackTrace=true " : " ";
+    changed.getChild("argLine").setValue((flag + trims + valueOf(event, "argLine")).strip());
     Path reports = module.getBasedir().toPath().resolve(valueOf(event, "reportsDirectory"));
     execution.setConfiguration(changed);
     return new Started(run, TestReports.in(reports), original);

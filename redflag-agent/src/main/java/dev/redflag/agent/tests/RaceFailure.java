@@ -17,9 +17,14 @@ public final class RaceFailure extends AssertionError {
     this.text = text;
   }
 
-  /** Surefire prints the stack trace and then the message, so the headline suffices there. */
+  /**
+   * Surefire prints the stack trace and then the message, so the headline suffices there. That does
+   * not hold if it trims stack traces, as its versions before 3 do by default.
+   */
   private static String messageOf(String text) {
-    boolean brief = System.getProperty("sun.java.command", "").contains("surefire");
+    boolean brief =
+        System.getProperty("sun.java.command", "").contains("surefire")
+            && !Boolean.getBoolean("trimStackTrace");
     return brief ? text.lines().findFirst().orElse(text) : text;
   }
 
