@@ -93,6 +93,7 @@
               <skip>${maven.test.skip}</skip>
               <artifactItems>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>3.8.2</version><outputDirectory>${frameworks}/junit3</outputDirectory></artifactItem>
+                <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.5</version><outputDirectory>${frameworks}/junit4-oldest</outputDirectory></artifactItem>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.11</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.hamcrest</groupId><artifactId>hamcrest-core</artifactId><version>1.3</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.4.2</version><outputDirectory>${frameworks}/junit5-old</outputDirectory></artifactItem>

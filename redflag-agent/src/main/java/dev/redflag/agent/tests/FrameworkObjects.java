@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,9 @@ public final class FrameworkObjects {
   static final String TESTNG_RESULT = "org.testng.ITestResult";
   static final String TESTNG_METHOD = "org.testng.ITestNGMethod";
   private static final String TESTNG_TEST = "org.testng.annotations.Test";
+
+  /** How JUnit 4 shows a test: its method, and its class in parentheses. */
+  private static final Pattern JUNIT4_TEST = Pattern.compile("(?s)(.*)\\((.*)\\)");
 
   private FrameworkObjects() {}
 
@@ -51,8 +56,10 @@ public final class FrameworkObjects {
 
   /** Returns the name of a JUnit 4 description. */
   public static String junit4Name(Object description) throws ReflectiveOperationException {
-    Object method = call(description, DESCRIPTION, "getMethodName");
-    return call(description, DESCRIPTION, "getClassName") + (method == null ? "" : "#" + method);
+    // The getters of both parts parse this text too, but JUnit 4.5 lacks them.
+    String shown = String.valueOf(call(description, DESCRIPTION, "getDisplayName"));
+    Matcher test = JUNIT4_TEST.matcher(shown);
+    return test.matches() ? test.group(2) + "#" + test.group(1) : shown;
   }
 
   /** Returns the name of the method of a TestNG result, or null if it has none yet. */

@@ -23,7 +23,9 @@ record Junit4Skips(TestControls controls) {
 
   /** Returns true if a child of a {@code ParentRunner} is a disabled test, and counts it. */
   boolean trySkip(Object runner, Object child) throws ReflectiveOperationException {
-    Object testClass = Objects.requireNonNull(call(runner, PARENT_RUNNER, "getTestClass"));
+    Method getTestClass = type(runner, PARENT_RUNNER).getDeclaredMethod("getTestClass");
+    getTestClass.setAccessible(true); // It is protected in early versions.
+    Object testClass = Objects.requireNonNull(getTestClass.invoke(runner));
     return type(runner, METHOD).isInstance(child)
         && controls.trySkip(
             call(testClass, "org.junit.runners.model.TestClass", "getJavaClass"),
