@@ -26,6 +26,9 @@ public class Circles {
     if (args[0].equals("field")) {
       Circles ring = new Circles();
       while (empty.get((int) ring.cursor) == 0) ring.cursor = (ring.cursor + 1) % empty.length();
+    } else if (args[0].equals("plain")) {
+      int[] full = {1, 2, 3};
+      while (full[position] != 0) position = (position + 1) % full.length;
     } else if (args[0].equals("wrap")) {
       while (empty.get(position) == 0) {
         position++;
@@ -39,6 +42,8 @@ public class Circles {
     for (int slot = 0; empty.get(slot) == 0 && laps > 0; slot = (slot + 1) % 3) {
       if (slot == 0) laps = laps - 1;
     }
+    StringBuilder text = new StringBuilder();
+    while (text.length() < 3_000_000) text.append('x');
     AtomicIntegerArray table = new AtomicIntegerArray(40);
     table.set(39, 1);
     IntStream.range(0, 2_000).forEach(i -> probe(table));

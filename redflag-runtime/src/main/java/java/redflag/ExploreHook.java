@@ -100,6 +100,11 @@ public final class ExploreHook {
     PointHooks.onLoopStore(value, computed, loop);
   }
 
+  /** See {@link Changes#onAppend}. */
+  public static void appending() {
+    Changes.onAppend();
+  }
+
   /** See {@link Progress#count}. */
   public static void counting() {
     Progress.count();

@@ -80,6 +80,7 @@ class PlainBugsIT {
     "EndlessProbe, a loop never ends",
     "Circles links, a loop never ends",
     "Circles field, a loop never ends",
+    "Circles plain, a loop never ends",
     "Circles wrap, a loop never ends",
     "GrowingMap 14, a bin of a ConcurrentHashMap"
   })

@@ -234,6 +234,8 @@ final class AccessPoints {
     boolean unshared = UNSHARED.match(owner);
     if ((unshared || !RECEIVERS.match(owner)) && ProgressMarks.consumes(owner, call)) {
       count(index);
+    } else if (ProgressMarks.appends(owner, call)) {
+      mark(index, "appending");
     }
     if (unshared) {
       return;
@@ -279,8 +281,11 @@ final class AccessPoints {
   }
 
   private void count(int index) {
-    code.before(
-        code.original[index - pushesBefore(index, index)], ExploreHooks.call("counting", "()V"));
+    mark(index, "counting");
+  }
+
+  private void mark(int index, String hook) {
+    code.before(code.original[index - pushesBefore(index, index)], ExploreHooks.call(hook, "()V"));
   }
 
   private void insert(int index, String hook, Operation operation, String subject) {

@@ -28,20 +28,24 @@ final class ProgressMarks {
       Prefixes.of(
           "java/lang/Object.",
           "java/lang/String.",
-          "java/lang/StringBuilder.append",
           "java/lang/Class.",
           "java/lang/Enum.",
           "java/lang/Boolean.",
           "java/lang/Integer.",
           "java/lang/Long.",
           "java/lang/Runnable.",
-          "java/io/Print",
           "java/time/",
           "java/redflag/",
           "java/util/function/",
           "java/util/logging/",
           "java/util/Optional",
           "java/util/concurrent/TimeUnit.");
+
+  /**
+   * The calls that add text. A loop that only logs makes no progress, but one may fill a buffer.
+   */
+  private static final Prefixes APPENDING =
+      Prefixes.of("java/lang/StringBuilder.append", "java/io/Print");
 
   private static final Prefixes QUERIES =
       Prefixes.of("get", "is", "has", "exists", "length", "toString", "equals");
@@ -113,8 +117,14 @@ final class ProgressMarks {
     return call.getOpcode() != Opcodes.INVOKESTATIC
         && (owner.startsWith("java/") || owner.startsWith("javax/"))
         && !INEXHAUSTIBLE.match(owner + '.' + call.name)
+        && !appends(owner, call)
         && !call.name.equals("<init>")
         && (!QUERIES.match(call.name) || owner.endsWith("Buffer"));
+  }
+
+  /** Returns true if a call adds text to a builder or a printed stream. */
+  static boolean appends(String owner, MethodInsnNode call) {
+    return APPENDING.match(owner + '.' + call.name);
   }
 
   private boolean isReportedStore(int index) {

@@ -19,6 +19,9 @@ public final class PointHooks {
   /** The iterations without another step after which a loop is a scheduling point. */
   private static final int LOOP_ITERATIONS = 10_000;
 
+  /** The same number once nothing has made progress for a while, so that a hang shows soon. */
+  private static final int IDLE_LOOP_ITERATIONS = 100;
+
   /** The most steps inside one bulk operation of a JDK collection. */
   private static final int INNER_STEPS = 40;
 
@@ -226,7 +229,8 @@ public final class PointHooks {
     }
     me.pinnedIterations += me.held.isPinned() ? 1 : 0;
     me.iterations += me.held.isPinned() ? 0 : 1;
-    if (me.iterations >= LOOP_ITERATIONS || me.pinnedIterations >= 100 * LOOP_ITERATIONS) {
+    int limit = Changes.isStill() ? IDLE_LOOP_ITERATIONS : LOOP_ITERATIONS;
+    if (me.iterations >= limit || me.pinnedIterations >= 100 * limit) {
       me.pinnedIterations = 0;
       me.point = Points.of(text);
       Turns.step(me, Operation.LOOP, null, null);

@@ -19,6 +19,7 @@ public final class Changes {
   private static RecentObjects objects = new RecentObjects(CAPACITY);
   private static RecentObjects counters = new RecentObjects(CAPACITY);
   private static boolean watching;
+  private static boolean appended;
 
   private Changes() {}
 
@@ -35,6 +36,17 @@ public final class Changes {
 
   static void watch(boolean on) {
     watching = on;
+    appended = false;
+  }
+
+  /** Notes that the program adds text to a buffer or a stream, which does not count as progress. */
+  public static void onAppend() {
+    appended = true;
+  }
+
+  /** Returns true if nothing has made progress for a while, and this step has added no text. */
+  public static boolean isStill() {
+    return watching && !appended;
   }
 
   /** Returns true if the other methods of this class have any effect now. */
