@@ -14,6 +14,18 @@ class LeftOut {
     }
   }
 
+  static class NeverReady {
+    @BeforeAll
+    static void setUp() {
+      while (Contexts.isInWorker()) Thread.onSpinWait();
+    }
+
+    @Test
+    void correct() throws Exception {
+      Contexts.count(false);
+    }
+  }
+
   static class AlwaysFails {
     @Test
     void broken() throws Exception {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -62,10 +63,19 @@ public final class ExplorationLog {
   }
 
   /** Returns true if a program or a test was explored. */
-  public synchronized boolean hasExplored() {
+  public boolean hasExplored() {
+    return hasTest(ExploredTest::isExplored);
+  }
+
+  /** Returns true if the total time has left out a test. */
+  public boolean hasRunOutOfTime() {
+    return hasTest(test -> ExploredTest.OUT_OF_TIME.equals(test.reason()));
+  }
+
+  private synchronized boolean hasTest(Predicate<ExploredTest> condition) {
     return Stream.concat(finished.stream(), Stream.ofNullable(current))
         .flatMap(part -> part.tests().stream())
-        .anyMatch(ExploredTest::isExplored);
+        .anyMatch(condition);
   }
 
   /** Marks the races on a field, or those on arrays and JDK objects in a method, as harmful. */

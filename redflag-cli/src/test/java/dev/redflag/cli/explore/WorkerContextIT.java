@@ -248,6 +248,12 @@ class WorkerContextIT {
   }
 
   @Test
+  void aTotalThatIsTooShortForAnyTestIsNamedAsTheCause() {
+    assertThat(assertStatus(69, "--explore --total 1s", "LeftOut$NeverReady").stderr())
+        .contains("the total time ended before any test was explored");
+  }
+
+  @Test
   void anExcludedTestStillRuns() throws IOException {
     Outcome outcome =
         assertStatus(0, "--explore --not-explored *Excluded#byPat*", "Contexts$Excluded");

@@ -217,10 +217,17 @@ public final class Results {
     if (log().hasExplored() || options().worker()) {
       return;
     }
-    RunNotices.nothingChecked(
-        options().replay() != null
-            ? "the schedule in '" + options().replay() + "' could not be replayed."
-            : "nothing could be explored. Exploration needs a main class on the class path, or a test"
-                + " that uses a second thread, and must be able to repeat it.");
+    if (options().replay() != null) {
+      RunNotices.nothingChecked(
+          "the schedule in '" + options().replay() + "' could not be replayed.");
+    } else if (log().hasRunOutOfTime()) {
+      RunNotices.nothingChecked(
+          "the total time ended before any test was explored. It includes the start of each worker JVM,"
+              + " so raise the option total, or run fewer test JVMs at once.");
+    } else {
+      RunNotices.nothingChecked(
+          "nothing could be explored. Exploration needs a main class on the class path, or a test"
+              + " that uses a second thread, and must be able to repeat it.");
+    }
   }
 }
