@@ -17,6 +17,7 @@ public class OnePortTest {
     @Override
     public void onTestSuccess(ITestResult result) {
       System.out.println("EVENT " + result.getName() + " passes");
+      System.out.println("INVOCATIONS " + result.getMethod().getCurrentInvocationCount());
     }
 
     @Override
@@ -87,6 +88,9 @@ public class OnePortTest {
   public void excluded() throws Exception {
     correct();
   }
+
+  @Test(priority = 8, dependsOnMethods = "losesAnUpdate")
+  public void dependent() {}
 
   @Test(priority = 7, expectedExceptions = IllegalStateException.class)
   public void throwsAsExpected() throws Exception {

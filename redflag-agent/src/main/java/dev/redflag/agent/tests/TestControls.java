@@ -27,6 +27,7 @@ final class TestControls implements TestControl {
   private static final String JUNIT4_FAILURE = "org.junit.runner.notification.Failure";
   private static final String RESULT = FrameworkObjects.TESTNG_RESULT;
   private static final int TESTNG_FAILURE = 2;
+  private static final int TESTNG_STARTED = 16;
 
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
@@ -170,11 +171,12 @@ final class TestControls implements TestControl {
   public @Nullable RuntimeException testNgSkip(Object result) {
     return unobserved(
         t -> {
-          Object method = call(result, RESULT, "getMethod");
-          if (method == null
-              || !Boolean.TRUE.equals(call(method, FrameworkObjects.TESTNG_METHOD, "isTest"))) {
+          // TestNG also announces a test that it skips itself, and catches no exception then.
+          if (!isTestNgTest(result)
+              || !Objects.equals(call(result, RESULT, "getStatus"), TESTNG_STARTED)) {
             return null;
           }
+          Object method = Objects.requireNonNull(call(result, RESULT, "getMethod"));
           return trySkip(
                   call(method, FrameworkObjects.TESTNG_METHOD, "getRealClass"),
                   FrameworkObjects.javaMethodOf(method))

@@ -37,6 +37,7 @@ class TestNgInPlaceIT {
 
     assertThat(eventsOf(explored))
         .as(explored.stderr())
+        .filteredOn(event -> !event.startsWith("dependent"))
         .containsExactlyElementsOf(
             Stream.of(
                     "correct passes",
@@ -48,8 +49,10 @@ class TestNgInPlaceIT {
                     "throwsAsExpected passes")
                 .flatMap(end -> Stream.of(end.replaceFirst(" .*", " starts"), end))
                 .toList());
-    assertThat(explored.stdout()).contains("Total tests run: 7", "Failures: 3, Skips: 1");
-    assertThat(explored.stderr()).contains("of 7 tests");
+    assertThat(explored.stdout())
+        .contains("dependent skips", "Total tests run: 8", "Failures: 3, Skips: 2")
+        .doesNotContainPattern("INVOCATIONS (?!1\\R)");
+    assertThat(explored.stderr()).doesNotContain("run only once", "without a finding");
     assertThat(user.tests())
         .filteredOn(test -> test.schedules() > 1 && test.isExplored())
         .extracting(ExploredTest::test)
@@ -62,6 +65,18 @@ class TestNgInPlaceIT {
 
     assertThat(eventsOf(replayed)).containsOnlyOnce("losesAnUpdate fails");
     assertThat(replayed.stdout()).contains("calls AtomicInteger.set");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"testng6", "testng7"})
+  void aWorkerThatCannotSetUpAClassSuggestsTheOption(String version) throws IOException {
+    String jars = jarsOf(version);
+    Exploring.compile(Jdk.running(), "testng", classes, jars);
+    Exploring user = new Exploring(Jdk.running(), directory, classes);
+
+    assertThat(run(user, jars, "--explore").stderr())
+        .contains("a worker JVM cannot set up OnePortTest", "add --in-place")
+        .doesNotContain("#open failed");
   }
 
   private static String jarsOf(String version) throws IOException {

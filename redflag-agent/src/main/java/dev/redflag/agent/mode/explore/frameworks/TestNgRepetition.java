@@ -1,12 +1,14 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestNgInvocation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.redflag.TestHook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,11 @@ final class TestNgRepetition {
   private final Object invoker;
   private final @Nullable Object[] arguments;
 
+  /** TestNG's count of the method's invocations, from which reports take the name of a test. */
+  private final AtomicInteger invocations;
+
+  private final int earlierInvocations;
+
   /** Those to which the first run would have reported its result, in TestNG's order. */
   private final List<Recipient> recipients = new ArrayList<>();
 
@@ -63,10 +70,17 @@ final class TestNgRepetition {
   TestNgRepetition(Object invoker, @Nullable Object[] arguments) {
     this.invoker = invoker;
     this.arguments = arguments;
+    Object method = TestNgInvocation.of(arguments).method();
+    this.invocations =
+        Reflective.field(method, "m_currentInvocationCount") instanceof AtomicInteger count
+            ? count
+            : new AtomicInteger();
+    this.earlierInvocations = invocations.get();
   }
 
   /** Runs the test with its configuration methods, and throws its failure. */
   void runOnce() throws Throwable {
+    invocations.set(earlierInvocations);
     Object result =
         Objects.requireNonNull(Reflective.callDeclared(invoker, "invokeMethod", arguments));
     if (first == null) {

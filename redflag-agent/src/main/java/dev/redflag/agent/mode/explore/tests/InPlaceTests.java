@@ -91,8 +91,12 @@ public final class InPlaceTests extends LocalTests {
     if (missed == null) {
       return Addition.NONE;
     }
-    String reason = Explorations.EXCLUDED;
-    if (!Explorations.isExcluded(missed, options)) {
+    String reason;
+    if (Explorations.isExcluded(missed, options)) {
+      reason = Explorations.EXCLUDED;
+    } else if (result != Result.SUCCESSFUL) {
+      reason = Explorations.DID_NOT_PASS;
+    } else {
       reason = "the option in-place needs tests of JUnit or TestNG that run one at a time";
       RunNotices.add(
           Notice.Kind.WARNING,

@@ -175,7 +175,7 @@ public final class TestExplorer implements TestExtension {
       reason = Explorations.EXCLUDED;
     } else if (result == Result.ABORTED
         || (result == Result.FAILED && !test.isMarked() && !execution.contacts.usedThread)) {
-      reason = "its ordinary run did not pass";
+      reason = Explorations.DID_NOT_PASS;
     } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
       reason = Explorer.NO_SECOND_THREAD;
     } else {

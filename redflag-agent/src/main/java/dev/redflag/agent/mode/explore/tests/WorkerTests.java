@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
+import dev.redflag.agent.mode.explore.frameworks.FoundTest;
 import dev.redflag.agent.mode.explore.frameworks.Launchers;
 import dev.redflag.agent.mode.explore.frameworks.Repeaters;
 import dev.redflag.agent.mode.explore.frameworks.TestId;
@@ -121,6 +122,20 @@ public final class WorkerTests implements ControlledTests {
   public boolean skipsMethod(Class<?> type, @Nullable Method method) {
     hasSeenTest |= method != null && wanted().framework() == TestId.Framework.JUPITER;
     return repeaters.skipsTestNgMethod();
+  }
+
+  /** After a failed set-up, TestNG still goes through the tests in order to skip them. */
+  @Override
+  public void onTestNg(FoundTest test) {
+    if (!hasSeenTest && launchers.firstFailure() != null) {
+      onClassEnd(null);
+    }
+  }
+
+  /** The test JVM judges the failures of a worker. */
+  @Override
+  public boolean hasExplained(String test) {
+    return true;
   }
 
   @Override
