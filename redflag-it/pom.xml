@@ -526,6 +526,8 @@
       <id>caper</id>
       <properties>
         <slow.only>caper</slow.only>
+        <!-- The static analysis of large programs runs in the test JVM, and needs both compilers. -->
+        <test.jvm>-XX:+TieredCompilation</test.jvm>
         <slow.excluded></slow.excluded>
       </properties>
     </profile>

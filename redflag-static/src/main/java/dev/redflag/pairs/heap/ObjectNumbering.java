@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,17 +25,14 @@ final class ObjectNumbering {
   /** Returns the numbers for each of the sets of heap objects that the variable's sites access. */
   static Map<BitSet, ObjectSet> of(PointsToGraph graph, Set<BitSet> accessedSets) {
     List<BitSet> sets = List.copyOf(accessedSets);
-    List<BitSet> groups = withoutSubsets(aliasGroups(graph, sets));
+    List<BitSet> groups = numberLargest(aliasGroups(graph, sets), sets.size());
+    boolean isOneObject = groups.stream().mapToInt(BitSet::length).max().orElse(0) == 1;
     Map<BitSet, ObjectSet> result = new HashMap<>();
     for (int set = 0; set < sets.size(); set++) {
       BitSet numbers = new BitSet();
-      for (int number = 0; number < groups.size(); number++) {
-        // If the numbers run out, objects share one, which only adds pairs.
-        if (groups.get(number).get(set)) {
-          numbers.set(number % ObjectSet.LIMIT);
-        }
-      }
-      result.put(sets.get(set), groups.size() == 1 ? ObjectSet.ANY : ObjectSet.of(numbers));
+      // If the numbers run out, objects share one, which only adds pairs.
+      groups.get(set).stream().forEach(number -> numbers.set(number % ObjectSet.LIMIT));
+      result.put(sets.get(set), isOneObject ? ObjectSet.ANY : ObjectSet.of(numbers));
     }
     return result;
   }
@@ -91,24 +89,25 @@ final class ObjectNumbering {
     }
   }
 
-  private static List<BitSet> withoutSubsets(Set<BitSet> groups) {
+  /** Numbers the groups that lie in no larger one, and returns the numbers of each set's groups. */
+  private static List<BitSet> numberLargest(Set<BitSet> groups, int sets) {
+    List<BitSet> numbers = Stream.generate(BitSet::new).limit(sets).toList();
     List<BitSet> largestFirst = new ArrayList<>(groups);
     largestFirst.sort(Comparator.comparingInt(BitSet::cardinality).reversed());
-    List<BitSet> kept = new ArrayList<>();
+    int next = 0;
     for (BitSet group : largestFirst) {
-      if (kept.stream().noneMatch(larger -> contains(larger, group))) {
-        kept.add(group);
+      BitSet supersets = new BitSet();
+      supersets.set(0, next);
+      for (int set = group.nextSetBit(0);
+          set >= 0 && !supersets.isEmpty();
+          set = group.nextSetBit(set + 1)) {
+        supersets.and(numbers.get(set));
+      }
+      if (supersets.isEmpty()) {
+        int number = next++;
+        group.stream().forEach(set -> numbers.get(set).set(number));
       }
     }
-    return kept;
-  }
-
-  private static boolean contains(BitSet larger, BitSet group) {
-    for (int i = group.nextSetBit(0); i >= 0; i = group.nextSetBit(i + 1)) {
-      if (!larger.get(i)) {
-        return false;
-      }
-    }
-    return true;
+    return numbers;
   }
 }
