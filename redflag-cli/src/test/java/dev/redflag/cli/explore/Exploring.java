@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -66,6 +67,7 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   Outcome redflag(String... arguments) {
     return ForkedJvm.of(Jdk.running())
         .in(directory)
+        .within(Duration.ofMinutes(5)) // Thousands of schedules take a minute on idle cores.
         .option("-XX:TieredStopAtLevel=1", "-jar")
         .run(JAR, arguments);
   }
