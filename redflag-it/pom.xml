@@ -528,7 +528,8 @@
         <slow.only>caper</slow.only>
         <!-- The static analysis of large programs runs in the test JVM, and needs both compilers. -->
         <test.jvm>-XX:+TieredCompilation</test.jvm>
-        <slow.excluded></slow.excluded>
+        <!-- An empty value would inherit the exclusion of "full", a tag of CaperLibrariesIT. -->
+        <slow.excluded>no-such-tag</slow.excluded>
       </properties>
     </profile>
     <profile>
