@@ -52,9 +52,13 @@ public final class SharingHooks {
     try {
       ClassUse use = ClassUse.withId(classId).nearestWithUser();
       long offset = (instance == null || !use.hasUserField) ? -1 : use.userOffset(instance);
-      long user = offset < 0 ? 0 : Memory.U.getLong(instance, offset);
-      if (offset >= 0 && !isKnown(user)) {
-        Memory.U.putLong(instance, offset, nextUser(use, user));
+      boolean isRecorded = offset < 0;
+      while (!isRecorded) { // Two threads that take over at once must not overwrite each other.
+        long user = Memory.U.getLongVolatile(instance, offset);
+        if (isKnown(user)) {
+          return;
+        }
+        isRecorded = Memory.U.compareAndSetLong(instance, offset, user, nextUser(use, user));
       }
     } catch (StackOverflowError | OutOfMemoryError e) {
       // The next use records it.
@@ -80,12 +84,12 @@ public final class SharingHooks {
    * Notes the use of a sync object of a class, and returns true if another thread has used it last.
    */
   static boolean onSyncUse(ThreadState t, SyncObject sync, ClassUse use) {
-    int user = sync.user;
-    if (Math.abs(user) == Threads.currentId()) {
+    if (Math.abs(sync.user) == Threads.currentId()) {
       return false;
     }
     boolean isOwn = OwnThreads.isOwn(t);
-    sync.user = isOwn ? Threads.currentId() : -Threads.currentId();
+    // Of two first users, one must see the other.
+    int user = sync.swapUser(isOwn ? Threads.currentId() : -Threads.currentId());
     if (user > 0 || (user < 0 && isOwn)) {
       record(t, use);
     }

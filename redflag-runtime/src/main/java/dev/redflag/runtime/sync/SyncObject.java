@@ -20,6 +20,7 @@ public final class SyncObject extends IdentityEntry {
   private static final long LOCK = Memory.offset(SyncObject.class, "lock");
   private static final long STATE = Memory.offset(SyncObject.class, "detectorState");
   private static final long CLOCK = Memory.offset(SyncObject.class, "clock");
+  private static final long USER = Memory.offset(SyncObject.class, "user");
 
   /** What releases published; null where there was none. Written under the lock, read anywhere. */
   public volatile VectorClock clock;
@@ -85,6 +86,11 @@ public final class SyncObject extends IdentityEntry {
   /** Replaces the clock; the caller holds the lock. Ordered before what the caller writes next. */
   public void publish(VectorClock released) {
     Memory.U.putReferenceRelease(this, CLOCK, released);
+  }
+
+  /** Sets the {@link #user} atomically, and returns the previous one. */
+  public int swapUser(int next) {
+    return Memory.U.getAndSetInt(this, USER, next);
   }
 
   public void lock() {
