@@ -1,9 +1,10 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Printable;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,15 +23,22 @@ public record Notice(Kind kind, String text) {
   static List<Notice> merge(List<List<Notice>> ofJvms) {
     boolean nothingChecked =
         ofJvms.stream().allMatch(all -> all.stream().anyMatch(n -> n.kind == Kind.NOTHING_CHECKED));
-    Optional<Notice> hint =
-        ofJvms.stream().flatMap(List::stream).filter(n -> n.kind == Kind.HINT).findFirst();
+    Map<String, Notice> hints = new HashMap<>();
+    ofJvms.stream()
+        .flatMap(List::stream)
+        .filter(n -> n.kind == Kind.HINT)
+        .forEach(n -> hints.putIfAbsent(n.lastSentence(), n));
     return ofJvms.stream()
         .flatMap(List::stream)
         .distinct()
-        .filter(n -> n.kind != Kind.HINT || hint.equals(Optional.of(n)))
+        .filter(n -> n.kind != Kind.HINT || hints.containsValue(n))
         .filter(n -> n.kind != Kind.NOTHING_CHECKED || nothingChecked)
         .filter(n -> n.kind != Kind.UNUSED || ofJvms.stream().allMatch(all -> all.contains(n)))
         .toList();
+  }
+
+  private String lastSentence() {
+    return text.substring(text.lastIndexOf(". ") + 1);
   }
 
   /** How a notice affects the result of a run. */
@@ -42,7 +50,10 @@ public record Notice(Kind kind, String text) {
      * are merged, unless every JVM has it.
      */
     UNUSED,
-    /** Advice that a run needs only once. Of several, the first is kept when runs are merged. */
+    /**
+     * Advice that a run needs only once. Of several that end with the same sentence, the first is
+     * kept when runs are merged.
+     */
     HINT,
     /** A test was skipped because the agent is present. The summary counts these notices. */
     SKIPPED_TEST,
