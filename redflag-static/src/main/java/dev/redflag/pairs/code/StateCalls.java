@@ -12,6 +12,7 @@ import dev.redflag.runtime.jdk.objects.StatePart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +46,7 @@ public final class StateCalls {
 
   private final ClassTable table;
 
-  /** The supertypes of each type of the program's objects. */
+  /** The supertypes of each type of the program's objects that inherits such a state. */
   private final Collection<Set<String>> programTypes;
 
   private final Map<String, List<StateClass>> related = new HashMap<>();
@@ -69,7 +70,10 @@ public final class StateCalls {
    */
   public StateCalls(ClassTable table, Collection<Set<String>> programTypes) {
     this.table = table;
-    this.programTypes = programTypes;
+    Set<String> withState = new HashSet<>();
+    RULES.states().forEach(row -> withState.add(row.name().replace('.', '/')));
+    this.programTypes =
+        programTypes.stream().filter(t -> t.stream().anyMatch(withState::contains)).toList();
   }
 
   private static Map<String, List<StateArgument>> arguments() {
