@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * because the agent cannot see the class loader of the tests.
  */
 public final class FrameworkObjects {
+  // The statuses of TestNG's ITestResult.
+  public static final int TESTNG_SUCCESS = 1;
+  public static final int TESTNG_FAILURE = 2;
+  public static final int TESTNG_SKIP = 3;
+  static final int TESTNG_STARTED = 16;
+
   static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
   static final String METHOD_SOURCE = "org.junit.platform.engine.support.descriptor.MethodSource";
   static final String CLASS_SOURCE = "org.junit.platform.engine.support.descriptor.ClassSource";
@@ -55,9 +61,9 @@ public final class FrameworkObjects {
   }
 
   /** Returns the name of a JUnit 4 description. */
-  public static String junit4Name(Object description) throws ReflectiveOperationException {
+  public static String junit4Name(Object description) {
     // The getters of both parts parse this text too, but JUnit 4.5 lacks them.
-    String shown = String.valueOf(call(description, DESCRIPTION, "getDisplayName"));
+    String shown = String.valueOf(Reflective.call(description, "getDisplayName"));
     Matcher test = JUNIT4_TEST.matcher(shown);
     return test.matches() ? test.group(2) + "#" + test.group(1) : shown;
   }

@@ -1,5 +1,7 @@
 package dev.redflag.agent.tests;
 
+import static dev.redflag.agent.tests.FrameworkObjects.TESTNG_FAILURE;
+import static dev.redflag.agent.tests.FrameworkObjects.TESTNG_STARTED;
 import static dev.redflag.agent.tests.FrameworkObjects.call;
 import static dev.redflag.agent.tests.FrameworkObjects.orNull;
 import static dev.redflag.agent.tests.FrameworkObjects.type;
@@ -26,8 +28,6 @@ final class TestControls implements TestControl {
   private static final String NOT_SELECTED = "Redflag runs only one test in this JVM";
   private static final String JUNIT4_FAILURE = "org.junit.runner.notification.Failure";
   private static final String RESULT = FrameworkObjects.TESTNG_RESULT;
-  private static final int TESTNG_FAILURE = 2;
-  private static final int TESTNG_STARTED = 16;
 
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;

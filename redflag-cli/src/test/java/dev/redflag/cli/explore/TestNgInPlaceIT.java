@@ -29,8 +29,7 @@ class TestNgInPlaceIT {
   @ValueSource(strings = {"testng6", "testng7"})
   void eachTestHasOneStartAndOneVerdict(String version) throws IOException {
     String jars = jarsOf(version);
-    Exploring.compile(Jdk.running(), "testng", classes, jars);
-    Exploring user = new Exploring(Jdk.running(), directory, classes);
+    Exploring user = userWith(jars);
 
     Outcome explored =
         run(user, jars, "--explore", "--in-place", "--seed=1", "--not-explored=*#excluded");
@@ -71,12 +70,16 @@ class TestNgInPlaceIT {
   @ValueSource(strings = {"testng6", "testng7"})
   void aWorkerThatCannotSetUpAClassSuggestsTheOption(String version) throws IOException {
     String jars = jarsOf(version);
-    Exploring.compile(Jdk.running(), "testng", classes, jars);
-    Exploring user = new Exploring(Jdk.running(), directory, classes);
+    Exploring user = userWith(jars);
 
     assertThat(run(user, jars, "--explore").stderr())
         .contains("a worker JVM cannot set up OnePortTest", "add --in-place")
         .doesNotContain("#open failed");
+  }
+
+  private Exploring userWith(String jars) throws IOException {
+    Exploring.compile(Jdk.running(), "testng", classes, jars);
+    return new Exploring(Jdk.running(), directory, classes);
   }
 
   private static String jarsOf(String version) throws IOException {

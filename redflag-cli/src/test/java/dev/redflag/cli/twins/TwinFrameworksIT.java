@@ -25,6 +25,7 @@ class TwinFrameworksIT {
     "junit3, junit.textui.TestRunner Junit3Test, 3, OK (3 tests)",
     "junit6, org.junit.runner.JUnitCore Junit3Test, 3, OK (3 tests)",
     "junit4-oldest, org.junit.runner.JUnitCore Junit3Test, 3, OK (3 tests)",
+    "junit4-oldest, org.junit.runner.JUnitCore PlainJunit4Test, 4, OK (4 tests)",
     "junit4-old, org.junit.runner.JUnitCore Junit4Test, 4, OK (4 tests)",
     "junit6, org.junit.platform.console.ConsoleLauncher execute -c Junit4Test, 4, 1 tests aborted",
     "testng6, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 1'",

@@ -105,7 +105,7 @@ public final class Repeaters {
   public void runJunit3(Object testCase) throws Throwable {
     String name = String.valueOf(Reflective.call(testCase, "getName"));
     Test body = () -> Reflective.call(testCase, "runBare");
-    run(ids.ofJunit4(testCase.getClass().getName(), name), body, () -> body);
+    run(ids.ofJunit4Name(testCase.getClass().getName() + "#" + name), body, () -> body);
   }
 
   private void run(TestId id, Test once, Supplier<Test> repeatable) throws Throwable {

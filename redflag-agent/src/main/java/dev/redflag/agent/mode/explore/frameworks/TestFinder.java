@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.FoundTest.Mark;
+import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -73,7 +74,7 @@ public record TestFinder(TestIds ids) {
       return new FoundTest(
           id, descriptor, type, shown.equals(method) ? null : shown, markOf(type, id));
     }
-    TestId id = ids.ofJunit4(TestId.classOf(name), name.replaceFirst("^[^#]*#", ""));
+    TestId id = ids.ofJunit4Name(name);
     return new FoundTest(id, descriptor, null, null, Mark.NONE);
   }
 
@@ -85,8 +86,17 @@ public record TestFinder(TestIds ids) {
 
   private FoundTest ofJunit4(Object description) {
     TestId id = ids.ofJunit4(description);
-    Class<?> type = (Class<?>) Reflective.call(description, "getTestClass");
+    Class<?> type = junit4Class(description, id.className());
     return new FoundTest(id, description, type, null, markOf(type, id));
+  }
+
+  /** Does what {@code Description.getTestClass} does, which JUnit 4.5 lacks. */
+  private static @Nullable Class<?> junit4Class(Object description, String name) {
+    try {
+      return FrameworkObjects.type(description, name);
+    } catch (ClassNotFoundException e) {
+      return null;
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.mode.explore.frameworks.TestId.Framework;
+import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.TestPath;
@@ -151,12 +152,13 @@ public final class TestIds {
   }
 
   TestId ofJunit4(Object description) {
-    String className = String.valueOf(Reflective.call(description, "getClassName"));
-    return ofJunit4(className, String.valueOf(Reflective.call(description, "getMethodName")));
+    return ofJunit4Name(FrameworkObjects.junit4Name(description));
   }
 
-  synchronized TestId ofJunit4(String className, String shown) {
-    String name = className + "#" + shown;
+  /** Returns the id of a JUnit 4 test whose name has the form {@code Class#method}. */
+  synchronized TestId ofJunit4Name(String test) {
+    String className = TestId.classOf(test);
+    String name = className + "#" + test.substring(test.indexOf('#') + 1);
     String method = ExploredTest.methodOf(name);
     String variant = name.substring(method.length());
     String label = Labels.of(variant, junit4Arguments.getOrDefault(className + variant, ""));

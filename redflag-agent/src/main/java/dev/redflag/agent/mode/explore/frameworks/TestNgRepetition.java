@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestNgInvocation;
 import java.lang.reflect.Method;
@@ -21,9 +22,9 @@ final class TestNgRepetition {
 
   /** The statuses of {@code ITestResult}, and the methods that report them. */
   private enum Status {
-    SUCCESS(1, "onTestSuccess", "addPassedTest"),
-    FAILURE(2, "onTestFailure", "addFailedTest"),
-    SKIP(3, "onTestSkipped", "addSkippedTest");
+    SUCCESS(FrameworkObjects.TESTNG_SUCCESS, "onTestSuccess", "addPassedTest"),
+    FAILURE(FrameworkObjects.TESTNG_FAILURE, "onTestFailure", "addFailedTest"),
+    SKIP(FrameworkObjects.TESTNG_SKIP, "onTestSkipped", "addSkippedTest");
 
     final int code;
     final String ofListener;

@@ -1,5 +1,8 @@
 package dev.redflag.agent.mode.twins.frameworks;
 
+import static dev.redflag.agent.tests.FrameworkObjects.TESTNG_FAILURE;
+import static dev.redflag.agent.tests.FrameworkObjects.TESTNG_SKIP;
+
 import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.InvocationTargetException;
@@ -11,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * failures of classes and of tests that ran once, which the twins of other tests can cause.
  */
 record Skips(TwinSelection selection) {
-  private static final int TESTNG_FAILURE = 2;
-  private static final int TESTNG_SKIP = 3;
   private static final int TESTNG_HAS_SKIPS = 2;
 
   /** Returns the result that the JUnit Platform is to report for a node. */
