@@ -69,9 +69,15 @@ class PlainBugsIT {
       strings = {"collect", "setAll", "invokeAll", "commonPool", "executor", "futures", "map"})
   void everyHandOverShowsItsRace(String how) {
     for (Jdk jdk : jdks()) {
-      assertThat(user(jdk).explore("--seed 1 --schedules 50", "HandOvers " + how).stderr())
-          .as("%s", jdk)
-          .contains("Variable: HandOvers.count");
+      // With two processors, newer JDKs run these tasks in turn on the common pool's only worker.
+      boolean needsTwoWorkers =
+          jdk.feature() > 17 && List.of("commonPool", "futures").contains(how);
+      for (int processors = needsTwoWorkers ? 3 : 2; processors <= 3; processors++) {
+        String program = "-XX:ActiveProcessorCount=" + processors + " HandOvers " + how;
+        assertThat(user(jdk).explore("--seed 1 --schedules 50", program).stderr())
+            .as("%s with %d processors", jdk, processors)
+            .contains("Variable: HandOvers.count");
+      }
     }
   }
 

@@ -185,6 +185,8 @@ final class JdkEvents {
               code, new VarInsnNode(Opcodes.ALOAD, 2), call("uncaught", "(" + THROWABLE + ")V"));
       case "java/lang/Runtime.halt" ->
           ExploreHooks.atEntry(code, new VarInsnNode(Opcodes.ILOAD, 1), call("exiting", "(I)V"));
+      case "java/util/concurrent/ForkJoinPool$WorkQueue.topLevelExec" ->
+          ExploreHooks.atEntry(code, call("forked", "()V"));
       case "java/util/concurrent/ForkJoinPool.awaitWork" ->
           ExploreHooks.atEntry(
               code, new InsnNode(Opcodes.ACONST_NULL), call("awaitingTask", "(" + OBJECT + ")V"));

@@ -20,7 +20,10 @@ public final class JdkPoints {
 
   private JdkPoints() {}
 
-  /** Runs after a task has entered a fork/join pool. Its submitter may go on to run it itself. */
+  /**
+   * Runs after a task has entered a fork/join pool, and after a worker has taken one. Without these
+   * points, the submitter or the first worker would run all tasks itself.
+   */
   public static void onForked() {
     ProgramThread me = PointHooks.controlled();
     if (me != null) {
