@@ -4,6 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.schedule.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
 import dev.redflag.runtime.mode.explore.memory.Access;
@@ -16,6 +17,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -79,7 +81,7 @@ final class MemoryAccesses {
         }
       } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
         weaveLoad(i);
-      } else if (Elements.isStore(opcode)) {
+      } else if (Elements.isStore(opcode) && !isHashArgument(insn)) {
         weaveStore(i);
       } else if (opcode == Opcodes.RETURN && constructor) {
         reportFinalFields(insn);
@@ -131,6 +133,30 @@ final class MemoryAccesses {
       return code.original[index - 1] instanceof VarInsnNode load && load.var == 0;
     }
     return ExploreHooks.isComparison(code.method);
+  }
+
+  /**
+   * Returns true for a store into the array that the compiler creates for {@code Objects.hash}. No
+   * other thread sees that array, and the detector must still recognize the call's arguments.
+   */
+  private static boolean isHashArgument(AbstractInsnNode store) {
+    AbstractInsnNode insn = Instructions.nextReal(store);
+    if (insn == null || (insn.getOpcode() != Opcodes.DUP && !isHashCall(insn))) {
+      return false; // The array is no longer on the stack.
+    }
+    while (insn != null && !isHashCall(insn)) {
+      if (insn.getOpcode() == Opcodes.ANEWARRAY || insn instanceof JumpInsnNode) {
+        return false;
+      }
+      insn = insn.getNext();
+    }
+    return insn != null;
+  }
+
+  private static boolean isHashCall(AbstractInsnNode insn) {
+    return insn instanceof MethodInsnNode call
+        && call.owner.equals("java/util/Objects")
+        && call.name.equals("hash");
   }
 
   private void weaveLoad(int index) {
