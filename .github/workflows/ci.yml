@@ -42,8 +42,6 @@ jobs:
       options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN
     env:
       LANG: C.UTF-8
-      # PostgreSQL does not run as root, so other users must be able to read the tools.
-      REDFLAG_CI_TOOLS: /opt/redflag-ci
     steps:
       - run: |
           apt-get update -qq
