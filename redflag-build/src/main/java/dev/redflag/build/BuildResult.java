@@ -159,7 +159,8 @@ public final class BuildResult {
         + RaceSummary.wrap(text.clusters())
         + text.dependencies()
         + RaceSummary.wrap(text.notices())
-        + UseReport.text(options.suppressions().uses(run.findings()), options.verbose())
+        + UseReport.text(
+            options.suppressions().uses(run.findings(), run.failures()), options.verbose())
         + SharingText.line(run.coverage().sharing())
         + text.summary(Plural.of(jvms, "JVM"))
         + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))

@@ -160,7 +160,8 @@ public final class EndReport implements Runnable {
       writeCounters();
     }
     if (session == null) {
-      StandardError.write(UseReport.text(suppressions.uses(run.findings()), options.verbose()));
+      StandardError.write(
+          UseReport.text(suppressions.uses(run.findings(), run.failures()), options.verbose()));
     }
     RunText text = new RunText(run, options.reporting().policy());
     if (!launcherTells && (!run.findings().isEmpty() || run.exploration() != null)

@@ -229,10 +229,19 @@ public final class Suppressions {
    * Baselines of release 0.3.0 have one id for all hangs of that subject.
    */
   public String coveringId(Failure failure, String subject) {
-    String id = coveringId(failure.id());
-    id = id == null ? coveringId(failure.baselineId()) : id;
-    boolean hang = failure.kind() == Failure.Kind.HANG;
-    return (id == null && hang) ? coveringId(FindingId.hash(subject, "hang", "")) : id;
+    for (String failureId : idsOf(failure, subject)) {
+      String id = coveringId(failureId);
+      if (id != null) {
+        return id;
+      }
+    }
+    return null;
+  }
+
+  private static List<String> idsOf(Failure failure, String subject) {
+    return failure.kind() == Failure.Kind.HANG
+        ? List.of(failure.id(), failure.baselineId(), FindingId.hash(subject, "hang", ""))
+        : List.of(failure.id(), failure.baselineId());
   }
 
   private boolean isAnnotated(Suppression line, Finding finding) {
@@ -280,9 +289,17 @@ public final class Suppressions {
    * the ones that cover a finding.
    */
   public List<SuppressionUse> uses(Collection<Finding> findings) {
+    return uses(findings, List.of());
+  }
+
+  /** Returns how many findings and failed schedules each line covers. */
+  public List<SuppressionUse> uses(Collection<Finding> findings, Collection<Failure> failures) {
     List<SuppressionUse> uses = new ArrayList<>();
     for (Suppression line : findings.isEmpty() ? lines : inForce()) {
       int matched = (int) findings.stream().filter(line::covers).count();
+      for (Failure failure : line.kind() == Kind.FINDING ? failures : List.<Failure>of()) {
+        matched += idsOf(failure, subjectOf(failure)).contains(line.name()) ? 1 : 0;
+      }
       if (!line.unwatched() && (matched > 0 || !isBrought(line))) {
         uses.add(new SuppressionUse(line, matched, false));
       }

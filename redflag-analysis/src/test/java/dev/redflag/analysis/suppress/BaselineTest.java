@@ -105,6 +105,20 @@ class BaselineTest {
     assertThat(read.coveringId(first, first.test())).isNotNull();
   }
 
+  @Test
+  void theLineOfAFailureIsInUseOnlyIfTheRunHasThatFailure() throws Exception {
+    Path file = directory.resolve("baseline.txt");
+    List<Failure> failures = List.of(failure("it throws"));
+    Baseline.extend(file, List.of(), failures);
+    Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
+    assertThat(read.uses(List.of(), failures))
+        .extracting(SuppressionUse::matched)
+        .containsExactly(1);
+    assertThat(read.uses(List.of(), List.of()))
+        .extracting(SuppressionUse::matched)
+        .containsExactly(0);
+  }
+
   private static Failure failure(String message) {
     return new Failure(
         "0123456789abcdef",

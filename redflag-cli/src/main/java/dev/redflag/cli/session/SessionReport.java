@@ -102,7 +102,7 @@ public final class SessionReport {
     if (outputs.isNone()) {
       out.print(Colors.forStandardOutput(verbose ? text.everyFinding() : text.blocks()));
     }
-    out.print(UseReport.text(known.uses(run.findings()), true));
+    out.print(UseReport.text(known.uses(run.findings(), run.failures()), true));
     out.print(text.ending(origin));
     out.flush();
     input.failIfDamaged();
