@@ -2,6 +2,7 @@ package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
+import java.util.Arrays;
 
 /**
  * Gives out thread numbers, and takes those of ended threads back. Guarded by the lock of {@link
@@ -27,6 +28,10 @@ public final class NumberPool {
   private int[] numbers = new int[64];
 
   private int[] clocks = new int[64];
+
+  /** The last clock of each retired number that other threads may know. */
+  private int[] published = new int[64];
+
   private int retired;
 
   /** Where the search among the older retired numbers goes on. */
@@ -92,10 +97,11 @@ public final class NumberPool {
   }
 
   private void reuse(int k) {
-    give(numbers[k], clocks[k] + 1, false);
+    give(numbers[k], published[k] + 1, false);
     retired--;
     numbers[k] = numbers[retired];
     clocks[k] = clocks[retired];
+    published[k] = published[retired];
   }
 
   private void give(int toNumber, int firstClock, boolean withOthers) {
@@ -106,6 +112,14 @@ public final class NumberPool {
 
   /** Takes the number of an ended thread back. */
   public void retire(int ended, int lastClock) {
+    retire(ended, lastClock, lastClock);
+  }
+
+  /**
+   * Takes back the id of a thread that may have published an epoch without accesses. The next
+   * thread with this id must know {@code lastUsed}, and starts after {@code lastClock}.
+   */
+  void retire(int ended, int lastUsed, int lastClock) {
     if (ended == sharedNumber) {
       return;
     }
@@ -114,15 +128,15 @@ public final class NumberPool {
       return;
     }
     if (retired == numbers.length) {
-      int[] n = new int[retired << 1];
-      int[] c = new int[retired << 1];
-      System.arraycopy(numbers, 0, n, 0, retired);
-      System.arraycopy(clocks, 0, c, 0, retired);
-      numbers = n;
+      int[] n = Arrays.copyOf(numbers, retired << 1);
+      int[] c = Arrays.copyOf(clocks, retired << 1);
+      published = Arrays.copyOf(published, retired << 1);
       clocks = c;
+      numbers = n;
     }
     numbers[retired] = ended;
-    clocks[retired++] = lastClock;
+    clocks[retired] = lastUsed;
+    published[retired++] = lastClock;
   }
 
   /** The numbers given out so far. */

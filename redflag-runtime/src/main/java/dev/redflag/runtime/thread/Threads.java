@@ -234,16 +234,31 @@ public final class Threads {
 
   /** The current thread ends: its last clock is published for the joiners. */
   public static void end(ThreadState state) {
+    // Thread.stop may have aborted a hook before it set the flag, so a join always covers the last
+    // epoch. The reuse of the id must not wait for that, because nobody joins a pool's threads.
+    int number = state.number;
+    int lastUsed = lastUsedClock(state);
+    state.epochUsed = true;
     ThreadObserver o = observer;
     if (o != null) {
       o.end(state, ENDED.get(state.thread));
     }
-    remove(state);
+    remove(state, state.number == number ? lastUsed : lastUsedClock(state));
+  }
+
+  /** Returns a clock that covers all accesses under the thread's id, by earlier owners too. */
+  private static int lastUsedClock(ThreadState state) {
+    long used = state.lastUsedEpoch();
+    return used == Epoch.NONE ? state.clock.get(state.number) : Epoch.clock(used);
   }
 
   /** Takes a thread that did not start, or has ended, out of the registry. */
-  @ReservedStackAccess
   public static void remove(ThreadState state) {
+    remove(state, lastUsedClock(state));
+  }
+
+  @ReservedStackAccess
+  private static void remove(ThreadState state, int lastUsed) {
     lock();
     try {
       int i = index(table, state.id, state.thread);
@@ -251,9 +266,8 @@ public final class Threads {
         table[i] = GONE;
         replaceInFront(state.id, state, GONE);
         living--;
-        NUMBERS.retire(
-            state.number,
-            state.epochUsed ? Epoch.clock(state.epoch) : Epoch.clock(state.epoch) - 1);
+        int last = state.epochUsed ? Epoch.clock(state.epoch) : Epoch.clock(state.epoch) - 1;
+        NUMBERS.retire(state.number, lastUsed, last);
         state.name();
         Histories.retire(state.history);
       }

@@ -72,6 +72,23 @@ class ThreadsTest {
   }
 
   @Test
+  void theIdOfAThreadIsReusedWithoutAJoinIfAllItsAccessesAreKnown() {
+    ThreadState parent = Threads.current();
+    ThreadState worker = Threads.fork(parent, thread());
+    worker.useEpoch();
+    parent.acquireClock(worker.releaseClock());
+    long empty = worker.epoch;
+    Threads.end(worker);
+
+    ThreadState next = Threads.fork(parent, thread());
+    assertThat(next.number).isEqualTo(worker.number);
+    join(parent, worker);
+    assertThat(parent.knows(empty)).isTrue();
+    assertThat(parent.knows(next.epoch)).isFalse();
+    Threads.end(next);
+  }
+
+  @Test
   void joinedThreadsInARowShareANumber() {
     ThreadState parent = Threads.current();
     Set<Integer> numbers = new HashSet<>();

@@ -52,8 +52,7 @@ final class ThreadSteps {
     public void run(ThreadState t, CallFrame f) {
       if (f.self == t.thread) {
         Stamps.flush(t);
-        LoneThread.onEnd(t); // Reads epochUsed, so it must come before the next line.
-        t.epochUsed = true; // Thread.stop may have aborted a hook before it set the flag
+        LoneThread.onEnd(t); // Reads epochUsed, which the next line sets.
         Threads.end(t);
       }
     }
