@@ -103,6 +103,7 @@
                 <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>7.11.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.jcommander</groupId><artifactId>jcommander</artifactId><version>1.83</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.junit.support</groupId><artifactId>testng-engine</artifactId><version>1.0.6</version><outputDirectory>${frameworks}/testng-engine</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.20.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-junit-jupiter</artifactId><version>5.20.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.17.8</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>

@@ -19,6 +19,14 @@ public record TestNgInvocation(Object method, @Nullable Object values) {
         : new TestNgInvocation(Objects.requireNonNull(arguments[1]), arguments[2]);
   }
 
+  /**
+   * Returns true while TestNG goes through its tests without running them. Its engine for the JUnit
+   * Platform discovers tests in this way.
+   */
+  public static boolean isDryRun() {
+    return Boolean.getBoolean("testng.mode.dryrun");
+  }
+
   public Class<?> testClass() {
     return (Class<?>) Reflective.get(Reflective.get(method, "getTestClass"), "getRealClass");
   }

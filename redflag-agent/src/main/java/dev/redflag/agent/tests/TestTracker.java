@@ -117,6 +117,7 @@ final class TestTracker implements TestListener {
             }
             finish(t, t, null);
             return result != null
+                && !TestNgInvocation.isDryRun()
                 && start(t, t, result, FrameworkObjects.testNgName(result), false);
           });
     }

@@ -129,7 +129,7 @@ public final class Repeaters {
   /** Returns the result of a TestNG test that the handler has taken, or else null. */
   public @Nullable Object tryRunTestNg(Object invoker, @Nullable Object[] arguments)
       throws Throwable {
-    if (!Schedules.isInSetUp() || testNg != null) {
+    if (!Schedules.isInSetUp() || testNg != null || TestNgInvocation.isDryRun()) {
       return null;
     }
     TestNgInvocation test = TestNgInvocation.of(arguments);
