@@ -8,11 +8,9 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +26,7 @@ class TestNgInPlaceIT {
   @ParameterizedTest
   @ValueSource(strings = {"testng6", "testng7"})
   void eachTestHasOneStartAndOneVerdict(String version) throws IOException {
-    String jars = jarsOf(version);
+    String jars = Exploring.jarsOf(version);
     Exploring user = userWith(jars);
 
     Outcome explored =
@@ -69,7 +67,7 @@ class TestNgInPlaceIT {
   @ParameterizedTest
   @ValueSource(strings = {"testng6", "testng7"})
   void aWorkerThatCannotSetUpAClassSuggestsTheOption(String version) throws IOException {
-    String jars = jarsOf(version);
+    String jars = Exploring.jarsOf(version);
     Exploring user = userWith(jars);
 
     assertThat(run(user, jars, "--explore").stderr())
@@ -80,12 +78,6 @@ class TestNgInPlaceIT {
   private Exploring userWith(String jars) throws IOException {
     Exploring.compile(Jdk.running(), "testng", classes, jars);
     return new Exploring(Jdk.running(), directory, classes);
-  }
-
-  private static String jarsOf(String version) throws IOException {
-    try (Stream<Path> jars = Files.list(Path.of("target/frameworks", version).toAbsolutePath())) {
-      return jars.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-    }
   }
 
   private static List<String> eventsOf(Outcome outcome) {
