@@ -223,6 +223,11 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm} -Xbootclasspath/a:${boot.classpath} ${boot.opens} -Xshare:auto -Xlog:disable -Xlog:all=error:stderr</argLine>
+            <!-- Without the second pattern, TestNgEngineIT would also match the default "Test*". -->
+            <excludes>
+              <exclude>**/*$*</exclude>
+              <exclude>**/*IT.java</exclude>
+            </excludes>
             <trimStackTrace>false</trimStackTrace>
             <groups>${full.only}</groups>
             <excludedGroups>${full.excluded}</excludedGroups>
