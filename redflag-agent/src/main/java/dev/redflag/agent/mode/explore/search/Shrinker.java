@@ -29,6 +29,9 @@ final class Shrinker {
   private static final int MAX_RUNS = 300;
   private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** A thread that takes this many steps without blocking probably spins for another thread. */
+  private static final int SPIN_STEPS = 5_000;
+
   private final Function<Strategy, @Nullable Outcome> runner;
   private final Predicate<@Nullable Outcome> failsAlike;
   private final long start = System.nanoTime();
@@ -122,16 +125,17 @@ final class Shrinker {
   List<Integer> decisiveSteps(Outcome failed) {
     List<Integer> verified =
         Story.fewPreemptions(failed.trace()).stream()
-            .filter(step -> isAvoided(withoutPreemption(failed.trace(), step), failed))
+            .filter(step -> isAvoidedWithoutPreemption(failed.trace(), step))
             .toList();
     int found = verified.isEmpty() ? decisiveStep(failed) : -1;
     return found < 0 ? verified : List.of(found);
   }
 
   /**
-   * Returns the turns of a trace, in which the thread that a step preempts runs until it blocks.
+   * Returns true if the failure disappears when the thread that a step preempts runs until it
+   * blocks. If that thread spins instead, the switch was unavoidable and explains nothing.
    */
-  private static List<Turn> withoutPreemption(Trace trace, int step) {
+  private boolean isAvoidedWithoutPreemption(Trace trace, int step) {
     List<Turn> turns = turnsOf(trace, Set.of());
     int preempted = -1;
     String running = "";
@@ -141,8 +145,19 @@ final class Shrinker {
         preempted++;
       }
     }
-    turns.add(preempted + 1, new Turn(preempted < 0 ? Roster.ROOT : running, Integer.MAX_VALUE));
-    return turns;
+    String thread = preempted < 0 ? Roster.ROOT : running;
+    turns.add(preempted + 1, new Turn(thread, step + 1 + SPIN_STEPS));
+    Outcome outcome = runner.apply(guided(turns, trace, earlyIn(trace)));
+    return outcome != null && !failsAlike.test(outcome) && !spins(thread, outcome.trace(), step);
+  }
+
+  private static boolean spins(String thread, Trace trace, int from) {
+    return trace.steps().stream()
+            .skip(from)
+            .filter(step -> step.operation() != Operation.NOTIFIED)
+            .takeWhile(step -> step.thread().equals(thread))
+            .count()
+        >= SPIN_STEPS;
   }
 
   /**

@@ -28,7 +28,8 @@ import java.util.function.IntFunction;
 /**
  * A subject whose threads are scripts, which the real scheduler interleaves in the calling thread.
  * In a script, {@code r} reads a counter, {@code w} writes what was read plus one, {@code i}
- * increments it atomically, and {@code x} uses another variable. A lost update fails.
+ * increments it atomically, {@code s} spins until it is positive, and {@code x} uses another
+ * variable. A lost update fails.
  */
 public final class ScriptedSubject implements Subject {
   public static final String NAME = "a.ShopTest#sells";
@@ -98,7 +99,7 @@ public final class ScriptedSubject implements Subject {
       scheduler.addChild(main, new ProgramThread(new Thread(() -> {}, "other" + i)));
     }
     boolean lost =
-        interpret(scheduler, main) != String.join("", scripts).replaceAll("[rx]", "").length();
+        interpret(scheduler, main) != String.join("", scripts).replaceAll("[rsx]", "").length();
     scheduler
         .referee()
         .end(
@@ -120,6 +121,12 @@ public final class ScriptedSubject implements Subject {
         case 'r' -> read[thread.index] = counter;
         case 'w' -> counter = read[thread.index] + 1;
         case 'i' -> counter++;
+        case 's' -> {
+          if (counter == 0) {
+            position--;
+            next[thread.index]--;
+          }
+        }
         default -> {}
       }
       if (position == script.length()) {
@@ -129,7 +136,7 @@ public final class ScriptedSubject implements Subject {
         thread.point =
             Points.of(
                 Point.text(
-                        code == 'r' ? Operation.READ : Operation.WRITE,
+                        (code == 'r' || code == 's') ? Operation.READ : Operation.WRITE,
                         code == 'x' ? "a.Shop.log" : "a.Shop.sold",
                         "a.Shop.sell(Shop.java:" + (position + 1) + ")")
                     + ";p");

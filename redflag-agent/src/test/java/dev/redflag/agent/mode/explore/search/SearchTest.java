@@ -23,6 +23,7 @@ import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
 import dev.redflag.runtime.mode.explore.schedule.Settings;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.strategy.Guided;
+import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -87,29 +88,37 @@ class SearchTest {
   @Test
   void aSwitchAfterBothUpdatesIsNotMarked() {
     ScriptedSubject subject = new ScriptedSubject("rwxx", "rw", "x");
-    Settings settings =
-        new Settings(
-            Settings.Kind.TEST,
-            1,
-            0,
-            0,
-            new Rules(Granularity.FINE, Long.MAX_VALUE, Set.of(), Set.of()),
-            0,
-            Long.MAX_VALUE,
-            Set.of(),
-            0);
     List<Guided.Turn> turns =
         List.of(
             new Guided.Turn("main", 2),
             new Guided.Turn("main.1", 3),
             new Guided.Turn("main", 4),
             new Guided.Turn("main.2", 2));
-    Outcome failed = subject.run(settings, new Guided(turns, List.of(), Map.of()));
-    Shrinker shrinker =
-        new Shrinker(
-            strategy -> subject.run(settings, strategy), other -> other.ending().isFailure());
+    Outcome failed = runFinely(subject, new Guided(turns, List.of(), Map.of()));
     assertThat(Story.fewPreemptions(failed.trace())).containsExactly(1, 6);
-    assertThat(shrinker.decisiveSteps(failed)).containsExactly(1);
+    assertThat(shrinkerOf(subject).decisiveSteps(failed)).containsExactly(1);
+  }
+
+  @Test
+  void aSwitchAwayFromASpinLoopIsNotMarked() {
+    ScriptedSubject subject = new ScriptedSubject("srw", "irw");
+    List<Guided.Turn> turns =
+        List.of(
+            new Guided.Turn("main", 2), new Guided.Turn("main.1", 3), new Guided.Turn("main", 5));
+    Outcome failed = runFinely(subject, new Guided(turns, List.of(), Map.of()));
+    assertThat(Story.fewPreemptions(failed.trace())).containsExactly(1, 4);
+    assertThat(shrinkerOf(subject).decisiveSteps(failed)).containsExactly(4);
+  }
+
+  private static Shrinker shrinkerOf(ScriptedSubject subject) {
+    return new Shrinker(
+        strategy -> runFinely(subject, strategy), other -> other.ending().isFailure());
+  }
+
+  private static Outcome runFinely(ScriptedSubject subject, Strategy strategy) {
+    Rules rules = new Rules(Granularity.FINE, Long.MAX_VALUE, Set.of(), Set.of());
+    return subject.run(
+        new Settings(Settings.Kind.TEST, 1, 0, 0, rules, 0, Long.MAX_VALUE, Set.of(), 0), strategy);
   }
 
   @Test
