@@ -78,6 +78,8 @@
                   <property name="out" location="${project.build.directory}"/>
                   <property name="version" value="${project.version}"/>
                 </ant>
+                <!-- The samples must fetch the new jars. Test JVMs share this repository, so none may clear it. -->
+                <delete dir="${project.build.directory}/sample-repository/dev/redflag"/>
               </target>
             </configuration>
           </execution>

@@ -50,7 +50,6 @@ final class Maven {
   }
 
   private static Path settings() {
-    Distribution.delete(REPOSITORY.resolve("dev/redflag"));
     String redflag =
         "<id>redflag</id><url>" + Distribution.HOME.resolve("repository").toUri() + "</url>";
     String cache =
