@@ -223,7 +223,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm} -Xbootclasspath/a:${boot.classpath} ${boot.opens} -Xshare:auto -Xlog:disable -Xlog:all=error:stderr</argLine>
-            <!-- Without the second pattern, TestNgEngineIT would also match the default "Test*". -->
+            <!-- Nested classes, as by default, and integration tests, because TestNg*IT matches the default include "Test*". -->
             <excludes>
               <exclude>**/*$*</exclude>
               <exclude>**/*IT.java</exclude>

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,17 +44,6 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
                 entry.matches(
                     ".*(junit-(platform|jupiter)|opentest4j|apiguardian|redflag-junit).*"))
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  /** Returns the jars that the build has copied for these test frameworks. */
-  static String jarsOf(String... frameworks) throws IOException {
-    StringJoiner entries = new StringJoiner(File.pathSeparator);
-    for (String name : frameworks) {
-      try (Stream<Path> jars = Files.list(Path.of("target/frameworks", name).toAbsolutePath())) {
-        jars.forEach(jar -> entries.add(jar.toString()));
-      }
-    }
-    return entries.toString();
   }
 
   /** Runs JUnit classes. The words of the second text are JVM options and then class names. */

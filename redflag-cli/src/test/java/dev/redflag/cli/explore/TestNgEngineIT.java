@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.cli.FrameworkJars;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
@@ -30,7 +31,7 @@ class TestNgEngineIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    jars = Exploring.jarsOf("testng7", "testng-engine", "junit6");
+    jars = FrameworkJars.of("testng7", "testng-engine", "junit6");
     Exploring.compile(Jdk.running(), "testng-engine", classes, jars);
     Path launcher = Exploring.SOURCES.resolve("context/RunTests.java");
     Javac.compile(Jdk.running(), List.of(launcher), classes, "-cp", jars);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.cli.FrameworkJars;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.File;
@@ -26,7 +27,7 @@ class TestNgInPlaceIT {
   @ParameterizedTest
   @ValueSource(strings = {"testng6", "testng7"})
   void eachTestHasOneStartAndOneVerdict(String version) throws IOException {
-    String jars = Exploring.jarsOf(version);
+    String jars = FrameworkJars.of(version);
     Exploring user = userWith(jars);
 
     Outcome explored =
@@ -67,7 +68,7 @@ class TestNgInPlaceIT {
   @ParameterizedTest
   @ValueSource(strings = {"testng6", "testng7"})
   void aWorkerThatCannotSetUpAClassSuggestsTheOption(String version) throws IOException {
-    String jars = Exploring.jarsOf(version);
+    String jars = FrameworkJars.of(version);
     Exploring user = userWith(jars);
 
     assertThat(run(user, jars, "--explore").stderr())

@@ -3,6 +3,7 @@ package dev.redflag.cli.twins;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Twinning;
+import dev.redflag.cli.FrameworkJars;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Javac;
@@ -60,9 +61,7 @@ record SampleShop(Path directory) {
   private static String jarsOf(String frameworks) throws IOException {
     List<String> jars = new ArrayList<>(List.of(ANNOTATIONS));
     for (String framework : wordsOf(frameworks)) {
-      try (Stream<Path> files = Files.list(TARGET.resolve("frameworks").resolve(framework))) {
-        files.forEach(jar -> jars.add(jar.toString()));
-      }
+      jars.add(FrameworkJars.of(framework));
     }
     return String.join(File.pathSeparator, jars);
   }
