@@ -36,6 +36,9 @@ public final class SharedByDesign {
 
   private static final String IMMUTABLE = "Immutable";
   private static final String NARROW_SCOPE = "NotThreadSafe";
+  private static final String PROXIED_SCOPE = "RequestScope";
+  private static final Set<String> PROXIED_SCOPES =
+      Set.of(PROXIED_SCOPE, "RequestScoped", "SessionScope", "SessionScoped");
 
   /** The annotations of thread-safe classes, and of those that a container shares among threads. */
   public static final Set<String> ANNOTATIONS =
@@ -57,15 +60,7 @@ public final class SharedByDesign {
           "WebFilter");
 
   private static final Set<String> NOT_SHARED =
-      Set.of(
-          NARROW_SCOPE,
-          "Prototype",
-          "Dependent",
-          "RequestScope",
-          "RequestScoped",
-          "SessionScope",
-          "SessionScoped",
-          "Entity");
+      Set.of(NARROW_SCOPE, "Prototype", "Dependent", "Entity");
 
   /** The usual superclasses are listed too, because the files of libraries are not always read. */
   private static final Set<String> SERVLETS =
@@ -122,7 +117,7 @@ public final class SharedByDesign {
       return Intent.SHARED;
     }
     Set<String> marks = marksOf(header(type).annotations);
-    if (!Collections.disjoint(marks, NOT_SHARED)) {
+    if (forbidsSharing(marks)) {
       return Intent.NONE;
     } else if (!Collections.disjoint(marks, ANNOTATIONS)) {
       return marks.contains(IMMUTABLE) ? Intent.IMMUTABLE : Intent.SHARED;
@@ -151,8 +146,20 @@ public final class SharedByDesign {
    */
   public boolean producesSingleton(List<AnnotationNode> annotations) {
     Set<String> marks = marksOf(annotations);
-    return Collections.disjoint(marks, NOT_SHARED)
+    return !forbidsSharing(marks)
         && (marks.contains("Singleton") || marks.contains("ApplicationScoped"));
+  }
+
+  /**
+   * Returns true if a container injects a proxy for a class, which gives each request its own
+   * instance.
+   */
+  public boolean hasScopedProxy(String type) {
+    return !Collections.disjoint(marksOf(header(type).annotations), PROXIED_SCOPES);
+  }
+
+  private static boolean forbidsSharing(Set<String> marks) {
+    return !Collections.disjoint(marks, NOT_SHARED) || !Collections.disjoint(marks, PROXIED_SCOPES);
   }
 
   /** Returns true if there is a file for a class. */
@@ -183,8 +190,7 @@ public final class SharedByDesign {
 
   private String markOf(String type, AnnotationNode annotation) {
     return switch (type) {
-      case "org/springframework/context/annotation/Scope" ->
-          namesNarrowScope(annotation) ? NARROW_SCOPE : "";
+      case "org/springframework/context/annotation/Scope" -> markOfScope(annotation);
       case "org/springframework/context/annotation/Bean" -> "Singleton";
       // The container locks an enterprise bean around each call.
       case "jakarta/ejb/Singleton", "javax/ejb/Singleton" -> "";
@@ -194,13 +200,18 @@ public final class SharedByDesign {
     };
   }
 
-  private static boolean namesNarrowScope(AnnotationNode scope) {
+  /** A prototype without a proxy is shared by all callers of the singleton that holds it. */
+  private static String markOfScope(AnnotationNode scope) {
     for (int i = 1; scope.values != null && i < scope.values.size(); i += 2) {
       if (scope.values.get(i) instanceof String name) {
-        return !Set.of("", "singleton", "application", "refresh").contains(name);
+        return switch (name) {
+          case "", "singleton", "application", "refresh" -> "";
+          case "prototype" -> scope.values.contains("proxyMode") ? PROXIED_SCOPE : NARROW_SCOPE;
+          default -> PROXIED_SCOPE;
+        };
       }
     }
-    return false;
+    return "";
   }
 
   private Header header(String type) {
