@@ -22,6 +22,8 @@ import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.optimize.Optimizer;
+import dev.redflag.instrument.pipeline.ReceivedClass;
+import dev.redflag.instrument.sharing.SharingWeaver;
 import dev.redflag.instrument.weave.ClassWeaver;
 import dev.redflag.instrument.weave.emit.ClassPlan;
 import dev.redflag.runtime.config.ShadowLayout;
@@ -43,6 +45,15 @@ import org.objectweb.asm.Opcodes;
  * but for the classes and sites that it registers in the runtime. Safe for use by several threads.
  */
 public final class Instrumenter {
+  /** The features that add their own hooks to one class. */
+  public interface Features {
+    /** Lets each feature analyze the class and request hooks. The class is registered by now. */
+    ReceivedClass requestHooks(RecordedMethod.Reader reader);
+
+    /** Reports that the class loads without any hooks. */
+    void reportFailure(Throwable error);
+  }
+
   /** The newest version of class files that the library reads. */
   private static final int NEWEST_VERSION = Opcodes.V28;
 
@@ -147,7 +158,7 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       byte[] bytes) {
-    return instrument(loader, internalName, redefined, addMembers, false, null, bytes);
+    return instrument(loader, internalName, redefined, addMembers, false, null, bytes, null);
   }
 
   /**
@@ -155,6 +166,7 @@ public final class Instrumenter {
    *
    * @param dependency whether the class comes from a dependency of the project
    * @param files finds its superclasses; null if no final field is to be checked
+   * @param features null if only the detector adds hooks
    * @see #instrument(ClassLoader, String, Class, boolean, byte[])
    */
   public byte[] instrument(
@@ -164,21 +176,34 @@ public final class Instrumenter {
       boolean addMembers,
       boolean dependency,
       LateFinals.ClassFiles files,
-      byte[] bytes) {
-    Scope.Verdict verdict = scope.of(internalName.replace('/', '.'));
-    if (verdict == Scope.Verdict.UNTOUCHED) {
+      byte[] bytes,
+      Features features) {
+    String className = internalName.replace('/', '.');
+    Scope.Verdict verdict = scope.of(className);
+    try {
+      if (verdict == Scope.Verdict.UNTOUCHED) {
+        return features == null ? null : features.requestHooks(reader(bytes)).write();
+      }
+      return weave(
+          loader,
+          redefined,
+          addMembers,
+          bytes,
+          verdict == Scope.Verdict.WHOLE,
+          dependency,
+          files,
+          features);
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      coverage.untouched(
+          className,
+          e instanceof IllegalArgumentException
+              ? "its class file is not understood: " + e.getMessage()
+              : "it could not be instrumented: " + e);
+      if (features != null) {
+        features.reportFailure(e);
+      }
       return null;
     }
-    String className = internalName.replace('/', '.');
-    try {
-      return weave(
-          loader, redefined, addMembers, bytes, verdict == Scope.Verdict.WHOLE, dependency, files);
-    } catch (IllegalArgumentException e) {
-      coverage.untouched(className, "its class file is not understood: " + e.getMessage());
-    } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      coverage.untouched(className, "it could not be instrumented: " + e);
-    }
-    return null;
   }
 
   /**
@@ -210,7 +235,12 @@ public final class Instrumenter {
             place(className, calls));
     plan.checkAtomicCalls(plainAtomics.contains(host.getClassLoader(), className));
     try {
-      return link(weave(bytes, plan, false, hiddenUses), record);
+      ReceivedClass received = new ReceivedClass(reader);
+      if (record.use != null && record.use.hasUserField) {
+        SharingWeaver.weaveReference(received, record.use);
+      }
+      plan.include(received.digest().isEmpty() ? null : received);
+      return link(weave(bytes, plan, false, hiddenUses), record, received.numbers());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       coverage.untouched(className, "a method reference could not be instrumented: " + e);
       return null;
@@ -241,7 +271,8 @@ public final class Instrumenter {
       byte[] bytes,
       boolean checked,
       boolean dependency,
-      LateFinals.ClassFiles files) {
+      LateFinals.ClassFiles files,
+      Features features) {
     RecordedMethod.Reader reader;
     ClassShape shape;
     try {
@@ -254,8 +285,10 @@ public final class Instrumenter {
       scope.hidden().loads(shape.className(), reader.getSuperName().replace('/', '.'));
     }
     SkippedAccesses.restrictFor(shape, reader, checked, dependency);
-    if (shape.isModule() || shape.isEmpty() || shape.isWoven(reader)) {
+    if (shape.isModule() || shape.isWoven(reader)) {
       return null;
+    } else if (shape.isEmpty()) {
+      return features == null ? null : features.requestHooks(reader).write();
     }
     Set<AccessSite> selected = selection == null ? null : selected(shape.className(), bytes);
     boolean checks = selected == null ? checked : !selected.isEmpty();
@@ -266,26 +299,37 @@ public final class Instrumenter {
       plainAtomics.examine(loader, shape.className(), bytes);
     }
     boolean atomics = checks && plainAtomics.contains(loader, shape.className());
+    ReceivedClass received =
+        features == null ? new ReceivedClass(reader) : features.requestHooks(reader);
+    String requests = received.digest();
     ClassCache.Lookup lookup = null;
     if (cache != null && selected == null) {
       ClassContext context = new ClassContext(shape, loader, record);
       String key =
-          cache.key(context.internalName(), bytes, settings(context, checks, members, atomics));
+          cache.key(
+              context.internalName(),
+              bytes,
+              settings(context, checks, members, atomics).concat(requests));
       lookup = cache.find(key, context, tables.arrays());
       if (lookup.woven() != null) {
-        return link(lookup.woven(), record);
+        return link(lookup.woven(), record, received.numbers());
       }
     }
     List<Integer> hiddenUses = new ArrayList<>();
+    Pruning allowed =
+        (received.checksInPlace() && !requests.isEmpty())
+            ? pruning.without(Optimization.COUNTED_LOOPS).without(Optimization.COVERED_ACCESSES)
+            : pruning;
     ClassPlan plan =
-        new ClassPlan(reader, shape, loader, record, checks, loggingScope(hiddenUses), pruning);
+        new ClassPlan(reader, shape, loader, record, checks, loggingScope(hiddenUses), allowed);
+    plan.include(requests.isEmpty() ? null : received);
     plan.checkAtomicCalls(atomics);
     WovenClass woven =
         weave(bytes, selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
     if (lookup != null) {
       cache.store(lookup, plan.context(), woven);
     }
-    return link(woven, record);
+    return link(woven, record, received.numbers());
   }
 
   private static RecordedMethod.Reader reader(byte[] bytes) {
@@ -408,7 +452,7 @@ public final class Instrumenter {
   }
 
   /** Reports what is not checked in a class, and links it. */
-  private byte[] link(WovenClass woven, ClassRecord record) {
+  private byte[] link(WovenClass woven, ClassRecord record, List<Integer> hookNumbers) {
     if (woven.unchecked() != null) {
       coverage.untouched(record.name, woven.unchecked());
     }
@@ -416,6 +460,6 @@ public final class Instrumenter {
       coverage.lightened(method);
     }
     scope.hidden().count(woven.hiddenUses());
-    return woven.code().link(record);
+    return woven.code().link(record, hookNumbers);
   }
 }

@@ -9,7 +9,6 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,19 +56,6 @@ public record CodeLocation(
             || (parent != null && (parent.endsWith("target") || parent.endsWith("build/libs")));
     return new CodeLocation(
         path, project ? null : String.valueOf(name), moduleOf(path), looksLikeTests);
-  }
-
-  /**
-   * Classifies the source of the classes of a protection domain.
-   *
-   * @param projectCode jars, or directories of jars, that are known to belong to the project
-   */
-  public static CodeLocation of(ProtectionDomain domain, List<Path> projectCode) {
-    List<BuildLayout.Output> outputs = new ArrayList<>();
-    for (Path path : projectCode) {
-      outputs.add(new BuildLayout.Output(path, null, false));
-    }
-    return among(domain, outputs);
   }
 
   /** Classifies the source of the classes of a protection domain, given the project's outputs. */

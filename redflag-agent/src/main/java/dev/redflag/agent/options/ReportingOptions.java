@@ -67,15 +67,6 @@ public record ReportingOptions(
     };
   }
 
-  /** Returns the jars and directories that are known to belong to the project. */
-  public List<Path> projectCode() {
-    List<Path> paths = new ArrayList<>();
-    for (BuildLayout.Output output : layout.outputs()) {
-      paths.add(output.path());
-    }
-    return paths;
-  }
-
   private static BuildLayout layout(Map<Option, String> texts) throws OptionException {
     Path launch = Options.path(Option.LAUNCH, texts.get(Option.LAUNCH));
     BuildLayout ofBuild = launch == null ? BuildLayout.UNKNOWN : BuildLayout.read(launch);

@@ -6,6 +6,7 @@ import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.ScheduleOptions;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.detectors.deadlock.LockGraph;
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
@@ -16,6 +17,7 @@ import dev.redflag.detectors.schedule.PredictingDetector;
 import dev.redflag.detectors.schedule.ScheduleTracker;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.instrument.schedule.ContainerCalls;
 import dev.redflag.instrument.schedule.ScheduleWeaver;
 import dev.redflag.instrument.schedule.UnobservedCode;
@@ -28,7 +30,6 @@ import dev.redflag.runtime.schedule.CallListeners;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.text.Plural;
 import java.io.IOException;
-import java.lang.instrument.Instrumentation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -111,12 +112,11 @@ public final class ScheduleAnalyses implements CallListener {
   }
 
   /**
-   * Starts the analyses. The main transformer must be registered already.
+   * Returns the feature that requests the hooks of the analyses.
    *
    * @param fields selects the fields that are checked
    */
-  public void start(
-      Scope scope, FieldFilter fields, Coverage coverage, Instrumentation instrumentation) {
+  public Feature feature(Scope scope, FieldFilter fields, Coverage coverage) {
     unobserved = options.predict() ? new UnobservedCode(scope, fields) : null;
     visibilities.get(Object.class); // loads the classes that a hook needs
     Predictor predictor = tracker == null ? null : tracker.predictor();
@@ -128,8 +128,25 @@ public final class ScheduleAnalyses implements CallListener {
             unobserved,
             atomicity == null ? null : calls,
             steering == null ? List.of() : steering.plan().points());
-    ScheduleTransformer.register(
-        instrumentation, weaver, predictor == null ? () -> {} : predictor::distrust);
+    ThreadSafeContainers.contains(weaver); // it is called with the hooks on
+    return new Feature() {
+      @Override
+      public void requestHooks(Definition definition, ReceivedClass received) {
+        weaver.weave(definition.className(), received);
+      }
+
+      @Override
+      public void reportFailure(String className, Throwable error) {
+        if (predictor != null) {
+          predictor.distrust();
+        }
+        coverage.untouched(className, "it could not be instrumented: " + error);
+      }
+    };
+  }
+
+  /** Starts the analyses. */
+  public void start() {
     if (options.deadlocks()) {
       DeadlockWatchdog watchdog = new DeadlockWatchdog();
       OwnThread.start("Redflag deadlock watchdog", watchdog);

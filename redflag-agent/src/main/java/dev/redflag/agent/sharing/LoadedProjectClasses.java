@@ -1,11 +1,14 @@
 package dev.redflag.agent.sharing;
 
+import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.context.ClassRoot;
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.agent.transform.ProjectPass;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.instrument.sharing.ClassSummary;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import dev.redflag.instrument.sharing.SharingWeaver;
@@ -14,67 +17,57 @@ import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.ClassUse;
 import java.io.File;
 import java.nio.file.Path;
-import java.security.ProtectionDomain;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.MethodTooLargeException;
 
 /** Notes the project's classes as they load, and prepares them to record their sharing. */
-public final class LoadedProjectClasses implements ProjectPass {
+public final class LoadedProjectClasses implements Feature {
   private final List<BuildLayout.Output> outputs;
+  private final ClassRoles roles;
   private final Scope scope;
   private final NamePattern threadSafe;
 
   /** Guarded by this object, like the other collections. */
   private final Map<String, ClassSummary> classes = new HashMap<>();
 
-  private final Map<ProtectionDomain, CodeLocation> locations = new WeakHashMap<>();
   private final Map<Path, SharedByDesign> designs = new HashMap<>();
   private final Set<Path> roots = new HashSet<>();
   private final Set<String> testedModules = new HashSet<>();
 
-  /** Creates the record. This loads what {@link #apply} needs, which must not load classes. */
-  public LoadedProjectClasses(BuildLayout layout, Scope scope, NamePattern threadSafe) {
+  public LoadedProjectClasses(
+      BuildLayout layout, ClassRoles roles, Scope scope, NamePattern threadSafe) {
     this.threadSafe = threadSafe;
     this.outputs = layout.outputs();
     this.scope = scope;
-    CodeLocation.among(LoadedProjectClasses.class.getProtectionDomain(), outputs);
+    this.roles = roles;
   }
 
   @Override
-  public byte @Nullable [] apply(
-      ClassLoader loader,
-      String name,
-      @Nullable Class<?> redefined,
-      ProtectionDomain domain,
-      byte[] original,
-      byte @Nullable [] woven) {
-    String className = name.replace('/', '.');
-    Path root = rootOf(domain);
-    ClassRecord record = root == null ? null : ClassRecords.classRecord(className, loader);
+  public void requestHooks(Definition definition, ReceivedClass received) {
+    String className = definition.className();
+    Class<?> redefined = definition.redefined();
+    Path root = rootOf(roles.locationOf(definition.domain()));
+    ClassRecord record =
+        root == null ? null : ClassRecords.classRecord(className, definition.loader());
     if (root == null
         || record == null
         || !isChecked(className)
-        || (record.use == null && isGenerated(root, name))) {
-      return woven;
+        || (record.use == null && isGenerated(root, received.reader.getClassName()))) {
+      return;
     }
-    ClassSummary summary = ClassSummary.of(original, designOf(root));
+    ClassSummary summary = ClassSummary.of(definition.bytes(), designOf(root));
     boolean hasUserField =
         redefined == null
             ? summary.isForSeveralThreads()
             : ClassRecords.hasMember(redefined, ClassUse.USER_FIELD);
-    byte[] result = woven;
+
     if (hasUserField || summary.isForSeveralThreads() || summary.usesOthers()) {
-      try {
-        result = SharingWeaver.weave(woven == null ? original : woven, summary, hasUserField);
-      } catch (MethodTooLargeException | ClassTooLargeException e) {
-        return woven;
+      if (!new SharingWeaver(summary, hasUserField).tryWeave(received)) {
+        return;
       }
     }
     if (record.use == null) {
@@ -87,7 +80,11 @@ public final class LoadedProjectClasses implements ProjectPass {
     synchronized (this) {
       classes.put(className, summary);
     }
-    return result;
+  }
+
+  @Override
+  public synchronized void reportFailure(String className, Throwable error) {
+    classes.remove(className);
   }
 
   synchronized SharedByDesign designOf(Path root) {
@@ -112,30 +109,19 @@ public final class LoadedProjectClasses implements ProjectPass {
   }
 
   /** Returns the directory or jar of a domain, if it holds code of the project other than tests. */
-  private @Nullable Path rootOf(ProtectionDomain domain) {
-    CodeLocation location;
-    synchronized (this) {
-      location = locations.get(domain);
+  private @Nullable Path rootOf(CodeLocation location) {
+    if (!location.isProject()) {
+      return null;
     }
-    boolean isNew = location == null;
-    location = location == null ? CodeLocation.among(domain, outputs) : location;
-    Path path = location.path();
-    boolean test = location.test() || String.valueOf(path).endsWith("-tests.jar");
-    Path root = (location.isProject() && !test) ? path : null;
-    if (isNew) {
-      note(domain, location, root);
+    Path root = ClassRoles.of(location) == ClassRole.MAIN ? location.path() : null;
+    synchronized (this) {
+      if (root != null) {
+        roots.add(root);
+      } else if (location.test() && location.module() != null) {
+        testedModules.add(location.module());
+      }
     }
     return root;
-  }
-
-  private synchronized void note(
-      ProtectionDomain domain, CodeLocation location, @Nullable Path root) {
-    locations.put(domain, location);
-    if (root != null) {
-      roots.add(root);
-    } else if (location.test() && location.module() != null) {
-      testedModules.add(location.module());
-    }
   }
 
   synchronized Map<String, ClassSummary> classes() {

@@ -16,7 +16,6 @@ import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -40,8 +39,8 @@ public final class HookTransformer implements ClassFileTransformer {
   private final Coverage coverage;
   private final ClassDump dump;
   private final ClassCache cache;
-  private final BiPredicate<String, ProtectionDomain> isDependency;
-  private final ProjectPass projectPass;
+  private final Predicate<ProtectionDomain> isDependency;
+  private final Pipeline pipeline;
   private final boolean checksLateFinals = Detectors.installed().has(Capability.LATE_FINALS);
 
   /**
@@ -55,7 +54,7 @@ public final class HookTransformer implements ClassFileTransformer {
    * @param dump folder into which woven classes are written, or null
    * @param cache the cache for JDK classes, or null
    * @param isDependency recognizes the classes of dependencies
-   * @param projectPass follows for the other classes; null if nothing does
+   * @param pipeline the features that add their own hooks
    */
   public HookTransformer(
       Instrumenter instrumenter,
@@ -66,9 +65,9 @@ public final class HookTransformer implements ClassFileTransformer {
       Coverage coverage,
       Path dump,
       ClassCache cache,
-      BiPredicate<String, ProtectionDomain> isDependency,
-      ProjectPass projectPass) {
-    this.projectPass = projectPass;
+      Predicate<ProtectionDomain> isDependency,
+      Pipeline pipeline) {
+    this.pipeline = pipeline;
     this.isDependency = isDependency;
     this.cache = cache;
     this.instrumenter = instrumenter;
@@ -143,15 +142,21 @@ public final class HookTransformer implements ClassFileTransformer {
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
     jarRules.of(domain);
     Instrumenter chosen = ownRules.concerns(name, bytes) ? unpruned : instrumenter;
-    boolean dependency = isDependency.test(name, domain);
+    boolean dependency = isDependency.test(domain);
     NearbyClassFiles files = checksLateFinals ? new NearbyClassFiles(loader, domain) : null;
     byte[] woven =
-        chosen.instrument(loader, name, redefined, redefined == null, dependency, files, bytes);
+        chosen.instrument(
+            loader,
+            name,
+            redefined,
+            redefined == null,
+            dependency,
+            files,
+            bytes,
+            pipeline.featuresOf(
+                new Feature.Definition(loader, name.replace('/', '.'), redefined, domain, bytes)));
     byte[] ruled = ownRules.weave(name, woven == null ? bytes : woven);
-    woven = ruled == null ? woven : ruled;
-    return (dependency || projectPass == null || loader == null || domain == null)
-        ? woven
-        : projectPass.apply(loader, name, redefined, domain, bytes, woven);
+    return ruled == null ? woven : ruled;
   }
 
   /** Whether something is woven into a class of the JDK. */

@@ -2,10 +2,7 @@ package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
-import dev.redflag.instrument.sharing.SharingWeaver;
 import dev.redflag.runtime.hook.HiddenClasses;
-import dev.redflag.runtime.site.ClassRecord;
-import dev.redflag.runtime.site.ClassRecords;
 import org.objectweb.asm.ClassReader;
 
 /**
@@ -51,10 +48,7 @@ public final class ReferenceTransformer implements HiddenClasses.Weaver {
   @Override
   public byte[] weave(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
     byte[] woven = instrumenter.instrumentReference(host, calls, bytes);
-    ClassRecord record = ClassRecords.classRecord(host);
-    if (record != null && record.use != null && record.use.hasUserField) {
-      woven = SharingWeaver.weaveReference(woven == null ? bytes : woven, record.use);
-    }
+
     if (woven != null) {
       HookAccess.grant(host, bytes);
     }

@@ -1,15 +1,16 @@
 package dev.redflag.instrument.allocation;
 
-import dev.redflag.instrument.classfile.WovenClassWriter;
+import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.MethodHooks;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Inserts the calls of {@code AllocationSiteHook} at selected allocation sites and in all
@@ -28,25 +29,12 @@ public final class AllocationSiteWeaver {
 
   private AllocationSiteWeaver() {}
 
-  /** Returns the class with its hooks. */
-  public static byte[] weave(byte[] bytes, Selectors selectors) {
-    ClassReader reader = new ClassReader(bytes);
-    WovenClassWriter writer = new WovenClassWriter(reader);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access,
-              String name,
-              String descriptor,
-              @Nullable String signature,
-              String @Nullable [] exceptions) {
-            MethodVisitor out = super.visitMethod(access, name, descriptor, signature, exceptions);
-            return new MethodWeaver(out, reader, name, selectors);
-          }
-        },
-        0);
-    return writer.toByteArray();
+  /** Requests the hooks of a class. */
+  public static void weave(ReceivedClass received, Selectors selectors) {
+    for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {
+      MethodNode out = new MethodNode();
+      code.rewrite(new MethodWeaver(out, received.reader, code.method.name, selectors), out);
+    }
   }
 
   private static final class MethodWeaver extends MethodVisitor {

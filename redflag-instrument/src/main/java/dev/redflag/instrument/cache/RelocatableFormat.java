@@ -21,6 +21,7 @@ final class RelocatableFormat {
   private static final int STATE_METHOD = 3;
   private static final int ARRAY_EFFECT = 4;
   private static final int UNMODELLED_CALL = 5;
+  private static final int HOOK_NUMBER = 6;
 
   private RelocatableFormat() {}
 
@@ -57,6 +58,8 @@ final class RelocatableFormat {
       out.string(effect.name()).string(effect.descriptor()).number(effect.index());
     } else if (target instanceof Target.OfUnmodelledCall call) {
       out.number(UNMODELLED_CALL).string(call.method()).string(call.position());
+    } else if (target instanceof Target.OfHookNumber hook) {
+      out.number(HOOK_NUMBER).number(hook.ordinal());
     }
   }
 
@@ -79,6 +82,7 @@ final class RelocatableFormat {
                 new Target.OfStateMethod(StateTable.number(in.string(), in.string()));
             case ARRAY_EFFECT -> readArrayEffect(in, arrays);
             case UNMODELLED_CALL -> new Target.OfUnmodelledCall(in.string(), in.string());
+            case HOOK_NUMBER -> new Target.OfHookNumber(in.number());
             default -> throw new IllegalArgumentException("unknown target " + kind);
           };
       relocations.add(new Relocation(offset, target));

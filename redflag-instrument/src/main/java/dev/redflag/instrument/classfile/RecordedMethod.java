@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.JSRInlinerAdapter;
 import org.objectweb.asm.tree.MethodNode;
 
 /** A method as read, with the bytecode indices that its instructions had in the class file. */
@@ -45,6 +46,18 @@ public class RecordedMethod extends MethodNode {
   /** Whether the method has a {@code jsr}, so that its instructions must be copied out. */
   public boolean hasSubroutines() {
     return subroutines;
+  }
+
+  /** Returns this method, or a copy in which its subroutines are inlined. */
+  public MethodNode withoutSubroutines() {
+    if (!subroutines) {
+      return this;
+    }
+    MethodNode inlined =
+        new JSRInlinerAdapter(
+            null, access, name, desc, signature, exceptions.toArray(new String[0]));
+    accept(inlined);
+    return inlined;
   }
 
   private void note() {

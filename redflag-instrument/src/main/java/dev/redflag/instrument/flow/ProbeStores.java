@@ -14,11 +14,11 @@ import org.objectweb.asm.tree.VarInsnNode;
  * Finds the stores by which a coverage tool sets its probes: of true, at a constant index, to the
  * array in a variable that was set once, to what the tool's own method returned.
  */
-final class ProbeStores {
+public final class ProbeStores {
   private ProbeStores() {}
 
   /** The stores among a method's instructions. */
-  static Set<AbstractInsnNode> find(AbstractInsnNode[] code, HiddenState hidden) {
+  public static Set<AbstractInsnNode> find(AbstractInsnNode[] code, HiddenState hidden) {
     int variable = -1;
     Set<AbstractInsnNode> stores = Set.of();
     for (AbstractInsnNode insn : code) {

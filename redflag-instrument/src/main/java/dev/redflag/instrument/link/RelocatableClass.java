@@ -45,8 +45,13 @@ public final class RelocatableClass {
    * @param owner the class that holds the sites; null for a JDK class, which has none
    * @return the class file, or null if the class is unchanged
    */
-  @SuppressWarnings("ReferenceEquality")
   public byte @Nullable [] link(@Nullable ClassRecord owner) {
+    return link(owner, List.of());
+  }
+
+  /** Links a class that also has the hooks of features, given the ids that those take. */
+  @SuppressWarnings("ReferenceEquality")
+  public byte @Nullable [] link(@Nullable ClassRecord owner, List<Integer> hookNumbers) {
     SiteNumbers sites = owner == null ? null : new SiteNumbers(owner);
     ByteBuffer file = ByteBuffer.wrap(bytes);
     Target previous = null;
@@ -54,7 +59,10 @@ public final class RelocatableClass {
     for (Relocation relocation : relocations) {
       if (relocation.target() != previous) {
         previous = relocation.target();
-        number = numberOf(previous, sites);
+        number =
+            previous instanceof Target.OfHookNumber hook
+                ? hookNumbers.get(hook.ordinal())
+                : numberOf(previous, sites);
       }
       int offset = relocation.offset();
       file.putInt(offset, Placeholders.withNumber(file.getInt(offset), number));

@@ -26,4 +26,7 @@ public sealed interface Target {
 
   /** A call of a JDK method that has no rule, at a position in the form of a stack frame. */
   record OfUnmodelledCall(String method, String position) implements Target {}
+
+  /** An id that a feature passes to its hooks, by its position among those of the class. */
+  record OfHookNumber(int ordinal) implements Target {}
 }

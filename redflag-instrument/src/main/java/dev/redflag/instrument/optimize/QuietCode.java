@@ -76,7 +76,7 @@ final class QuietCode {
       }
       case Opcodes.INVOKESTATIC -> {
         MethodInsnNode call = (MethodInsnNode) insn;
-        return isArithmetic(call) || isOfTwins(call) || isInitialized(method) && isOfQuiet(call);
+        return isArithmetic(call) || isInitialized(method) && isOfQuiet(call);
       }
       case Opcodes.INVOKEVIRTUAL, Opcodes.INVOKESPECIAL -> {
         return isOfQuiet((MethodInsnNode) insn);
@@ -92,12 +92,6 @@ final class QuietCode {
         return true;
       }
     }
-  }
-
-  /** These hooks may delay a thread, but they add no happens-before edge. */
-  private static boolean isOfTwins(MethodInsnNode call) {
-    return call.owner.equals("java/redflag/TwinHook")
-        && (call.name.equals("meet") || call.name.equals("use"));
   }
 
   private boolean isArithmetic(MethodInsnNode call) {

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -31,7 +32,7 @@ final class CallDependence {
   private final Frame<SourceValue>[] frames;
 
   /**
-   * Analyzes a method that this pass has not changed yet.
+   * Analyzes a method .
    *
    * @param checks the calls whose results are followed through all computations
    */
@@ -220,8 +221,7 @@ final class CallDependence {
 
   private static boolean hasEffect(AbstractInsnNode insn) {
     if (insn instanceof MethodInsnNode call) {
-      return !MethodCode.isHook(call)
-          && !call.name.equals("<init>")
+      return !call.name.equals("<init>")
           && !call.name.equals("sleep")
           && !call.name.equals("parkNanos")
           && (call.desc.endsWith(")V")

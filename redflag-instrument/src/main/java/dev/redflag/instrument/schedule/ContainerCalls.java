@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -41,7 +42,7 @@ public final class ContainerCalls {
     calls = all;
   }
 
-  /** Weaves a method. This must precede all other changes of this pass. */
+  /** Weaves a method. */
   void weave(MethodCode code) {
     Map<Integer, MethodInsnNode> found = new LinkedHashMap<>();
     for (int i = 0; i < code.original.length; i++) {
@@ -79,7 +80,7 @@ public final class ContainerCalls {
       MethodInsnNode insn = (MethodInsnNode) code.original[positions.get(k)];
       ContainerCall call =
           new ContainerCall(
-              code.site(positions.get(k), insn),
+              ScheduleCalls.site(code, positions.get(k), insn),
               ContainerMethods.isKeyed(insn),
               ContainerMethods.effectOf(insn),
               used.contains(first + k),
@@ -88,7 +89,7 @@ public final class ContainerCalls {
           || call.effect() != ContainerMethods.Effect.NONE
           || !call.guards().isEmpty()) {
         set(first + k, call);
-        code.passReceiver(insn, call.keyed(), "containerCall", first + k);
+        ScheduleCalls.passReceiver(code, insn, call.keyed(), "containerCall", first + k);
       }
     }
   }

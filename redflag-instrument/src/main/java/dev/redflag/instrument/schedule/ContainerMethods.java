@@ -87,7 +87,7 @@ public final class ContainerMethods {
           false, "use compareAndSet, or an atomic update such as updateAndGet or incrementAndGet");
 
   static boolean isContainerCall(MethodInsnNode call) {
-    return MethodCode.isVirtual(call)
+    return ScheduleCalls.isVirtual(call)
         && call.owner.startsWith("java/util/")
         && OWNERS.contains(call.owner);
   }

@@ -1,10 +1,12 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.site.Sites;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -38,11 +40,17 @@ final class LockCalls {
       if (code.original[i] instanceof MethodInsnNode call && takesLock(call)) {
         code.before(
             call,
-            MethodCode.push(Sites.register(code.site(i, null))),
-            MethodCode.push(TRYING.contains(call.name) ? 1 : 0),
-            MethodCode.hook("lockCall", "(IZ)V"));
-        code.after(call, MethodCode.hook("lockReturned", "()V"));
+            code.number(Sites.register(ScheduleCalls.site(code, i, null))),
+            ScheduleCalls.push(TRYING.contains(call.name) ? 1 : 0),
+            ScheduleCalls.hook("lockCall", "(IZ)V"));
+        code.after(call, ScheduleCalls.hook("lockReturned", "()V"));
       }
     }
+  }
+
+  /** Returns whether a thread may have entered a critical section after an instruction. */
+  static boolean startsSection(AbstractInsnNode insn) {
+    return insn.getOpcode() == Opcodes.MONITORENTER
+        || (insn instanceof MethodInsnNode call && takesLock(call));
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.detector.Loggers;
 import dev.redflag.runtime.detector.Unobserved;
 import java.util.Set;
@@ -39,10 +40,12 @@ final class LoggingCalls {
       if (insn instanceof MethodInsnNode call && logs(call)) {
         code.before(
             call,
-            MethodCode.push(Unobserved.LOGGING_STARTS),
-            MethodCode.hook("unobserved", "(I)V"));
+            ScheduleCalls.push(Unobserved.LOGGING_STARTS),
+            ScheduleCalls.hook("unobserved", "(I)V"));
         code.after(
-            call, MethodCode.push(Unobserved.LOGGING_ENDS), MethodCode.hook("unobserved", "(I)V"));
+            call,
+            ScheduleCalls.push(Unobserved.LOGGING_ENDS),
+            ScheduleCalls.hook("unobserved", "(I)V"));
       }
     }
   }

@@ -1,26 +1,22 @@
 package dev.redflag.instrument.schedule;
 
-import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.config.SteeringPoint;
-import java.util.HashSet;
+import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.MethodHooks;
+import dev.redflag.instrument.pipeline.ReceivedClass;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodTooLargeException;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Runs the selected weavers over a class that is already instrumented.
+ * Requests the hooks of the selected schedule analyses.
  *
  * @param locks whether the calls of locks and loggers are announced
  * @param unobserved marks unobserved code; null without prediction
@@ -35,37 +31,56 @@ public record ScheduleWeaver(
     @Nullable UnobservedCode unobserved,
     @Nullable ContainerCalls containers,
     List<SteeringPoint> steering) {
-  /** Returns the class with its hooks, or null if it needs none. */
-  public byte @Nullable [] weave(String className, byte[] bytes) {
+  private static final int METHOD_REFERENCE = 10;
+  private static final int INTERFACE_METHOD_REFERENCE = 11;
+
+  /** Requests the hooks of a class. */
+  public void weave(String className, ReceivedClass received) {
     Scope.Verdict verdict = scope.of(className);
-    if (verdict == Scope.Verdict.UNTOUCHED) {
-      return null;
-    }
     boolean checked = verdict == Scope.Verdict.WHOLE;
-    ClassReader reader = new ClassReader(bytes);
-    boolean everyMethod = (unobserved != null && checked) || isSteered(className);
     Predicate<MethodInsnNode> ofInterest =
         call ->
             needsHook(call)
                 || (containers != null && checked && ContainerMethods.isContainerCall(call));
-    if (!everyMethod && !needHooks(ClassOutline.references(reader, ofInterest))) {
-      return null;
+    if (verdict == Scope.Verdict.UNTOUCHED
+        || !(unobserved != null
+            || isSteered(className)
+            || needHooks(references(received.reader, ofInterest)))) {
+      return;
     }
-    ClassOutline outline = new ClassOutline(reader, everyMethod ? null : ofInterest);
-    Set<String> tooLarge = new HashSet<>();
-    while (true) {
-      try {
-        return weave(reader, outline, everyMethod, checked, tooLarge);
-      } catch (MethodTooLargeException e) {
-        if (!tooLarge.add(e.getMethodName() + e.getDescriptor())) {
-          throw e;
-        }
+    for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {
+      weave(code, checked, checked && scope.watches(className, code.method.name));
+      if (!code.tryCommit()) {
         coverage.lightened(
             new Coverage.Lightened(
                 className,
-                e.getMethodName(),
+                code.method.name,
                 "it is too large for the hooks of prediction and atomicity checks"));
+        weave(code, checked, false);
       }
+    }
+    if (unobserved != null) {
+      unobserved.setObserved(received.tree(), checked);
+    }
+  }
+
+  private void weave(MethodCode code, boolean checked, boolean watched) {
+    if (containers != null && watched) {
+      containers.weave(code);
+    }
+    if (unobserved != null) {
+      if (watched) {
+        unobserved.weaveObserved(code);
+      }
+      unobserved.weaveUnobserved(
+          code.in(watched ? MethodHooks.Layer.UNCHECKED : MethodHooks.Layer.OUTER), checked);
+    }
+    if (locks) {
+      LockCalls.weave(code);
+      LoggingCalls.weave(code);
+    }
+    if (!steering.isEmpty()) {
+      SteeringWeaver.weave(code, steering);
     }
   }
 
@@ -76,8 +91,7 @@ public record ScheduleWeaver(
 
   /** Returns whether a call gets a hook, whatever else its method does. */
   private boolean needsHook(MethodInsnNode call) {
-    return (locks && (LockCalls.takesLock(call) || LoggingCalls.logs(call)))
-        || (unobserved != null && UnobservedCode.startsSection(call));
+    return locks && (LockCalls.takesLock(call) || LoggingCalls.logs(call));
   }
 
   private boolean needHooks(List<MethodInsnNode> calls) {
@@ -91,84 +105,27 @@ public record ScheduleWeaver(
     return false;
   }
 
-  private byte @Nullable [] weave(
-      ClassReader reader,
-      ClassOutline outline,
-      boolean everyMethod,
-      boolean checked,
-      Set<String> tooLarge) {
-    ClassNode owner = outline.declarations;
-    String className = owner.name.replace('/', '.');
-    boolean complete = unobserved != null && checked && isFullyInstrumented(className);
-    WovenClassWriter writer = new WovenClassWriter(reader);
-    class Methods extends ClassVisitor {
-      boolean changed;
-
-      Methods() {
-        super(Opcodes.ASM9, writer);
-      }
-
-      @Override
-      public MethodVisitor visitMethod(
-          int access,
-          String name,
-          String descriptor,
-          @Nullable String signature,
-          String @Nullable [] exceptions) {
-        MethodVisitor out = super.visitMethod(access, name, descriptor, signature, exceptions);
-        if (!everyMethod && !needHooks(outline.callsOf(name, descriptor))) {
-          return out; // the writer copies the method without parsing it
+  /** Returns the methods of interest that the constant pool names, each as a virtual call. */
+  private static List<MethodInsnNode> references(
+      ClassReader reader, Predicate<MethodInsnNode> ofInterest) {
+    List<MethodInsnNode> found = new ArrayList<>();
+    char[] buffer = new char[reader.getMaxStringLength()];
+    for (int i = 1; i < reader.getItemCount(); i++) {
+      int item = reader.getItem(i); // 0 for the second half of a long or a double
+      int tag = item == 0 ? 0 : reader.readByte(item - 1);
+      if (tag == METHOD_REFERENCE || tag == INTERFACE_METHOD_REFERENCE) {
+        int nameAndType = reader.getItem(reader.readUnsignedShort(item + 2));
+        MethodInsnNode call =
+            new MethodInsnNode(
+                Opcodes.INVOKEVIRTUAL,
+                reader.readClass(item, buffer),
+                reader.readUTF8(nameAndType, buffer),
+                reader.readUTF8(nameAndType + 2, buffer));
+        if (ofInterest.test(call)) {
+          found.add(call);
         }
-        boolean watched =
-            checked && scope.watches(className, name) && !tooLarge.contains(name + descriptor);
-        return new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions) {
-          @Override
-          public void visitEnd() {
-            if (instructions.size() > 0) {
-              changed |= weave(new MethodCode(owner, this), checked, watched, complete);
-            }
-            accept(out);
-          }
-        };
       }
     }
-    Methods methods = new Methods();
-    reader.accept(methods, 0);
-    byte[] woven = methods.changed ? writer.toByteArray() : null;
-    if (unobserved != null) {
-      unobserved.setObserved(owner, checked);
-    }
-    return woven;
-  }
-
-  /** Weaves a method, and returns whether it changed. */
-  private boolean weave(MethodCode code, boolean checked, boolean watched, boolean complete) {
-    if (containers != null && watched) {
-      containers.weave(code);
-    }
-    if (unobserved != null && watched && complete) {
-      unobserved.weaveObserved(code);
-    } else if (unobserved != null) {
-      unobserved.weaveUnobserved(code, checked);
-    }
-    if (locks) {
-      LockCalls.weave(code);
-      LoggingCalls.weave(code);
-    }
-    if (!steering.isEmpty()) {
-      SteeringWeaver.weave(code, steering);
-    }
-
-    return code.changed;
-  }
-
-  /** The lists of gaps are bounded. Once one is full, any class may have a gap. */
-  private boolean isFullyInstrumented(String className) {
-    if (coverage.untouchedClasses() + coverage.lightenedMethods() == 0) {
-      return true;
-    }
-    return Math.max(coverage.untouchedClasses(), coverage.lightenedMethods()) <= Coverage.LISTED
-        && coverage.untouched().stream().noneMatch(c -> c.className().equals(className))
-        && coverage.lightened().stream().noneMatch(m -> m.className().equals(className));
+    return found;
   }
 }

@@ -4,6 +4,8 @@ import dev.redflag.instrument.config.SteeringPoint;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Operands;
+import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.MethodHooks;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
@@ -28,10 +30,15 @@ final class SteeringWeaver {
         parties |= matches(points.get(party), code, i) ? 1 << party : 0;
       }
       if (parties != 0 && points.get(0).action() == SteeringPoint.Action.LOCK) {
-        code.after(insn, arrive(new InsnNode(Opcodes.ACONST_NULL), parties));
+        AbstractInsnNode[] arrival = arrive(new InsnNode(Opcodes.ACONST_NULL), parties);
+        if (i == 0) {
+          code.in(MethodHooks.Layer.OUTER).atEntry(arrival);
+        } else {
+          code.in(MethodHooks.Layer.OUTER).after(insn, arrival);
+        }
       } else if (parties != 0 && (initialized || insn.getOpcode() != Opcodes.PUTFIELD)) {
         weaveAccess(code, insn, parties);
-        code.after(insn, MethodCode.hook("pass", "()V"));
+        code.after(insn, ScheduleCalls.hook("pass", "()V"));
       }
       if (insn.getOpcode() == Opcodes.NEW) {
         pendingObjects++;
@@ -45,7 +52,7 @@ final class SteeringWeaver {
   private static void weaveAccess(MethodCode code, AbstractInsnNode insn, int parties) {
     int opcode = insn.getOpcode();
     if (insn instanceof MethodInsnNode call) {
-      code.passReceiver(call, ContainerMethods.isKeyed(call), "arrive", parties);
+      ScheduleCalls.passReceiver(code, call, ContainerMethods.isKeyed(call), "arrive", parties);
     } else if (insn instanceof FieldInsnNode) {
       boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
       InsnNode target = new InsnNode(isStatic ? Opcodes.ACONST_NULL : Opcodes.DUP);
@@ -55,8 +62,8 @@ final class SteeringWeaver {
           insn,
           Operands.aboveTarget(insn),
           new InsnNode(Opcodes.DUP2),
-          MethodCode.push(parties),
-          MethodCode.hook("arriveAtElement", "(Ljava/lang/Object;II)V"));
+          ScheduleCalls.push(parties),
+          ScheduleCalls.hook("arriveAtElement", "(Ljava/lang/Object;II)V"));
     }
   }
 
@@ -64,8 +71,8 @@ final class SteeringWeaver {
     return new AbstractInsnNode[] {
       target,
       new InsnNode(Opcodes.ACONST_NULL),
-      MethodCode.push(parties),
-      MethodCode.hook("arrive", MethodCode.TWO_OBJECTS_AND_INT)
+      ScheduleCalls.push(parties),
+      ScheduleCalls.hook("arrive", ScheduleCalls.TWO_OBJECTS_AND_INT)
     };
   }
 
@@ -87,11 +94,11 @@ final class SteeringWeaver {
       case WRITE -> accesses && Instructions.isWrite(opcode);
       case CALL ->
           insn instanceof MethodInsnNode call
-              && MethodCode.isVirtual(call)
+              && ScheduleCalls.isVirtual(call)
               && call.name.equals(member);
       case LOCK ->
-          MethodCode.isMonitorEntry(insn)
-              || (insn instanceof MethodInsnNode call && LockCalls.takesLock(call));
+          LockCalls.startsSection(insn)
+              || (index == 0 && (code.method.access & Opcodes.ACC_SYNCHRONIZED) != 0);
     };
   }
 }

@@ -1,6 +1,8 @@
 package dev.redflag.instrument.schedule;
 
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.config.FieldFilter;
 import dev.redflag.runtime.detector.Unobserved;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -96,7 +99,9 @@ public final class UnobservedCode {
    */
   void weaveUnobserved(MethodCode code, boolean callersTrustIt) {
     for (AbstractInsnNode insn : code.original) {
-      if (insn instanceof MethodInsnNode call && startsSection(call)) {
+      if (insn instanceof MethodInsnNode call && call.name.equals("wait")) {
+        weaveWait(code, call);
+      } else if (LockCalls.startsSection(insn)) {
         code.after(insn, mark(Unobserved.COMMUNICATES));
       } else if (callersTrustIt
           && insn.getOpcode() >= Opcodes.IRETURN
@@ -104,23 +109,29 @@ public final class UnobservedCode {
         code.before(insn, mark(Unobserved.COMMUNICATES));
       }
     }
-    if (callersTrustIt) {
-      code.before(code.method.instructions.getFirst(), mark(Unobserved.COMMUNICATES));
+    if (callersTrustIt || (code.method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+      code.atEntry(mark(Unobserved.COMMUNICATES));
     }
   }
 
-  /** Returns whether a thread may have entered a critical section when a call returns. */
-  static boolean startsSection(MethodInsnNode call) {
-    return MethodCode.isMonitorEntry(call)
-        || LockCalls.takesLock(call)
-        || call.name.equals("wait")
-        || call.name.equals("waited");
+  /** A wait that throws has also taken its monitor again. */
+  private static void weaveWait(MethodCode code, MethodInsnNode call) {
+    code.after(call, mark(Unobserved.COMMUNICATES));
+    for (TryCatchBlockNode block : Instructions.handlersOf(code.method, call)) {
+      if (Instructions.monitorExitOf(block.handler) == null) {
+        code.before(Instructions.nextReal(block.handler), mark(Unobserved.COMMUNICATES));
+      }
+    }
+    if ((code.method.access & Opcodes.ACC_SYNCHRONIZED) == 0
+        && !code.method.name.equals("<init>")) {
+      code.onThrow(mark(Unobserved.COMMUNICATES));
+    }
   }
 
   /** Weaves a method whose accesses are reported: its ways into other code are marked. */
   void weaveObserved(MethodCode code) {
     for (AbstractInsnNode insn : code.original) {
-      if (insn instanceof MethodInsnNode call && !MethodCode.isHook(call)) {
+      if (insn instanceof MethodInsnNode call) {
         weaveCall(code, call);
       } else if (insn instanceof FieldInsnNode field && isUnreported(field)) {
         surround(code, field, Unobserved.COMMUNICATES);
@@ -141,22 +152,22 @@ public final class UnobservedCode {
       code.after(
           call,
           new InsnNode(Opcodes.DUP),
-          MethodCode.push(Unobserved.INSPECTS_THREADS),
-          MethodCode.hook("triedLock", "(ZI)V"));
+          ScheduleCalls.push(Unobserved.INSPECTS_THREADS),
+          ScheduleCalls.hook("triedLock", "(ZI)V"));
     }
-    boolean virtual = MethodCode.isVirtual(call) && !isBoundInCaller(code.owner, call);
+    boolean virtual = ScheduleCalls.isVirtual(call) && !isBoundInCaller(code.owner, call);
     int effect = effectOf(code.owner, call.owner, call.name, call.desc, virtual);
     if (effect == JdkVisibility.BY_RECEIVER) {
       code.below(
           call,
           Type.getArgumentTypes(call.desc),
           new InsnNode(Opcodes.DUP),
-          MethodCode.hook("calling", "(Ljava/lang/Object;)I"),
+          ScheduleCalls.hook("calling", "(Ljava/lang/Object;)I"),
           new VarInsnNode(Opcodes.ISTORE, code.scratch));
       code.after(
           call,
           new VarInsnNode(Opcodes.ILOAD, code.scratch),
-          MethodCode.hook("unobserved", "(I)V"));
+          ScheduleCalls.hook("unobserved", "(I)V"));
     } else if (effect != Unobserved.NOTHING) {
       surround(code, call, effect);
     }
@@ -222,9 +233,8 @@ public final class UnobservedCode {
       if (dynamic.bsmArgs[1] instanceof Handle target && !isObservedTarget(code.owner, target)) {
         referring.add(code.className());
       }
-    } else if (!factory.startsWith("java/redflag/")
-        && !(factory.equals("java/lang/invoke/StringConcatFactory")
-            && JdkVisibility.hasPlainArguments(dynamic.desc))) {
+    } else if (!(factory.equals("java/lang/invoke/StringConcatFactory")
+        && JdkVisibility.hasPlainArguments(dynamic.desc))) {
       surround(code, dynamic, Unobserved.COMMUNICATES);
     }
   }
@@ -246,6 +256,8 @@ public final class UnobservedCode {
   }
 
   private static AbstractInsnNode[] mark(int effect) {
-    return new AbstractInsnNode[] {MethodCode.push(effect), MethodCode.hook("unobserved", "(I)V")};
+    return new AbstractInsnNode[] {
+      ScheduleCalls.push(effect), ScheduleCalls.hook("unobserved", "(I)V")
+    };
   }
 }

@@ -1,185 +1,123 @@
 package dev.redflag.instrument.sharing;
 
+import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.MethodHooks;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.site.ClassUse;
-import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Gives a class that is written for several threads a field for the last user of an instance, and
- * the hooks that compare it with the current thread. It adds no branch, so the stack map frames
- * stay valid.
+ * the hooks that compare it with the current thread.
+ *
+ * @param hasUserField whether the class gets the field. A redefinition must not change that.
  */
-public final class SharingWeaver extends ClassVisitor {
-  private static final String HOOK = "java/redflag/Hook";
-  private static final int EXTRA_STACK = 4;
-
-  private final ClassSummary summary;
-  private final String name;
-  private final boolean hasUserField;
-
-  private SharingWeaver(ClassVisitor next, ClassSummary summary, boolean hasUserField) {
-    super(Opcodes.ASM9, next);
-    this.summary = summary;
-    this.name = summary.name().replace('.', '/');
-    this.hasUserField = hasUserField;
-  }
-
-  /**
-   * Instruments a class that may already have the detector's hooks.
-   *
-   * @param hasUserField whether the class gets the field. A redefinition must not change that.
-   */
-  public static byte[] weave(byte[] bytes, ClassSummary summary, boolean hasUserField) {
-    ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new SharingWeaver(writer, summary, hasUserField), 0);
-    return writer.toByteArray();
-  }
-
-  /**
-   * Instruments the class of a method reference, so that its concurrent receiver counts for its
-   * host.
-   */
-  public static byte[] weaveReference(byte[] bytes, ClassUse host) {
-    ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access,
-              String method,
-              String descriptor,
-              @Nullable String signature,
-              String @Nullable [] exceptions) {
-            return new MethodVisitor(
-                Opcodes.ASM9,
-                super.visitMethod(access, method, descriptor, signature, exceptions)) {
-              @Override
-              public void visitFieldInsn(int opcode, String owner, String field, String type) {
-                super.visitFieldInsn(opcode, owner, field, type);
-                if (opcode == Opcodes.GETFIELD && SharedTypes.holdsConcurrent(type)) {
-                  super.visitInsn(Opcodes.DUP);
-                  super.visitLdcInsn(host.id);
-                  super.visitMethodInsn(
-                      Opcodes.INVOKESTATIC, HOOK, "usingCaptured", "(Ljava/lang/Object;I)V", false);
-                }
-              }
-            };
+public record SharingWeaver(ClassSummary summary, boolean hasUserField) {
+  /** Requests the field and the hooks, and returns false if they do not fit. */
+  public boolean tryWeave(ReceivedClass received) {
+    for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {
+      String name = code.method.name;
+      if (!name.equals("<clinit>")
+          && !name.equals("finalize")
+          && (code.method.access & Opcodes.ACC_BRIDGE) == 0) {
+        weaveEntry(code);
+        for (AbstractInsnNode insn : code.original) {
+          if (insn instanceof FieldInsnNode field) {
+            weaveField(code, field);
           }
-        },
-        0);
-    return writer.toByteArray();
-  }
-
-  @Override
-  public MethodVisitor visitMethod(
-      int access,
-      String method,
-      String descriptor,
-      @Nullable String signature,
-      String @Nullable [] exceptions) {
-    MethodVisitor next = super.visitMethod(access, method, descriptor, signature, exceptions);
-    boolean skips =
-        method.equals("<clinit>")
-            || method.equals("finalize")
-            || (access & Opcodes.ACC_BRIDGE) != 0;
-    return skips ? next : new Code(next, access, method.equals("<init>"));
-  }
-
-  @Override
-  public void visitEnd() {
-    if (hasUserField) {
-      int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_TRANSIENT | Opcodes.ACC_SYNTHETIC;
-      super.visitField(access, ClassUse.USER_FIELD, "J", null, null).visitEnd();
-    }
-    super.visitEnd();
-  }
-
-  private final class Code extends MethodVisitor {
-    private final int access;
-    private final boolean isConstructor;
-
-    Code(MethodVisitor next, int access, boolean isConstructor) {
-      super(Opcodes.ASM9, next);
-      this.access = access;
-      this.isConstructor = isConstructor;
-    }
-
-    @Override
-    public void visitCode() {
-      super.visitCode();
-      if ((access & Opcodes.ACC_STATIC) != 0) {
-        // A class without state can only lock what it is given, so running its code shares it.
-        if ((access & Opcodes.ACC_SYNCHRONIZED) != 0
-            || (summary.synchronizes() && summary.isStateless())) {
-          call("usingStatics", "(I)V", name);
         }
-      } else if (hasUserField && isConstructor) {
-        // A constructor may set a field of its own class before it calls super().
-        super.visitVarInsn(Opcodes.ALOAD, 0);
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "creator", "()J", false);
-        super.visitFieldInsn(Opcodes.PUTFIELD, name, ClassUse.USER_FIELD, "J");
-      } else if (hasUserField) {
-        super.visitVarInsn(Opcodes.ALOAD, 0);
-        super.visitInsn(Opcodes.DUP);
-        super.visitFieldInsn(Opcodes.GETFIELD, name, ClassUse.USER_FIELD, "J"); // this, user
-        call("using", "(Ljava/lang/Object;JI)V", name);
       }
     }
+    if (!received.tryCommit()) {
+      return false;
+    } else if (hasUserField) {
+      int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_TRANSIENT | Opcodes.ACC_SYNTHETIC;
+      received.addField(new FieldNode(access, ClassUse.USER_FIELD, "J", null, null));
+    }
+    return true;
+  }
 
-    @Override
-    public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
-      boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
-      boolean isInherited = owner.equals(name) && !summary.declared().contains(field);
-      String declaring = isInherited ? summary.superName() : owner;
-      boolean ofOther = SharedTypes.isStateOfOther(name, opcode, declaring, field, descriptor);
-      boolean own = hasUserField && owner.equals(name) && summary.staticState().contains(field);
-      if (isStatic && (own || ofOther)) {
-        call("usingStatics", "(I)V", declaring);
-      } else if ((ofOther && mayHaveUserField(owner, descriptor))
-          || isOwnInStaticMethod(opcode, owner, field)) {
-        super.visitInsn(Opcodes.DUP);
-        call("using", "(Ljava/lang/Object;I)V", declaring);
+  /** Makes the concurrent receiver in the class of a method reference count for its host. */
+  public static void weaveReference(ReceivedClass received, ClassUse host) {
+    for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {
+      for (AbstractInsnNode insn : code.original) {
+        if (insn.getOpcode() == Opcodes.GETFIELD
+            && SharedTypes.holdsConcurrent(((FieldInsnNode) insn).desc)) {
+          code.after(
+              insn,
+              new InsnNode(Opcodes.DUP),
+              code.number(host.id),
+              hook("usingCaptured", "(Ljava/lang/Object;I)V"));
+        }
       }
-      super.visitFieldInsn(opcode, owner, field, descriptor);
     }
+  }
 
-    /**
-     * Compilers put lambdas and accessors into static methods, which get the instance as an
-     * argument.
-     */
-    private boolean isOwnInStaticMethod(int opcode, String owner, String field) {
-      return hasUserField
-          && opcode == Opcodes.GETFIELD
-          && (access & Opcodes.ACC_STATIC) != 0
-          && owner.equals(name)
-          && field.indexOf('$') < 0;
-    }
-
-    /** An enclosing class is loaded before the code that uses its instances. */
-    private boolean mayHaveUserField(String owner, String descriptor) {
-      return SharedTypes.mayHoldConcurrent(descriptor)
-          || ClassUse.of(owner.replace('/', '.')).hasUserField;
-    }
-
-    private void call(String hook, String descriptor, String owner) {
-      int id = ClassUse.of(owner.replace('/', '.')).id;
-      if (id <= Short.MAX_VALUE) {
-        super.visitIntInsn(Opcodes.SIPUSH, id);
-      } else {
-        super.visitLdcInsn(id);
+  private void weaveEntry(MethodCode code) {
+    String name = code.owner.name;
+    if ((code.method.access & Opcodes.ACC_STATIC) != 0) {
+      // A class without state can only lock what it is given, so running its code shares it.
+      if ((code.method.access & Opcodes.ACC_SYNCHRONIZED) != 0
+          || (summary.synchronizes() && summary.isStateless())) {
+        code.atEntry(code.number(useOf(name).id), hook("usingStatics", "(I)V"));
       }
-      super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, hook, descriptor, false);
+    } else if (hasUserField && code.method.name.equals("<init>")) {
+      // A constructor may set a field of its own class before it calls super().
+      code.atEntry(
+          new VarInsnNode(Opcodes.ALOAD, 0),
+          hook("creator", "()J"),
+          new FieldInsnNode(Opcodes.PUTFIELD, name, ClassUse.USER_FIELD, "J"));
+    } else if (hasUserField) {
+      code.atEntry(
+          new VarInsnNode(Opcodes.ALOAD, 0),
+          new InsnNode(Opcodes.DUP),
+          new FieldInsnNode(Opcodes.GETFIELD, name, ClassUse.USER_FIELD, "J"), // this, user
+          code.number(useOf(name).id),
+          hook("using", "(Ljava/lang/Object;JI)V"));
     }
+  }
 
-    @Override
-    public void visitMaxs(int maxStack, int maxLocals) {
-      super.visitMaxs(maxStack + EXTRA_STACK, maxLocals);
+  private void weaveField(MethodCode code, FieldInsnNode field) {
+    int opcode = field.getOpcode();
+    boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+    boolean isOwn = field.owner.equals(code.owner.name);
+    String declaring =
+        (isOwn && !summary.declared().contains(field.name)) ? summary.superName() : field.owner;
+    boolean ofOther =
+        SharedTypes.isStateOfOther(code.owner.name, opcode, declaring, field.name, field.desc);
+    // Compilers put lambdas and accessors into static methods, which take the instance.
+    boolean inStaticMethod =
+        opcode == Opcodes.GETFIELD
+            && (code.method.access & Opcodes.ACC_STATIC) != 0
+            && field.name.indexOf('$') < 0;
+    if (isStatic
+        && (ofOther || (hasUserField && isOwn && summary.staticState().contains(field.name)))) {
+      code.before(field, code.number(useOf(declaring).id), hook("usingStatics", "(I)V"));
+    } else if ((ofOther && mayHaveUserField(field)) || (hasUserField && isOwn && inStaticMethod)) {
+      code.before(
+          field,
+          new InsnNode(Opcodes.DUP),
+          code.number(useOf(declaring).id),
+          hook("using", "(Ljava/lang/Object;I)V"));
     }
+  }
+
+  /** An enclosing class is loaded before the code that uses its instances. */
+  private static boolean mayHaveUserField(FieldInsnNode field) {
+    return SharedTypes.mayHoldConcurrent(field.desc) || useOf(field.owner).hasUserField;
+  }
+
+  private static ClassUse useOf(String internalName) {
+    return ClassUse.of(internalName.replace('/', '.'));
+  }
+
+  private static AbstractInsnNode hook(String name, String descriptor) {
+    return new MethodInsnNode(Opcodes.INVOKESTATIC, "java/redflag/Hook", name, descriptor, false);
   }
 }

@@ -10,6 +10,7 @@ import dev.redflag.instrument.flow.MethodFacts;
 import dev.redflag.instrument.link.RelocatingTables;
 import dev.redflag.instrument.optimize.MethodPlan;
 import dev.redflag.instrument.optimize.MethodPlanner;
+import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.ClassPlan;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.CodeSizeEvaluator;
-import org.objectweb.asm.commons.JSRInlinerAdapter;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -53,6 +53,9 @@ public final class ClassWeaver extends ClassVisitor {
   private final boolean expanded;
   private boolean wantsFrames;
   private boolean woven;
+
+  /** What features have requested for the current method; null if the class has no requests. */
+  private MethodHooks hooks;
 
   /** How much is woven into a class. */
   public enum Amount {
@@ -103,7 +106,7 @@ public final class ClassWeaver extends ClassVisitor {
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened) {
-    int flags = plan.isOptimized() ? ClassReader.EXPAND_FRAMES : 0;
+    int flags = (plan.isOptimized() || plan.received() != null) ? ClassReader.EXPAND_FRAMES : 0;
     byte[] woven = pass(bytes, plan, planner, output, members, amount, tables, lightened, flags);
     if (woven != WANTS_FRAMES) {
       return woven;
@@ -139,7 +142,12 @@ public final class ClassWeaver extends ClassVisitor {
     ClassWeaver weaver =
         new ClassWeaver(
             reader, plan, planner, output, amount, tables, lightened, flags != 0, writer);
-    reader.accept(weaver, flags);
+    if (plan.received() == null) {
+      reader.accept(weaver, flags);
+    } else {
+      plan.received().accept(weaver, writer);
+      weaver.woven = true;
+    }
     if (weaver.wantsFrames && flags == 0) {
       return WANTS_FRAMES;
     }
@@ -160,7 +168,8 @@ public final class ClassWeaver extends ClassVisitor {
   public MethodVisitor visitMethod(
       int access, String name, String descriptor, String signature, String[] exceptions) {
     MethodVisitor to = super.visitMethod(access, name, descriptor, signature, exceptions);
-    if (amount == Amount.MEMBERS || (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) != 0) {
+    if ((amount == Amount.MEMBERS && plan.received() == null)
+        || (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) != 0) {
       return to;
     }
     if (plan.isReference() && (name.startsWith("<") || (access & Opcodes.ACC_STATIC) != 0)) {
@@ -178,44 +187,41 @@ public final class ClassWeaver extends ClassVisitor {
   }
 
   private void finish(RecordedMethod method, MethodVisitor to) {
-    MethodNode node = withoutSubroutines(method);
-    int[] indices = method.hasSubroutines() ? null : method.indices();
+    MethodNode node = method.withoutSubroutines();
+    hooks = plan.received() == null ? null : plan.received().hooksOf(method);
+    int[] indices =
+        hooks != null ? hooks.indices() : method.hasSubroutines() ? null : method.indices();
     boolean compresses = expanded && plan.context().version() >= Opcodes.V1_6;
     MethodVisitor next =
         compresses ? new FrameCompressor(to, plan.context().internalName(), node) : to;
     sized(node, indices).accept(output.apply(next));
   }
 
-  private static MethodNode withoutSubroutines(RecordedMethod method) {
-    if (!method.hasSubroutines()) {
-      return method;
-    }
-    JSRInlinerAdapter inlined =
-        new JSRInlinerAdapter(
-            null,
-            method.access,
-            method.name,
-            method.desc,
-            method.signature,
-            method.exceptions.toArray(new String[0]));
-    method.accept(inlined);
-    return inlined;
-  }
-
   /** Weaves a method as much as its size allows. */
   private MethodNode sized(MethodNode method, int[] indices) {
+    if (amount == Amount.MEMBERS) {
+      return withRequestedHooks(method);
+    }
     boolean checked = amount == Amount.WHOLE && plan.checks(method.name);
     if (method.instructions.size() * BYTES_A_WOVEN_INSTRUCTION < COMPILED_SIZE) {
       weave(method, indices, checked, plan.isReference() || plan.isSelective());
       return method;
     }
-    boolean compiled = fits(method, COMPILED_SIZE) && !method.name.equals("<clinit>"); // runs once
-    int limit = compiled ? COMPILED_SIZE : MAX_SIZE;
+    boolean compiled =
+        (hooks == null || !plan.received().checksInPlace())
+            && fits(method, COMPILED_SIZE)
+            && !method.name.equals("<clinit>"); // runs once
+    // The hooks of features must not cost a method the checks that it has without them.
+    int limit =
+        compiled
+            ? Math.min(MAX_SIZE, COMPILED_SIZE + (hooks == null ? 0 : hooks.size()))
+            : MAX_SIZE;
+    MethodNode unwoven = hooks == null ? null : copy(method);
     weave(method, indices, checked, plan.isSelective());
     if (fits(method, limit)) {
       return method;
     }
-    MethodNode plain = readAgain(method);
+    MethodNode plain = unwoven == null ? readAgain(method) : unwoven;
     if (checked) {
       MethodNode compact = copy(plain);
       weave(compact, indices, true, true);
@@ -232,7 +238,14 @@ public final class ClassWeaver extends ClassVisitor {
       return method;
     }
     lightened(method, "with hooks at its synchronization the method would be too large");
-    return plain;
+    return withRequestedHooks(plain);
+  }
+
+  private MethodNode withRequestedHooks(MethodNode method) {
+    if (hooks != null) {
+      hooks.insertAll(method, plan.placeholders());
+    }
+    return method;
   }
 
   private void lightened(MethodNode method, String reason) {
@@ -246,7 +259,7 @@ public final class ClassWeaver extends ClassVisitor {
     MethodPlan methodPlan = checked ? planner.plan(facts, compact) : MethodPlan.EMPTY;
     Body body = new Body(plan, facts, methodPlan, checked, compact);
     wantsFrames |= context.version() >= Opcodes.V1_6 && ExitWeaver.reusesThis(body);
-    woven |= new MethodWeaver(body, tables).weave(indices);
+    woven |= new MethodWeaver(body, tables).weave(indices, hooks);
     wantsFrames |= body.needsExpandedFrames();
   }
 
@@ -266,7 +279,7 @@ public final class ClassWeaver extends ClassVisitor {
           }
         },
         expanded ? ClassReader.EXPAND_FRAMES : 0);
-    return withoutSubroutines(found.get(0));
+    return found.get(0).withoutSubroutines();
   }
 
   private static MethodNode copy(MethodNode method) {

@@ -3,11 +3,14 @@ package dev.redflag.instrument.weave;
 import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.SpareLocals;
+import dev.redflag.instrument.link.Placeholders;
+import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.weave.calls.CallDispatcher;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.site.FieldRecord;
+import java.util.BitSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -33,11 +36,18 @@ final class MethodWeaver {
    * Inserts the hooks in place.
    *
    * @param indices the original bytecode index of each node of the instruction list, if known
+   * @param hooks what features have requested, if anything
    * @return whether the method was changed
    */
-  boolean weave(int @Nullable [] indices) {
+  boolean weave(int @Nullable [] indices, @Nullable MethodHooks hooks) {
     AbstractInsnNode[] original = body.facts.original;
     StampWeaver stamps = new StampWeaver(body, original);
+    // All analyses are complete, so the method may change from here on.
+    Placeholders placeholders = body.classPlan.placeholders();
+    BitSet replaced =
+        hooks == null
+            ? null
+            : hooks.insertOuter(body.method, original, body.isChecked(), placeholders);
     body.locals.allocate(body.facts, body.plan);
     ExitWeaver exits = new ExitWeaver(body);
     stamps.weave();
@@ -45,7 +55,7 @@ final class MethodWeaver {
       AbstractInsnNode insn = original[i];
       if (insn instanceof LineNumberNode number) {
         body.moveToLine(number.line);
-      } else if (mayHaveHook(insn.getOpcode())) {
+      } else if (mayHaveHook(insn.getOpcode()) && (replaced == null || !replaced.get(i))) {
         body.moveTo(insn, indices == null ? -1 : indices[i]);
         weaveInstruction(insn);
       }
@@ -67,6 +77,9 @@ final class MethodWeaver {
     MonitorWeaver.guardExits(body);
     stamps.guard();
     SpareLocals.clear(body.method, Math.max(body.method.maxLocals, body.locals.thread() + 1));
+    if (hooks != null) {
+      hooks.insertInner(body.method, original, placeholders);
+    }
     return body.code.size() != original.length;
   }
 

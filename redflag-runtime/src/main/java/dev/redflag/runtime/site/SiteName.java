@@ -45,13 +45,6 @@ public record SiteName(
       "com.acme.C.m(C.java:12), with #read or #write and @17, the bytecode index, appended"
           + " to select one access of the line";
 
-  private static volatile boolean indicesShifted;
-
-  /** Leaves bytecode indices out of all names, because an earlier pass inserts instructions. */
-  public static void omitIndices() {
-    indicesShifted = true;
-  }
-
   /**
    * The whole name of an access to a field or an array element; null where the site is that of a
    * call, or where its place in the code is not known.
@@ -64,12 +57,7 @@ public record SiteName(
       return null;
     }
     return new SiteName(
-        site.className(),
-        site.method(),
-        site.file(),
-        site.line(),
-        Kind.of(write),
-        indicesShifted ? -1 : site.index());
+        site.className(), site.method(), site.file(), site.line(), Kind.of(write), site.index());
   }
 
   /** Reads a name; a line of a stack trace is one too. */

@@ -31,7 +31,6 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.hook.IoHooks;
 import dev.redflag.runtime.mode.explore.schedule.Values;
 import dev.redflag.runtime.mode.explore.schedule.Watchdog;
-import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -43,7 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Full instrumentation, with a pass before and after it that puts threads under the scheduler. */
+/** Full instrumentation, with the hooks that put threads under the scheduler. */
 public record ExploreMode(Options options, Map<Option, String> texts) implements AgentMode {
   /** The JVM shows no transformer the classes that a transformation loads. */
   private static final int ROUNDS = 3;
@@ -66,28 +65,34 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
   public Installed install(Suppressions suppressions, Instrumentation instrumentation)
       throws IOException, OptionException {
     ScheduleFile replay = options.explore().readReplay();
-    Installed full = new FullMode(options, true).install(suppressions, instrumentation);
+    ProjectCode project =
+        new ProjectCode(
+            options.reporting().layout(), replay == null ? ReplayContext.NONE : replay.context());
+    PointTransformer points =
+        new PointTransformer(
+            project, replay == null ? options.explore().weakMemory() : replay.rules().weakMemory());
+    Installed full = new FullMode(options, points).install(suppressions, instrumentation);
     if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       CompilerDirectives.excludeC2(instrumentation); // Each schedule loads its classes again.
     }
     RuntimeClasses.initialize(RuntimeClasses.EXPLORE, RuntimeClasses.EXPLORE_HOOKS);
-    SiteName.omitIndices();
+    ProjectCode.publish();
     Values.enable(options.values());
     return new Installed(
         full.suppressions(),
         full.recording(),
-        context -> start(full, replay, context, instrumentation));
+        context -> start(full, replay, project, points, context, instrumentation));
   }
 
   private Runnable start(
       Installed full,
       @Nullable ScheduleFile replay,
+      ProjectCode project,
+      PointTransformer points,
       RunContext context,
       Instrumentation instrumentation)
       throws IOException, OptionException {
-    ProjectCode project =
-        new ProjectCode(
-            options.reporting().layout(), replay == null ? ReplayContext.NONE : replay.context());
+
     Runners runners = Runners.of(controlledJvm(full, replay, context, project), options.launch());
     context.tests().extend(runners.tests());
     ExploreRunHook.install(runners);
@@ -102,15 +107,10 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     IoHooks.install(new JdkDescriptors());
     // The transformer uses it, and JDK classes that load inside a transformer are not instrumented.
     Memory.U.ensureClassInitialized(ScheduleLoader.class);
-    Set<Class<?>> loaded = new HashSet<>();
-    for (Class<?> type : instrumentation.getAllLoadedClasses()) {
-      loaded.add(type);
-    }
-    boolean weak = replay == null ? options.explore().weakMemory() : replay.rules().weakMemory();
-    instrumentation.addTransformer(new PointTransformer(false, loaded, project, weak), true);
+    points.prepare(instrumentation.getAllLoadedClasses());
     Runnable finish = full.starter().start(context);
     LoneThread.endForGood(); // Every access can matter in some schedule.
-    instrumentation.addTransformer(new PointTransformer(true, loaded, project, weak), true);
+    instrumentation.addTransformer(points, true);
     weaveLoadedJdkClasses(instrumentation);
     OwnThread.start("Redflag scheduler watchdog", new Watchdog(Debugger.isPresent()));
 

@@ -13,6 +13,7 @@ import dev.redflag.agent.output.Recording;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.litehb.LiteHbDetector;
@@ -35,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Instruments all synchronization, and the accesses of all classes in scope. */
 @NullMarked
-public record FullMode(Options options, boolean scheduled) implements AgentMode {
+public record FullMode(Options options, @Nullable Feature exploration) implements AgentMode {
   /** Creates the mode for a JVM that runs no schedules of an exploration. */
   public FullMode(Options options) {
-    this(options, false);
+    this(options, null);
   }
 
   @Override
@@ -90,7 +91,7 @@ public record FullMode(Options options, boolean scheduled) implements AgentMode 
             pair,
             candidates,
             analyses,
-            scheduled);
+            exploration);
     return new Installed(
         suppressions,
         recording,
@@ -129,10 +130,11 @@ public record FullMode(Options options, boolean scheduled) implements AgentMode 
       RunContext context,
       Instrumentation instrumentation) {
     Sweeping sweeping = new Sweeping();
-    weaving.start(context, instrumentation, sweeping::beforeTest);
-    if (chosen instanceof MultiRaceDetector multiRace) {
-      AllocationSiteTransformer.register(multiRace, instrumentation);
-    }
+    weaving.start(
+        context,
+        instrumentation,
+        sweeping::beforeTest,
+        chosen instanceof MultiRaceDetector multiRace ? AllocationSiteFeature.of(multiRace) : null);
     if (recording != null) {
       new Flushing(recording.flusher()).start();
     }

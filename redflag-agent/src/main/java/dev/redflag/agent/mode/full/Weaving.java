@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.full;
 
+import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.RunContext;
@@ -15,9 +16,11 @@ import dev.redflag.agent.sharing.SharingReport;
 import dev.redflag.agent.tests.TestCounts;
 import dev.redflag.agent.tests.TestFrameworks;
 import dev.redflag.agent.transform.ClassCaches;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.agent.transform.HookTransformer;
 import dev.redflag.agent.transform.JdkLibraries;
 import dev.redflag.agent.transform.LoadedClasses;
+import dev.redflag.agent.transform.Pipeline;
 import dev.redflag.agent.transform.ReferenceTransformer;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
@@ -54,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @param pair the only pair of sites to check, if there is one
  * @param candidates the only lines to check, if a pairs file is given
  * @param analyses the analyses that look beyond the observed schedule, if any is selected
- * @param scheduled whether the JVM runs schedules of an exploration
+ * @param exploration adds the scheduling points, if the JVM runs schedules
  */
 @NullMarked
 record Weaving(
@@ -67,10 +70,14 @@ record Weaving(
     @Nullable PairSelection pair,
     @Nullable CandidateLines candidates,
     @Nullable ScheduleAnalyses analyses,
-    boolean scheduled) {
+    @Nullable Feature exploration) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
-  void start(RunContext context, Instrumentation instrumentation, Runnable beforeTest) {
+  void start(
+      RunContext context,
+      Instrumentation instrumentation,
+      Runnable beforeTest,
+      @Nullable Feature allocationSites) {
     Consumer<String> warnings = StandardError::say;
     OwnRules appliedRules = new OwnRules(warnings);
     appliedRules.add(customRules);
@@ -101,13 +108,14 @@ record Weaving(
                 warnings,
                 (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
     NamePattern threadSafe = NamePattern.of(options.twins().threadSafe());
+    ClassRoles roles = new ClassRoles(options.reporting().layout());
     String noSharing = whySharingIsUnknown();
     LoadedProjectClasses project =
         noSharing == null
-            ? new LoadedProjectClasses(options.reporting().layout(), scope, threadSafe)
+            ? new LoadedProjectClasses(options.reporting().layout(), roles, scope, threadSafe)
             : null;
     TestCounts counts = new TestCounts();
-    TwinMode twins = new TwinMode(options, threadSafe, instrumentation, scheduled);
+    TwinMode twins = new TwinMode(options, roles, threadSafe, instrumentation, exploration != null);
     CoverageReport.includeSharing(
         new SharingReport(counts, project, noSharing, options.launch(), twins::summary));
     HookTransformer transformer =
@@ -120,8 +128,15 @@ record Weaving(
             context.coverage(),
             options.classDump(),
             cache,
-            new ClassOrigins(options.reporting().projectCode()),
-            project);
+            roles,
+            new Pipeline(
+                exploration,
+                twins,
+                project,
+                analyses == null
+                    ? null
+                    : analyses.feature(scope, suppressions::watches, context.coverage()),
+                allocationSites));
     if (startsAlone()) {
       LoneThread.begin(!needsLaterAccesses());
     }
@@ -129,7 +144,7 @@ record Weaving(
     twins.start();
     instrumentation.addTransformer(transformer, true);
     if (analyses != null) {
-      analyses.start(scope, suppressions::watches, context.coverage(), instrumentation);
+      analyses.start();
     }
     Runnable rearm =
         options.fast() == null ? () -> {} : FastMode.start(options.fast(), instrumentation);
@@ -157,7 +172,7 @@ record Weaving(
   }
 
   private @Nullable String whySharingIsUnknown() {
-    if (scheduled) {
+    if (exploration != null) {
       return "the code ran only under the scheduler";
     } else if (options.fast() != null) {
       return "fast mode does not record it";

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.twins;
 
-import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.twins.frameworks.FrameworkEvents;
@@ -10,17 +10,17 @@ import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Twinning;
 import dev.redflag.instrument.config.NamePattern;
-import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.text.Excerpt;
@@ -38,10 +38,11 @@ import org.objectweb.asm.Type;
  * Sets up twins. Without the option, it only waits for the annotation {@code @Twins} to be loaded,
  * and instruments the project before the first test that has it.
  */
-public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
+public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents.Source {
   private static final String MARK = "dev/redflag/junit/Twins";
 
   private final Options options;
+  private final ClassRoles classes;
   private final NamePattern threadSafe;
   private final Instrumentation instrumentation;
   private final boolean scheduled;
@@ -52,8 +53,13 @@ public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
 
   /** Creates the mode, given whether this JVM runs the schedules of an exploration. */
   public TwinMode(
-      Options options, NamePattern threadSafe, Instrumentation instrumentation, boolean scheduled) {
+      Options options,
+      ClassRoles classes,
+      NamePattern threadSafe,
+      Instrumentation instrumentation,
+      boolean scheduled) {
     this.options = options;
+    this.classes = classes;
     this.threadSafe = threadSafe;
     this.instrumentation = instrumentation;
     this.scheduled = scheduled;
@@ -86,7 +92,7 @@ public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
     try {
       Parts known = parts;
       if (known == null) {
-        CodeRoles roles = new CodeRoles(options.reporting().layout().outputs(), threadSafe);
+        CodeRoles roles = new CodeRoles(threadSafe);
         TwinLog log = new TwinLog(options.twins().all(), options.verbose());
         Rounds rounds =
             new Rounds(
@@ -122,10 +128,10 @@ public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
         .roles
         .readerOf(ClassLoader.getSystemClassLoader())
         .canRead(Type.getInternalName(Memory.class));
-    SiteName.omitIndices();
+
     Races.screen(known.rounds);
     TwinHook.install(this);
-    TwinPass created = new TwinPass(known.roles, Scope.standard(), !scheduled);
+    TwinPass created = new TwinPass(known.roles, classes, threadSafe, !scheduled);
     pass = created;
     if (!options.twins().all()) {
       created.applyToLoaded(instrumentation);
@@ -162,6 +168,7 @@ public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
     }
   }
 
+  /** Watches classes load. It changes none. */
   @Override
   public byte @Nullable [] transform(
       Module module,
@@ -174,28 +181,35 @@ public final class TwinMode implements ClassFileTransformer, TwinEvents.Source {
     if (known != null) {
       known.rounds.onClassLoad();
     }
-    TwinPass active = pass;
-    if (active == null
-        || name == null
-        || loader == null
-        || domain == null
-        || loader instanceof AgentLoader) {
-      if (MARK.equals(name)) {
-        TwinHook.install(this);
-      }
-      return null;
+    if (pass == null && MARK.equals(name)) {
+      TwinHook.install(this);
     }
-    ThreadState t = Threads.current();
-    boolean outer = t.enterRuntime();
-    try {
-      return active.concerns(module, loader, name, domain)
-          ? active.weave(loader, name, domain, bytes)
-          : null;
-    } catch (RuntimeException | LinkageError e) {
-      Faults.caught("the instrumentation of ", name, e);
-      return null;
-    } finally {
-      t.inRuntime = outer;
+    return null;
+  }
+
+  @Override
+  public void requestHooks(Definition definition, ReceivedClass received) {
+    TwinPass active = pass;
+    if (active != null) {
+      active.requestHooks(definition, received);
+    }
+  }
+
+  @Override
+  public void reportFailure(String className, Throwable error) {
+    if (pass == null) {
+      return;
+    }
+    if (error instanceof IllegalArgumentException || error instanceof IllegalStateException) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "twins are not kept in step in "
+              + className
+              + " ("
+              + error.getMessage()
+              + "), so a race there may be missed.");
+    } else {
+      Faults.caught("the instrumentation of ", className, error);
     }
   }
 }

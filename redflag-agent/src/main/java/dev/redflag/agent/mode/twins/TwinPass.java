@@ -1,60 +1,52 @@
 package dev.redflag.agent.mode.twins;
 
 import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.mode.twins.TwinWeaver;
 import dev.redflag.instrument.mode.twins.TwinWeaver.Role;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.MethodTooLargeException;
 
 /**
  * Gives the project's classes, and a few of libraries, to the {@link TwinWeaver}. Callers have the
  * hooks off.
  */
-record TwinPass(CodeRoles roles, Scope scope, boolean meets) {
+record TwinPass(CodeRoles roles, ClassRoles classes, NamePattern declared, boolean meets) {
   /** Returns true if a class gets hooks. A class that is generated at run time gets none. */
-  boolean concerns(
-      Module module, @Nullable ClassLoader loader, String name, @Nullable ProtectionDomain domain) {
-    if (loader == null
-        || domain == null
-        || loader instanceof AgentLoader
-        || CodeOrigin.isJdk(name, module, loader)) {
-      return false;
-    }
-    String className = name.replace('/', '.');
+  private boolean concerns(ClassLoader loader, String className, ProtectionDomain domain) {
+    String name = className.replace('.', '/');
+    boolean isDeclared = declared.selects(className);
+    ClassRole role = classes.of(className, domain, loader);
     return TwinWeaver.concernsLibrary(name)
-        || (roles.concerns(className, loader, domain)
-            && scope.of(className) == Scope.Verdict.WHOLE
+        || (role != ClassRole.FRAMEWORK
+            && (isDeclared || role != ClassRole.DEPENDENCY)
             && roles.readerOf(loader).canRead(name));
   }
 
-  /** Returns a class with its hooks, or null if they do not fit. */
-  byte @Nullable [] weave(ClassLoader loader, String name, ProtectionDomain domain, byte[] bytes) {
-    String className = name.replace('/', '.');
-    Role role =
-        TwinWeaver.concernsLibrary(name) ? Role.LIBRARY : roles.assign(className, domain, bytes);
-    try {
-      return TwinWeaver.weave(bytes, role, meets, roles.readerOf(loader), roles.setters());
-    } catch (MethodTooLargeException | ClassTooLargeException | IllegalArgumentException e) {
-      RunNotices.add(
-          Notice.Kind.WARNING,
-          "twins are not kept in step in "
-              + className
-              + " ("
-              + e.getMessage()
-              + "), so a race there may be missed.");
-      return null;
+  void requestHooks(Feature.Definition definition, ReceivedClass received) {
+    String className = definition.className();
+    ProtectionDomain domain = definition.domain();
+    if (domain != null && concerns(definition.loader(), className, domain)) {
+      boolean isTest =
+          classes.of(className, domain) == ClassRole.TEST
+              || ClassRoles.usesTestFramework(definition.bytes());
+      Role role =
+          TwinWeaver.concernsLibrary(received.reader.getClassName())
+              ? Role.LIBRARY
+              : roles.assign(className, isTest);
+      TwinWeaver.weave(received, role, meets, roles.readerOf(definition.loader()), roles.setters());
     }
   }
 
@@ -62,12 +54,11 @@ record TwinPass(CodeRoles roles, Scope scope, boolean meets) {
   void applyToLoaded(Instrumentation instrumentation) {
     List<Class<?>> loaded = new ArrayList<>();
     for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+      ClassLoader loader = type.getClassLoader();
       if (instrumentation.isModifiableClass(type)
-          && concerns(
-              type.getModule(),
-              type.getClassLoader(),
-              type.getName().replace('.', '/'),
-              type.getProtectionDomain())) {
+          && !(loader instanceof AgentLoader)
+          && !CodeOrigin.isJdk(type.getName().replace('.', '/'), type.getModule(), loader)
+          && concerns(loader, type.getName(), type.getProtectionDomain())) {
         loaded.add(type);
       }
     }

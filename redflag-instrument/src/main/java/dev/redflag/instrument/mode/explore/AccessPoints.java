@@ -3,10 +3,9 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -271,10 +270,9 @@ final class AccessPoints {
 
   /** Calls the hook with the operand that lies below some arguments. */
   private void passReceiver(int index, Type[] arguments, AbstractInsnNode point) {
-    int pushed = pushesBefore(index, arguments.length);
     code.below(
-        code.original[index - pushed],
-        Arrays.copyOf(arguments, arguments.length - pushed),
+        code.original[index],
+        arguments,
         new InsnNode(Opcodes.DUP),
         point,
         ExploreHooks.call("call", "(" + OBJECT + STRING + ")V"));
@@ -285,31 +283,13 @@ final class AccessPoints {
   }
 
   private void mark(int index, String hook) {
-    code.before(code.original[index - pushesBefore(index, index)], ExploreHooks.call(hook, "()V"));
+    code.before(code.original[index], ExploreHooks.call(hook, "()V"));
   }
 
   private void insert(int index, String hook, Operation operation, String subject) {
     code.before(
-        code.original[index - pushesBefore(index, index)],
+        code.original[index],
         sites.point(index, operation, subject),
         ExploreHooks.call(hook, "(" + STRING + ")V"));
-  }
-
-  /**
-   * Counts the instructions directly before an index that only push a constant or a local variable.
-   * A point goes before them, because the detector's pass recognizes idioms such as coverage probes
-   * by adjacent instructions.
-   */
-  private int pushesBefore(int index, int limit) {
-    int count = 0;
-    while (count < limit && isPush(code.original[index - count - 1].getOpcode())) {
-      count++;
-    }
-    return count;
-  }
-
-  private static boolean isPush(int opcode) {
-    return (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.SIPUSH)
-        || (opcode >= Opcodes.ILOAD && opcode <= Opcodes.ALOAD);
   }
 }

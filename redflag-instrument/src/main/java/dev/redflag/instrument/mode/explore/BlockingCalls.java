@@ -4,13 +4,14 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -89,17 +90,18 @@ final class BlockingCalls {
 
   /** Passes zero for the arguments that an overload of {@code wait} lacks. */
   private void redirectWait(MethodInsnNode call, String descriptor, String hook) {
-    if (descriptor.endsWith("()V")) {
-      code.before(call, new InsnNode(Opcodes.LCONST_0));
-    }
+    InsnList replacement = MethodCode.list(ExploreHooks.call(hook, "(" + OBJECT + "JI)V"));
     if (!descriptor.endsWith("I)V")) {
-      code.before(call, new InsnNode(Opcodes.ICONST_0));
+      replacement.insert(new InsnNode(Opcodes.ICONST_0));
     }
-    redirect(call, hook, "(" + OBJECT + "JI)V");
+    if (descriptor.endsWith("()V")) {
+      replacement.insert(new InsnNode(Opcodes.LCONST_0));
+    }
+    code.replace(call, replacement.toArray());
   }
 
   private void weaveStatic(int index, MethodInsnNode call) {
-    if (MethodCode.isHook(call) && call.name.equals("jdkWait")) {
+    if (role == Role.JDK && call.name.equals("jdkWait")) {
       redirectWait(call, call.desc, "jdkWait");
       return;
     }
@@ -118,12 +120,12 @@ final class BlockingCalls {
         mark(index, Operation.CALL, "Thread.sleep");
       }
       if (call.desc.startsWith(DURATION)) {
-        code.before(
+        code.replace(
             call,
             new FieldInsnNode(Opcodes.GETSTATIC, TIME_UNIT, "NANOSECONDS", "L" + TIME_UNIT + ";"),
             new InsnNode(Opcodes.SWAP),
-            new MethodInsnNode(Opcodes.INVOKEVIRTUAL, TIME_UNIT, "convert", DURATION + "J"));
-        redirect(call, "sleepNanos", "(J)V");
+            new MethodInsnNode(Opcodes.INVOKEVIRTUAL, TIME_UNIT, "convert", DURATION + "J"),
+            ExploreHooks.call("sleepNanos", "(J)V"));
       } else {
         redirect(call, hook, call.desc);
       }
@@ -152,9 +154,11 @@ final class BlockingCalls {
         && target.getTag() == Opcodes.H_INVOKESTATIC) {
       String hook = replacementOf(target.getOwner(), target.getName());
       if (hook != null && !target.getDesc().startsWith(DURATION)) {
-        dynamic.bsmArgs[1] =
+        Object[] arguments = dynamic.bsmArgs.clone();
+        arguments[1] =
             new Handle(Opcodes.H_INVOKESTATIC, ExploreHooks.OWNER, hook, target.getDesc(), false);
-        code.changed = true;
+        code.replace(
+            dynamic, new InvokeDynamicInsnNode(dynamic.name, dynamic.desc, dynamic.bsm, arguments));
       }
     }
   }

@@ -2,19 +2,14 @@ package dev.redflag.instrument.mode.explore;
 
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.schedule.Initializers;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -31,17 +26,13 @@ final class ClassUses {
       boolean other = used != null && !used.equals(code.owner.name);
       String chain = (used != null && other) ? declarations.initializationChain(used) : "";
       if (!chain.isEmpty()) {
-        AbstractInsnNode hook = new LdcInsnNode(chain);
         code.before(
             insn,
-            hook,
+            new LdcInsnNode(chain),
             sites.isProject()
                 ? sites.newPoint(i, Operation.INITIALIZE, "")
                 : new InsnNode(Opcodes.ACONST_NULL),
             ExploreHooks.call("using", "(" + STRING + STRING + ")V"));
-        if (insn.getOpcode() == Opcodes.NEW) {
-          relabel(code, hook, insn);
-        }
       }
     }
   }
@@ -60,34 +51,6 @@ final class ClassUses {
       return declarations.memberOwner(call.owner, call.name, call.desc);
     }
     return null;
-  }
-
-  /** Frames name an uninitialized object by the label of its allocation, which has now moved. */
-  private static void relabel(MethodCode code, AbstractInsnNode hook, AbstractInsnNode allocation) {
-    Set<Object> former = new HashSet<>();
-    AbstractInsnNode before = hook.getPrevious();
-    for (; before != null && before.getOpcode() < 0; before = before.getPrevious()) {
-      former.add(before);
-    }
-    if (former.isEmpty()) {
-      return;
-    }
-    LabelNode label = new LabelNode();
-    code.before(allocation, label);
-    for (AbstractInsnNode insn : code.method.instructions) {
-      if (insn instanceof FrameNode frame) {
-        replace(frame.local, former, label);
-        replace(frame.stack, former, label);
-      }
-    }
-  }
-
-  private static void replace(List<Object> types, Set<Object> former, LabelNode label) {
-    for (int i = 0; i < types.size(); i++) {
-      if (former.contains(types.get(i))) {
-        types.set(i, label);
-      }
-    }
   }
 
   /** Returns the instructions with which an initializer claims its class. */

@@ -1,7 +1,9 @@
 package dev.redflag.instrument.mode.explore;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
@@ -33,24 +35,25 @@ final class ConditionWaits {
 
   private ConditionWaits() {}
 
-  /** Redirects the calls of a class to generated methods. Run this after all other changes. */
-  static void weave(ClassNode owner) {
+  /** Redirects the calls of a class to generated methods. */
+  static void weave(ReceivedClass received, List<MethodCode> methods) {
+    ClassNode owner = received.tree();
     Map<String, MethodNode> generated = new LinkedHashMap<>();
-    for (MethodNode method : owner.methods) {
-      for (AbstractInsnNode insn : method.instructions) {
+    for (MethodCode code : methods) {
+      for (AbstractInsnNode insn : code.original) {
         if (insn instanceof MethodInsnNode call
             && call.owner.equals(CONDITION)
             && WAITS.contains(call.name)) {
           MethodNode wrapper = generated.computeIfAbsent(call.desc, key -> generate(owner, call));
-          call.setOpcode(Opcodes.INVOKESTATIC);
-          call.owner = owner.name;
-          call.name = wrapper.name;
-          call.desc = wrapper.desc;
-          call.itf = (owner.access & Opcodes.ACC_INTERFACE) != 0;
+          boolean inInterface = (owner.access & Opcodes.ACC_INTERFACE) != 0;
+          code.replace(
+              call,
+              new MethodInsnNode(
+                  Opcodes.INVOKESTATIC, owner.name, wrapper.name, wrapper.desc, inInterface));
         }
       }
     }
-    owner.methods.addAll(generated.values());
+    generated.values().forEach(received::addHelper);
   }
 
   private static MethodNode generate(ClassNode owner, MethodInsnNode call) {

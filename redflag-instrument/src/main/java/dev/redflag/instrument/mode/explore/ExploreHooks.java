@@ -1,6 +1,6 @@
 package dev.redflag.instrument.mode.explore;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -30,22 +30,12 @@ final class ExploreHooks {
   /** Turns a call into the call of a hook. */
   static void redirect(
       MethodCode code, MethodInsnNode call, String owner, String name, String descriptor) {
-    call.setOpcode(Opcodes.INVOKESTATIC);
-    call.owner = owner;
-    call.name = name;
-    call.desc = descriptor;
-    call.itf = false;
-    code.changed = true;
+    code.replace(call, new MethodInsnNode(Opcodes.INVOKESTATIC, owner, name, descriptor, false));
   }
 
-  /** The detector's pass must still see that such a method only reads fields. */
+  /** Such a method has no points at plain accesses, and stored schedules count on that. */
   static boolean isComparison(MethodNode method) {
     return method.name.equals("equals") || method.name.equals("hashCode");
-  }
-
-  static void atEntry(MethodCode code, AbstractInsnNode... inserted) {
-    code.method.instructions.insert(MethodCode.list(inserted));
-    code.changed = true;
   }
 
   /** Returns true for the instructions by which a method returns normally. */

@@ -1,11 +1,11 @@
 package dev.redflag.instrument.mode.explore;
 
-import dev.redflag.instrument.classfile.WovenClassWriter;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.MethodHooks;
+import dev.redflag.instrument.pipeline.ReceivedClass;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -38,15 +38,6 @@ public final class ExploreWeaver {
     }
   }
 
-  /** An instrumented class would exceed a limit of the class file format. */
-  public static final class TooLargeException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    TooLargeException(Throwable cause) {
-      super(cause);
-    }
-  }
-
   private ExploreWeaver() {}
 
   /** Returns true if the JDK class with this internal name is instrumented. */
@@ -60,74 +51,49 @@ public final class ExploreWeaver {
   }
 
   /**
-   * Returns the role with less code that a class gets if it would be too large, if there is one.
-   */
-  public static @Nullable Role reduced(Role role) {
-    if (role.isProject()) {
-      return Role.LIBRARY;
-    }
-    return role == Role.LIBRARY ? Role.FRAMEWORK : null;
-  }
-
-  /**
-   * Returns the instrumented class, or null if it needs no change.
+   * Requests the hooks of a class outside the JDK. This must precede all other features, because it
+   * first rewrites two constructs that cannot have points into equivalent ones that can.
    *
    * @param weakMemory whether the memory model gets its hooks. A class without points only reports
    *     that its methods have run.
-   * @throws TooLargeException if the class or a method would be too large
+   * @return the role that the class got, which has fewer hooks if a method would be too large
    */
-  public static byte @Nullable [] weave(
-      byte[] bytes, Role role, Declarations declarations, boolean weakMemory) {
-    ClassReader reader = new ClassReader(bytes);
-    ClassNode owner = new ClassNode();
-    boolean hasFrames = reader.readUnsignedShort(6) >= Opcodes.V1_6; // The JVM ignores older ones.
-    reader.accept(owner, hasFrames ? ClassReader.EXPAND_FRAMES : ClassReader.SKIP_FRAMES);
-    if (role != Role.JDK) {
-      declarations.add(owner);
+  public static Role weave(
+      ReceivedClass received, Role wanted, Declarations declarations, boolean weakMemory) {
+    ClassNode owner = received.tree();
+    declarations.add(owner);
+    if (wanted.hasPoints()) {
+      MethodReferences.expand(owner, wanted.isProject());
+      received.requireChecksInPlace();
     }
-    if (role.hasPoints()) {
-      MethodReferences.expand(owner, role.isProject());
-    }
-    boolean changed = false;
     for (MethodNode method : owner.methods) {
-      if (method.instructions.size() > 0) {
-        changed |=
-            role == Role.JDK
-                ? weaveJdk(new MethodCode(owner, method), declarations)
-                : weave(owner, method, role, declarations, weakMemory);
+      SynchronizedMethods.turnIntoBlock(owner, method);
+    }
+    for (Role role = wanted; ; role = role.isProject() ? Role.LIBRARY : Role.FRAMEWORK) {
+      List<MethodCode> methods = received.methods(MethodHooks.Layer.OUTER);
+      for (MethodCode code : methods) {
+        weave(code, role, declarations, weakMemory);
       }
-    }
-    if (!changed) {
-      return null;
-    } else if (role.isProject()) {
-      ConditionWaits.weave(owner);
-    }
-    WovenClassWriter writer = new WovenClassWriter(reader);
-    owner.accept(writer);
-    try {
-      return writer.toByteArray();
-    } catch (MethodTooLargeException | ClassTooLargeException e) {
-      throw new TooLargeException(e);
+      if (received.tryCommit()) {
+        if (role.isProject()) {
+          ConditionWaits.weave(received, methods);
+        }
+        return role;
+      } else if (role == Role.FRAMEWORK) {
+        throw new IllegalStateException("a method would become too large");
+      }
     }
   }
 
-  private static boolean weave(
-      ClassNode owner,
-      MethodNode method,
-      Role role,
-      Declarations declarations,
-      boolean weakMemory) {
-    SynchronizedMethods.turnIntoBlock(owner, method);
-    MethodCode code = new MethodCode(owner, method);
+  private static void weave(
+      MethodCode code, Role role, Declarations declarations, boolean weakMemory) {
     Sites sites = new Sites(code, role);
     if (weakMemory && role.isProject()) {
       sites.markOnlyExits();
     }
     if (role.hasPoints()) {
       new AccessPoints(code, sites, declarations).weave();
-      if (weakMemory) {
-        MemoryCalls.reserveOperands(code);
-      }
+
       if (role.isProject()) {
         ProjectCalls.weave(code, sites, declarations);
       }
@@ -135,7 +101,7 @@ public final class ExploreWeaver {
       if (weakMemory) {
         new MemoryAccesses(code, sites, declarations).weave();
       }
-      if (!ExploreHooks.isComparison(method)) {
+      if (!ExploreHooks.isComparison(code.method)) {
         HashOrders.weave(code);
       }
     }
@@ -148,10 +114,18 @@ public final class ExploreWeaver {
       }
     }
     markRun(code);
-    return code.changed;
   }
 
-  private static boolean weaveJdk(MethodCode code, Declarations declarations) {
+  /** Returns a JDK class with its hooks, or null if it needs none. */
+  public static byte @Nullable [] weaveJdk(byte[] bytes, Declarations declarations) {
+    ReceivedClass received = new ReceivedClass(new RecordedMethod.Reader(bytes));
+    for (MethodCode code : received.methods(MethodHooks.Layer.OUTER)) {
+      weaveJdk(code, declarations);
+    }
+    return received.write();
+  }
+
+  private static void weaveJdk(MethodCode code, Declarations declarations) {
     Sites sites = new Sites(code, Role.JDK);
     if (JdkEvents.controlsWaits(code.owner.name)) {
       weaveWaits(code, sites, Role.JDK, declarations);
@@ -166,7 +140,6 @@ public final class ExploreWeaver {
     if (JdkEvents.controlsWaits(code.owner.name)) {
       markRun(code);
     }
-    return code.changed;
   }
 
   private static void weaveWaits(
@@ -179,7 +152,7 @@ public final class ExploreWeaver {
     MethodNode method = code.method;
     boolean instance = (method.access & Opcodes.ACC_STATIC) == 0;
     if (instance && method.name.equals("run") && method.desc.equals("()V")) {
-      ExploreHooks.atEntry(code, ExploreHooks.call("running", "()V"));
+      code.atEntry(ExploreHooks.call("running", "()V"));
     }
   }
 }

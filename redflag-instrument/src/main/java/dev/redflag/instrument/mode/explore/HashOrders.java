@@ -2,7 +2,7 @@ package dev.redflag.instrument.mode.explore;
 
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;

@@ -3,7 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.call;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -161,17 +161,16 @@ final class JdkEvents {
 
   private static void weaveEntry(MethodCode code, String method) {
     switch (method) {
-      case "java/lang/Thread.exit" -> ExploreHooks.atEntry(code, call("ending", "()V"));
+      case "java/lang/Thread.exit" -> code.atEntry(call("ending", "()V"));
       case "java/util/concurrent/ConcurrentHashMap.tabAt" ->
-          ExploreHooks.atEntry(
-              code,
+          code.atEntry(
               new VarInsnNode(Opcodes.ALOAD, 0),
               new VarInsnNode(Opcodes.ILOAD, 1),
               call("bin", "([" + OBJECT + "I)V"));
       case "java/util/concurrent/ConcurrentHashMap.transfer" ->
-          ExploreHooks.atEntry(code, self(), call("growing", "(" + OBJECT + ")V"));
+          code.atEntry(self(), call("growing", "(" + OBJECT + ")V"));
       case "java/lang/Throwable.fillInStackTrace" ->
-          ExploreHooks.atEntry(code, self(), call("created", "(" + THROWABLE + ")V"));
+          code.atEntry(self(), call("created", "(" + THROWABLE + ")V"));
       case "java/lang/ClassLoader.loadClass",
           "java/lang/invoke/MethodHandleNatives.linkCallSite",
           "java/lang/invoke/MethodHandleNatives.linkMethod",
@@ -179,17 +178,16 @@ final class JdkEvents {
           "sun/instrument/TransformerManager.transform" ->
           MonitorEvents.pin(code);
       case "java/lang/Thread.interrupt" ->
-          ExploreHooks.atEntry(code, self(), call("interrupting", "(" + THREAD + ")V"));
+          code.atEntry(self(), call("interrupting", "(" + THREAD + ")V"));
       case "java/lang/ThreadGroup.uncaughtException" ->
-          ExploreHooks.atEntry(
-              code, new VarInsnNode(Opcodes.ALOAD, 2), call("uncaught", "(" + THROWABLE + ")V"));
+          code.atEntry(new VarInsnNode(Opcodes.ALOAD, 2), call("uncaught", "(" + THROWABLE + ")V"));
       case "java/lang/Runtime.halt" ->
-          ExploreHooks.atEntry(code, new VarInsnNode(Opcodes.ILOAD, 1), call("exiting", "(I)V"));
+          code.atEntry(new VarInsnNode(Opcodes.ILOAD, 1), call("exiting", "(I)V"));
       case "java/util/concurrent/ForkJoinPool$WorkQueue.topLevelExec" ->
-          ExploreHooks.atEntry(code, call("forked", "()V"));
+          code.atEntry(call("forked", "()V"));
       case "java/util/concurrent/ForkJoinPool.awaitWork" ->
-          ExploreHooks.atEntry(
-              code, new InsnNode(Opcodes.ACONST_NULL), call("awaitingTask", "(" + OBJECT + ")V"));
+          code.atEntry(
+              new InsnNode(Opcodes.ACONST_NULL), call("awaitingTask", "(" + OBJECT + ")V"));
       default -> {}
     }
   }

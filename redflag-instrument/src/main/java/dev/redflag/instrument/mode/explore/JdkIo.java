@@ -3,7 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
 import dev.redflag.instrument.flow.FrameLocals;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -65,9 +65,8 @@ final class JdkIo {
 
   /** Makes a channel in blocking mode write every byte, although its descriptor does not block. */
   private static void completeWrites(MethodCode code) {
-    int total = code.method.maxLocals++;
-    ExploreHooks.atEntry(
-        code,
+    int total = code.scratch;
+    code.atEntry(
         new InsnNode(Opcodes.ICONST_1),
         new IntInsnNode(Opcodes.NEWARRAY, Opcodes.T_LONG),
         new VarInsnNode(Opcodes.ASTORE, total));
@@ -90,7 +89,7 @@ final class JdkIo {
         } else {
           filter.add(hook("written", "(I[JZ" + OBJECT + ")I"));
         }
-        code.method.instructions.insert(call, filter);
+        code.after(call, filter.toArray());
       }
     }
   }
@@ -115,7 +114,7 @@ final class JdkIo {
   }
 
   private static void weaveCall(MethodCode code, String method, MethodInsnNode call) {
-    int local = code.method.maxLocals;
+    int local = code.firstOperand();
     switch (call.owner + '.' + call.name + call.desc) {
       case NIO + "Net.listen(" + DESCRIPTOR + "I)V" -> {
         code.before(call, new InsnNode(Opcodes.DUP2));

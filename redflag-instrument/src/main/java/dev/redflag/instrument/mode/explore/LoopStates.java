@@ -1,6 +1,6 @@
 package dev.redflag.instrument.mode.explore;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;

@@ -4,12 +4,11 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.flow.Instructions;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.flow.Operands;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
 import dev.redflag.runtime.mode.explore.memory.Access;
 import dev.redflag.runtime.mode.explore.model.Operation;
-import java.util.Map;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -17,7 +16,6 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -80,9 +78,9 @@ final class MemoryAccesses {
           weaveField(i, field);
         }
       } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
-        weaveLoad(i);
-      } else if (Elements.isStore(opcode) && !isHashArgument(insn)) {
-        weaveStore(i);
+        weaveElement(i, AccessModes.READ, opcode - Opcodes.IALOAD);
+      } else if (Elements.isStore(opcode) && !code.isProbe(insn)) {
+        weaveElement(i, AccessModes.WRITE, opcode - Opcodes.IASTORE);
       } else if (opcode == Opcodes.RETURN && constructor) {
         reportFinalFields(insn);
       }
@@ -98,8 +96,7 @@ final class MemoryAccesses {
     boolean reads = opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC;
     if (field == null
         || (field.access() & Opcodes.ACC_FINAL) != 0
-        || insn.name.startsWith("$jacoco")
-        || (reads && keepsRead(index))) {
+        || insn.name.startsWith("$jacoco")) {
       return;
     } else if (opcode == Opcodes.GETFIELD) {
       code.before(insn, new InsnNode(Opcodes.DUP));
@@ -124,71 +121,16 @@ final class MemoryAccesses {
     code.after(insn, hook("accessed", "()V"));
   }
 
-  /**
-   * Returns true for a read that gets no hooks, because the detector must still see that a
-   * comparison only reads, and that a constructor does not let {@code this} escape.
-   */
-  private boolean keepsRead(int index) {
-    if (constructor && code.original[index].getOpcode() == Opcodes.GETFIELD) {
-      return code.original[index - 1] instanceof VarInsnNode load && load.var == 0;
-    }
-    return ExploreHooks.isComparison(code.method);
-  }
-
-  /**
-   * Returns true for a store into the array that the compiler creates for {@code Objects.hash}. No
-   * other thread sees that array, and the detector must still recognize the call's arguments.
-   */
-  private static boolean isHashArgument(AbstractInsnNode store) {
-    AbstractInsnNode insn = Instructions.nextReal(store);
-    if (insn == null || (insn.getOpcode() != Opcodes.DUP && !isHashCall(insn))) {
-      return false; // The array is no longer on the stack.
-    }
-    while (insn != null && !isHashCall(insn)) {
-      if (insn.getOpcode() == Opcodes.ANEWARRAY || insn instanceof JumpInsnNode) {
-        return false;
-      }
-      insn = insn.getNext();
-    }
-    return insn != null;
-  }
-
-  private static boolean isHashCall(AbstractInsnNode insn) {
-    return insn instanceof MethodInsnNode call
-        && call.owner.equals("java/util/Objects")
-        && call.name.equals("hash");
-  }
-
-  private void weaveLoad(int index) {
+  private void weaveElement(int index, int mode, int type) {
     AbstractInsnNode insn = code.original[index];
-    if (!keepsRead(index)) {
-      code.before(insn, new InsnNode(Opcodes.DUP2));
-      code.before(
-          insn,
-          report(
-              index, AccessModes.READ, AccessPoints.ARRAYS.get(insn.getOpcode() - Opcodes.IALOAD)));
-      code.after(insn, hook("accessed", "()V"));
-    }
-  }
-
-  private void weaveStore(int index) {
-    AbstractInsnNode insn = code.original[index];
-    AbstractInsnNode[] report =
-        report(
-            index, AccessModes.WRITE, AccessPoints.ARRAYS.get(insn.getOpcode() - Opcodes.IASTORE));
-    AbstractInsnNode value = insn.getPrevious();
-    AbstractInsnNode position = value.getPrevious();
-    if (value.getOpcode() == Opcodes.ICONST_1
-        && Increments.isConstant(position)
-        && position.getPrevious().getOpcode() == Opcodes.ALOAD) {
-      // This may be a coverage probe, which the detector recognizes by adjacent instructions.
-      AbstractInsnNode array = position.getPrevious();
-      code.before(array, array.clone(Map.of()), position.clone(Map.of()));
-      code.before(array, report);
-    } else {
-      Type[] stored = {Elements.storedType(insn.getOpcode())};
-      code.below(insn, stored, new InsnNode(Opcodes.DUP2), report[0], report[1], report[2]);
-    }
+    AbstractInsnNode[] report = report(index, mode, AccessPoints.ARRAYS.get(type));
+    code.below(
+        insn,
+        Operands.aboveTarget(insn),
+        new InsnNode(Opcodes.DUP2),
+        report[0],
+        report[1],
+        report[2]);
     code.after(insn, hook("accessed", "()V"));
   }
 

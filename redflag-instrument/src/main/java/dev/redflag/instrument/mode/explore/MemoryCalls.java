@@ -5,7 +5,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 import static dev.redflag.instrument.mode.explore.MemoryAccesses.hook;
 
 import dev.redflag.instrument.config.UnsafeModes;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
 import dev.redflag.runtime.mode.explore.memory.Access;
 import dev.redflag.runtime.mode.explore.model.Operation;
@@ -53,23 +53,10 @@ record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
   private static final Prefixes FORMATTING =
       Prefixes.of("java/lang/String.format", "java/io/PrintStream.", "java/util/logging/");
 
-  /** Keeps later passes from using the local variables in which arguments are set aside. */
-  static void reserveOperands(MethodCode code) {
-    int slots = 2;
-    for (AbstractInsnNode insn : code.original) {
-      if (insn instanceof MethodInsnNode call) {
-        slots = Math.max(slots, Type.getArgumentsAndReturnSizes(call.desc) >> 2);
-      }
-    }
-    code.method.maxLocals = Math.max(code.method.maxLocals, code.firstOperand() + slots);
-  }
-
   void weave(int index, MethodInsnNode call) {
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
     String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
-    if (!(unsafe || owner.startsWith("java/"))
-        || MethodCode.isHook(call)
-        || ExploreHooks.isComparison(code.method)) {
+    if (!(unsafe || owner.startsWith("java/"))) {
       return;
     }
     int mode = modeOf(owner, call);

@@ -4,7 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** Reports monitors to the scheduler, and the methods in which it must not preempt a thread. */
 final class MonitorEvents {
@@ -30,7 +27,7 @@ final class MonitorEvents {
       if (insn.getOpcode() == Opcodes.MONITORENTER) {
         weaveEntry(code, i, sites, role);
       } else if (insn.getOpcode() == Opcodes.MONITOREXIT) {
-        weaveExit(code, insn);
+        code.after(insn, ExploreHooks.call("exit", "()V"));
       }
     }
     String name = code.method.name;
@@ -38,7 +35,7 @@ final class MonitorEvents {
       pin(code, SynchronizedMethods.pushMonitor(code.owner, code.method), null);
     } else if (role.hasPoints() && name.equals("<clinit>")) {
       pin(code, new InsnNode(Opcodes.ACONST_NULL), code.className());
-      ExploreHooks.atEntry(code, ClassUses.beginInitializer(code, sites, declarations));
+      code.atEntry(ClassUses.beginInitializer(code, sites, declarations));
     } else if (name.equals("<clinit>") || name.equals("loadClass")) {
       pin(code);
     }
@@ -63,22 +60,6 @@ final class MonitorEvents {
     }
   }
 
-  /**
-   * Inserts the hook outside the ranges that end with the instruction. Their handlers release the
-   * monitor, and HotSpot compiles no method in which that could happen twice.
-   */
-  private static void weaveExit(MethodCode code, AbstractInsnNode exit) {
-    LabelNode released = new LabelNode();
-    for (AbstractInsnNode next = exit.getNext();
-        next != null && next.getOpcode() < 0;
-        next = next.getNext()) {
-      for (TryCatchBlockNode block : code.method.tryCatchBlocks) {
-        block.end = block.end == next ? released : block.end;
-      }
-    }
-    code.after(exit, released, ExploreHooks.call("exit", "()V"));
-  }
-
   /** Keeps a thread from being preempted in a method. */
   static void pin(MethodCode code) {
     pin(code, new InsnNode(Opcodes.ACONST_NULL), null);
@@ -91,29 +72,22 @@ final class MonitorEvents {
    */
   private static void pin(
       MethodCode code, AbstractInsnNode pushMonitor, @Nullable String initialized) {
-    MethodNode method = code.method;
+
     for (AbstractInsnNode insn : code.original) {
       if (ExploreHooks.returns(insn)) {
-        method.instructions.insertBefore(insn, unpin(initialized));
+        code.before(insn, unpin(initialized));
       }
     }
-    LabelNode from = new LabelNode();
-    ExploreHooks.atEntry(code, pushMonitor, ExploreHooks.call("pin", "(" + OBJECT + ")V"), from);
-    LabelNode handler = new LabelNode();
-    InsnList end = MethodCode.list(handler);
-    ExploreHooks.addHandlerFrame(code.owner, end);
-    end.add(unpin(initialized));
-    end.add(new InsnNode(Opcodes.ATHROW));
-    method.instructions.add(end);
-    method.tryCatchBlocks.add(new TryCatchBlockNode(from, handler, handler, null));
+    code.onThrow(unpin(initialized));
+    code.atEntry(pushMonitor, ExploreHooks.call("pin", "(" + OBJECT + ")V"));
   }
 
-  private static InsnList unpin(@Nullable String initialized) {
+  private static AbstractInsnNode[] unpin(@Nullable String initialized) {
     InsnList hooks = MethodCode.list(ExploreHooks.call("exit", "()V"));
     if (initialized != null) {
       hooks.add(new LdcInsnNode(initialized));
       hooks.add(ExploreHooks.call("initialized", "(" + STRING + ")V"));
     }
-    return hooks;
+    return hooks.toArray();
   }
 }

@@ -3,9 +3,8 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
 import dev.redflag.instrument.flow.Elements;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
-import java.util.Map;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -35,7 +34,6 @@ final class ProgressMarks {
           "java/lang/Long.",
           "java/lang/Runnable.",
           "java/time/",
-          "java/redflag/",
           "java/util/function/",
           "java/util/logging/",
           "java/util/Optional",
@@ -78,21 +76,15 @@ final class ProgressMarks {
   /** Reports the integer that a {@linkplain LoopStates watched loop} stores in a field. */
   void weaveLoopStore(int index, int loop) {
     FieldInsnNode store = (FieldInsnNode) code.original[index];
-    AbstractInsnNode before = code.original[index - 1];
+
     boolean isLong = store.desc.equals("J");
-    AbstractInsnNode[] report = {
-      new InsnNode(isLong ? Opcodes.DUP2 : Opcodes.DUP),
-      new InsnNode(isLong ? Opcodes.NOP : Opcodes.I2L),
-      new InsnNode(Sites.isArithmetic(producerOf(index)) ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
-      new LdcInsnNode(loop),
-      ExploreHooks.call("loopStore", "(JZI)V")
-    };
-    if (Increments.isConstant(before)) { // The detector's pass expects it next to its store.
-      report[0] = before.clone(Map.of());
-      code.after(store, report);
-    } else {
-      code.before(store, report);
-    }
+    code.before(
+        store,
+        new InsnNode(isLong ? Opcodes.DUP2 : Opcodes.DUP),
+        new InsnNode(isLong ? Opcodes.NOP : Opcodes.I2L),
+        new InsnNode(Sites.isArithmetic(producerOf(index)) ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
+        new LdcInsnNode(loop),
+        ExploreHooks.call("loopStore", "(JZI)V"));
   }
 
   /** Reports the value that a call stores, or whether it has moved an element of a queue. */

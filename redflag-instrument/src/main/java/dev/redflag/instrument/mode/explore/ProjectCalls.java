@@ -3,7 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import org.objectweb.asm.Opcodes;
@@ -36,30 +36,19 @@ final class ProjectCalls {
           "java/lang/System.arraycopy",
           "java/util/Objects.",
           "java/util/Arrays.",
-          "java/redflag/",
           "[");
-
-  /**
-   * The detector instruments a method after this pass, and follows the stamps of these calls only
-   * through adjacent instructions.
-   */
-  private static final Prefixes FOLLOWED =
-      Prefixes.of(
-          "java/util/concurrent/locks/StampedLock.try",
-          "java/util/concurrent/locks/StampedLock.validate");
 
   private ProjectCalls() {}
 
-  /** Runs after the points are inserted, and before calls are replaced by hooks. */
+  /** Runs after the points are inserted. */
   static void weave(MethodCode code, Sites sites, Declarations declarations) {
     if (ExploreHooks.isComparison(code.method)) {
       return;
     }
-    int outerCall = code.method.maxLocals++;
+    int outerCall = code.scratch;
     for (int i = 0; i < code.original.length; i++) {
       if (code.original[i] instanceof MethodInsnNode call
           && !PURE.match(call.owner + '.' + call.name)
-          && !FOLLOWED.match(call.owner + '.' + call.name)
           && !call.name.startsWith("$")) {
         code.before(
             call,

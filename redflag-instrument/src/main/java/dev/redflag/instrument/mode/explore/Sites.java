@@ -1,7 +1,7 @@
 package dev.redflag.instrument.mode.explore;
 
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 package dev.redflag.instrument.mode.explore;
 
 import dev.redflag.instrument.flow.FrameLocals;
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -39,6 +39,7 @@ final class SynchronizedMethods {
   static void turnIntoBlock(ClassNode owner, MethodNode method) {
     boolean isStatic = (method.access & Opcodes.ACC_STATIC) != 0;
     if ((method.access & Opcodes.ACC_SYNCHRONIZED) == 0
+        || method.instructions.size() == 0
         || method.name.equals("<clinit>")
         || (isStatic && !hasClassConstants(owner))) {
       return;

@@ -3,7 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.RUN_OWNER;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -49,12 +49,12 @@ final class TestRunners {
     String method = owner + '.' + code.method.name;
     if ((owner.equals(METHOD) || owner.equals(DYNAMIC)) && code.method.desc.startsWith(CONTEXT)) {
       if (method.equals(METHOD + ".prepare")) {
-        ExploreHooks.atEntry(code, load(0), load(1), hook("jupiterPrepare", 2, "V"));
+        code.atEntry(load(0), load(1), hook("jupiterPrepare", 2, "V"));
       } else if (code.method.name.equals("execute")) {
         weaveJupiter(code);
       }
     } else if (BEGINNINGS.contains(method)) {
-      ExploreHooks.atEntry(code, hook("testsBegin", 0, "V"));
+      code.atEntry(hook("testsBegin", 0, "V"));
     } else if (TESTNG_INVOKERS.contains(method)) {
       weaveTestNg(code);
     }
@@ -69,8 +69,7 @@ final class TestRunners {
   /** Inserts {@code if (jupiter(this, context, executor)) return context;}. */
   private static void weaveJupiter(MethodCode code) {
     LabelNode original = new LabelNode();
-    ExploreHooks.atEntry(
-        code,
+    code.atEntry(
         load(0),
         load(1),
         load(2),
@@ -114,8 +113,7 @@ final class TestRunners {
             original,
             entryFrame(code, "java/lang/Object"),
             new InsnNode(Opcodes.POP)));
-    code.method.instructions.insert(entry);
-    code.changed = true;
+    code.atEntry(entry.toArray());
   }
 
   /** Returns the frame at the start of a method whose parameters are objects and integers. */
@@ -129,8 +127,7 @@ final class TestRunners {
 
   private static void weaveCall(MethodCode code, String method, MethodInsnNode call) {
     if (call.name.equals("evaluate") && method.equals("org/junit/runners/ParentRunner.runLeaf")) {
-      code.before(call, load(0), load(2), load(3));
-      ExploreHooks.redirect(code, call, RUN_OWNER, "junit4", "(" + OBJECT.repeat(4) + ")V");
+      code.replace(call, load(0), load(2), load(3), hook("junit4", 4, "V"));
     } else if (call.name.equals("runBare") && method.startsWith("junit/framework/TestResult")) {
       ExploreHooks.redirect(code, call, RUN_OWNER, "junit3", "(" + OBJECT + ")V");
     }

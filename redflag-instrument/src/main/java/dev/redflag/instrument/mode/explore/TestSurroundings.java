@@ -4,7 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.RUN_OWNER;
 import static dev.redflag.instrument.mode.explore.TestRunners.hook;
 
-import dev.redflag.instrument.schedule.MethodCode;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -52,16 +52,15 @@ final class TestSurroundings {
     String method = code.owner.name + '.' + code.method.name;
     if (JUPITER_TEAR_DOWNS.contains(method)
         && code.method.desc.startsWith("(Lorg/junit/jupiter/")) {
-      ExploreHooks.atEntry(code, TestRunners.load(1), hook("classEnd", 1, "V"));
+      code.atEntry(TestRunners.load(1), hook("classEnd", 1, "V"));
     } else if (method.equals("org/testng/TestRunner.afterRun")) {
-      ExploreHooks.atEntry(code, new InsnNode(Opcodes.ACONST_NULL), hook("classEnd", 1, "V"));
+      code.atEntry(new InsnNode(Opcodes.ACONST_NULL), hook("classEnd", 1, "V"));
     } else if (method.startsWith("org/testng/internal/")
         && TESTNG_TEAR_DOWNS.contains(code.method.name)
         && code.method.desc.endsWith(")V")
         && (code.method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_ABSTRACT)) == 0) {
       LabelNode original = new LabelNode();
-      ExploreHooks.atEntry(
-          code,
+      code.atEntry(
           hook("skipsTearDown", 0, "Z"),
           new JumpInsnNode(Opcodes.IFEQ, original),
           new InsnNode(Opcodes.RETURN),

@@ -6,6 +6,7 @@ import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.link.Placeholders;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.site.ClassRecord;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -25,6 +26,7 @@ public final class ClassPlan {
   /** The accesses that are checked, where not all are; else null. */
   private Accesses selected;
 
+  private ReceivedClass received;
   private boolean checksAtomicCalls;
   private boolean inlinesWords = true;
 
@@ -167,5 +169,15 @@ public final class ClassPlan {
   /** The optimizations that are enabled for the class. */
   public Pruning pruning() {
     return pruning;
+  }
+
+  /** Adds the hooks that features have requested. */
+  public void include(ReceivedClass requests) {
+    received = requests;
+  }
+
+  /** Returns the class with the hooks that features have requested, or null if there are none. */
+  public ReceivedClass received() {
+    return received;
   }
 }

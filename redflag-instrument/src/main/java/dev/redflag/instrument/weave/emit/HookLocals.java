@@ -48,6 +48,7 @@ public final class HookLocals {
       return;
     }
     firstLongLived = firstFree;
+    AbstractInsnNode first = facts.method.instructions.getFirst();
     Emitter entry = Emitter.atStart(facts.method.instructions);
     thread = reserve();
     longLivedTypes.add(THREAD);
@@ -55,8 +56,8 @@ public final class HookLocals {
     for (CountedLoop loop : plan.loops().all()) {
       allocateLoop(entry, loop);
     }
-    initializationEnd = facts.original[0].getPrevious();
-    for (AbstractInsnNode insn : facts.original) {
+    initializationEnd = first.getPrevious();
+    for (AbstractInsnNode insn = first; insn != null; insn = insn.getNext()) {
       if (insn instanceof FrameNode frame) {
         frame.local = extend(frame.local);
       }

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.explore.story;
 
-import dev.redflag.agent.context.CodeLocation;
+import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.analysis.explore.ReplayContext;
 import dev.redflag.analysis.explore.TestPath;
@@ -26,7 +27,7 @@ public final class ProjectCode {
   /** By the file name of a jar or a directory, the roles that locations of that name have. */
   private static final Map<String, Set<Role>> ROLES = new HashMap<>();
 
-  private final List<BuildLayout.Output> outputs;
+  private final ClassRoles roles;
   private final ReplayContext recorded;
   private final Map<String, Role> byLocation = Collections.synchronizedMap(new HashMap<>());
   private volatile String subjectClass = "";
@@ -38,8 +39,12 @@ public final class ProjectCode {
    * @param recorded the project's code in the run that is replayed
    */
   public ProjectCode(BuildLayout layout, ReplayContext recorded) {
-    this.outputs = layout.outputs();
+    this.roles = new ClassRoles(layout);
     this.recorded = recorded;
+  }
+
+  /** Shares the set of the project's classes with the runtime, which must be initialized. */
+  public static void publish() {
     ConstantHashes.setProjectClasses(CLASSES);
   }
 
@@ -80,8 +85,12 @@ public final class ProjectCode {
     subjectClass = name.replaceFirst("[$#].*", "");
   }
 
-  /** Returns the role of a class that has scheduling points. */
+  /** Returns the role of a class outside the JDK. */
   public Role roleOf(String className, @Nullable ProtectionDomain domain) {
+    ClassRole general = roles.of(className, domain);
+    if (general == ClassRole.FRAMEWORK) {
+      return Role.FRAMEWORK;
+    }
     CodeSource source = domain == null ? null : domain.getCodeSource();
     if (domain == null || source == null || source.getLocation() == null) {
       return Role.LIBRARY; // The class is generated.
@@ -90,7 +99,7 @@ public final class ProjectCode {
     Role role = byLocation.get(location);
     boolean ofSubject = className.equals(subjectClass) || className.startsWith(subjectClass + '$');
     if (role == null || (role == Role.LIBRARY && ofSubject)) {
-      role = classify(domain, location);
+      role = classify(general, location);
       role = (role == Role.LIBRARY && ofSubject) ? subjectRole : role;
       byLocation.put(location, role);
       if (role != Role.LIBRARY) {
@@ -104,16 +113,15 @@ public final class ProjectCode {
     return ofSubject ? subjectRole : role;
   }
 
-  private Role classify(ProtectionDomain domain, String location) {
+  private Role classify(ClassRole general, String location) {
     if (recorded.testCode().contains(nameOf(location))) {
       return Role.TEST;
     } else if (recorded.projectCode().contains(nameOf(location))) {
       return Role.PROJECT;
     }
-    CodeLocation code = CodeLocation.among(domain, outputs);
-    if (!code.isProject()) {
+    if (general == ClassRole.DEPENDENCY) {
       return Role.LIBRARY;
     }
-    return (code.test() || location.matches(".*-tests?\\.jar")) ? Role.TEST : Role.PROJECT;
+    return general == ClassRole.TEST ? Role.TEST : Role.PROJECT;
   }
 }

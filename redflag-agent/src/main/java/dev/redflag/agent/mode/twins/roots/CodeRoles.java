@@ -1,16 +1,10 @@
 package dev.redflag.agent.mode.twins.roots;
 
-import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.analysis.finding.Frames;
 import dev.redflag.instrument.config.NamePattern;
-import dev.redflag.instrument.mode.twins.TwinWeaver;
 import dev.redflag.instrument.mode.twins.TwinWeaver.Role;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import dev.redflag.instrument.sharing.SharedByDesign.Intent;
 import java.lang.ref.WeakReference;
-import java.net.URL;
-import java.security.ProtectionDomain;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +19,11 @@ import org.jspecify.annotations.Nullable;
  * Callers have the hooks off. Safe for use by several threads.
  */
 public final class CodeRoles {
-  private final List<BuildLayout.Output> outputs;
+
   private final NamePattern declared;
   private final Map<String, Role> roles = new ConcurrentHashMap<>();
   private final Set<String> setters = ConcurrentHashMap.newKeySet();
-  private final Map<ProtectionDomain, CodeLocation> locations =
-      Collections.synchronizedMap(new WeakHashMap<>());
+
   private final Map<ClassLoader, SharedByDesign> readers =
       Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -45,47 +38,17 @@ public final class CodeRoles {
         }
       };
 
-  /** Creates the table, given the project's outputs and the patterns of the option thread-safe. */
-  public CodeRoles(List<BuildLayout.Output> outputs, NamePattern declared) {
-    this.outputs = outputs;
+  /** Creates the table, given the patterns of the option thread-safe. */
+  public CodeRoles(NamePattern declared) {
+
     this.declared = declared;
   }
 
-  /**
-   * Returns true if the classes of a domain belong to the project, or if the user has named this
-   * one.
-   */
-  public boolean concerns(String className, ClassLoader loader, ProtectionDomain domain) {
-    return (declared.selects(className) || locationOf(className, loader, domain).isProject())
-        && !Frames.isTool(className);
-  }
-
-  /** Decides and records the role of a class that {@link #concerns} the project. */
-  public Role assign(String className, ProtectionDomain domain, byte[] bytes) {
-    boolean isTest =
-        locationOf(domain).test() || isTest(className) || TwinWeaver.usesTestFramework(bytes);
-    Role role = isTest ? Role.TEST : Role.MAIN;
+  /** Records a class of the project, and returns its role. A class inside a test is test code. */
+  public Role assign(String className, boolean isTest) {
+    Role role = (isTest || isTest(className)) ? Role.TEST : Role.MAIN;
     roles.put(className, role);
     return role;
-  }
-
-  /** A loader that names no source for its classes can still show the jar of a class file. */
-  private CodeLocation locationOf(String className, ClassLoader loader, ProtectionDomain domain) {
-    CodeLocation location = locationOf(domain);
-    URL file =
-        (location.isProject() && location.path() == null)
-            ? loader.getResource(className.replace('.', '/') + ".class")
-            : null;
-    return file == null ? location : CodeLocation.ofResource(file, outputs);
-  }
-
-  private CodeLocation locationOf(ProtectionDomain domain) {
-    CodeLocation location = locations.get(domain);
-    if (location == null) {
-      location = CodeLocation.among(domain, outputs);
-      locations.put(domain, location);
-    }
-    return location;
   }
 
   public boolean hasMainCode() {

@@ -2,48 +2,48 @@ package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.output.RunNotices;
-import dev.redflag.agent.transform.SecondPass;
+import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.detectors.multirace.AllocationSelector;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
 import dev.redflag.instrument.allocation.AllocationSiteWeaver;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.hook.AllocationSiteHooks;
-import java.lang.instrument.Instrumentation;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Instruments the allocation sites that MultiRace's settings name, after the main transformer. */
+/** Instruments the allocation sites that MultiRace's settings name. */
 @NullMarked
-final class AllocationSiteTransformer extends SecondPass {
+final class AllocationSiteFeature implements Feature {
   private final List<AllocationSelector> selectors;
 
   /** One bit for each selector that has matched an allocation. */
   private final AtomicInteger used = new AtomicInteger();
 
-  private AllocationSiteTransformer(List<AllocationSelector> selectors) {
+  private AllocationSiteFeature(List<AllocationSelector> selectors) {
     this.selectors = selectors;
   }
 
-  /** Registers the transformer, unless no setting of the detector names an allocation site. */
-  static void register(MultiRaceDetector detector, Instrumentation instrumentation) {
-    if (!detector.allocationSelectors().isEmpty()) {
-      AllocationSiteHooks.install(detector.allocationListener());
-      AllocationSiteTransformer transformer =
-          new AllocationSiteTransformer(detector.allocationSelectors());
-      instrumentation.addTransformer(transformer, true);
-      JvmEnd.beforeReport(transformer::reportUnused);
+  /** Returns the feature, or null if no setting of the detector names an allocation site. */
+  static @Nullable Feature of(MultiRaceDetector detector) {
+    if (detector.allocationSelectors().isEmpty()) {
+      return null;
     }
+    AllocationSiteHooks.install(detector.allocationListener());
+    AllocationSiteFeature feature = new AllocationSiteFeature(detector.allocationSelectors());
+    JvmEnd.beforeReport(feature::reportUnused);
+    return feature;
   }
 
   @Override
-  protected byte @Nullable [] weave(String className, byte[] bytes) {
-    return AllocationSiteWeaver.weave(bytes, this::selectorsAt);
+  public void requestHooks(Definition definition, ReceivedClass received) {
+    AllocationSiteWeaver.weave(received, this::selectorsAt);
   }
 
   @Override
-  protected void reportFailure(String className, Throwable error) {
+  public void reportFailure(String className, Throwable error) {
     RunNotices.add(
         Notice.Kind.WARNING,
         "the settings with '@new=' do not apply to "

@@ -1,0 +1,93 @@
+package dev.redflag.agent.transform;
+
+import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.pipeline.ReceivedClass;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order in which features add their hooks to a class. Around one instruction, they run so:
+ *
+ * <pre>
+ * exploration, stale reads, twins, DETECTOR, sharing, schedule analyses, allocation sites
+ *   the instruction
+ * allocation sites, schedule analyses, sharing, DETECTOR, twins, stale reads, exploration
+ * </pre>
+ */
+@NullMarked
+public final class Pipeline {
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  private record Reloaded(byte[] bytes, SoftReference<ReceivedClass> requests) {}
+
+  private final List<Feature> features = new ArrayList<>();
+  private final Map<String, Reloaded> reloaded = Collections.synchronizedMap(new HashMap<>());
+
+  /** Creates the pipeline of a run. A feature that is off is null. */
+  public Pipeline(
+      @Nullable Feature exploration,
+      Feature twins,
+      @Nullable Feature sharing,
+      @Nullable Feature scheduleAnalyses,
+      @Nullable Feature allocationSites) {
+    for (Feature feature :
+        Arrays.asList(exploration, twins, sharing, scheduleAnalyses, allocationSites)) {
+      if (feature != null) {
+        features.add(feature);
+      }
+    }
+  }
+
+  Instrumenter.Features featuresOf(Feature.Definition definition) {
+    return new Instrumenter.Features() {
+      @Override
+      public ReceivedClass requestHooks(RecordedMethod.Reader reader) {
+        return collect(definition, reader);
+      }
+
+      @Override
+      public void reportFailure(Throwable error) {
+        for (Feature feature : features) {
+          feature.reportFailure(definition.className(), error);
+        }
+      }
+    };
+  }
+
+  private ReceivedClass collect(Feature.Definition definition, RecordedMethod.Reader reader) {
+    boolean reloads = features.get(0).reloadsClasses(definition.loader());
+    Reloaded known =
+        (reloads && definition.redefined() == null) ? reloaded.get(definition.className()) : null;
+    ReceivedClass received =
+        (known != null && Arrays.equals(known.bytes, definition.bytes()))
+            ? known.requests.get()
+            : null;
+    if (received != null) {
+      return received;
+    }
+    received = new ReceivedClass(reader);
+    for (Feature feature : features) {
+      try {
+        feature.requestHooks(definition, received);
+        if (!received.tryCommit()) {
+          throw new IllegalStateException("a method would become too large");
+        }
+      } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        received.settle(false);
+        feature.reportFailure(definition.className(), e);
+      }
+    }
+    if (reloads) {
+      reloaded.put(
+          definition.className(), new Reloaded(definition.bytes(), new SoftReference<>(received)));
+    }
+    return received;
+  }
+}
