@@ -92,6 +92,9 @@
             <configuration>
               <skip>${maven.test.skip}</skip>
               <artifactItems>
+                <artifactItem><groupId>net.jodah</groupId><artifactId>typetools</artifactId><version>0.6.3</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.modelmapper</groupId><artifactId>modelmapper</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.openjdk.jol</groupId><artifactId>jol-core</artifactId><version>0.17</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>3.8.2</version><outputDirectory>${frameworks}/junit3</outputDirectory></artifactItem>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.5</version><outputDirectory>${frameworks}/junit4-oldest</outputDirectory></artifactItem>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.11</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>

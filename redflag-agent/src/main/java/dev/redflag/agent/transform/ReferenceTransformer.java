@@ -2,6 +2,7 @@ package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.reflect.ConstantPools;
 import dev.redflag.runtime.hook.HiddenClasses;
 import org.objectweb.asm.ClassReader;
 
@@ -52,6 +53,6 @@ public final class ReferenceTransformer implements HiddenClasses.Weaver {
     if (woven != null) {
       HookAccess.grant(host, bytes);
     }
-    return woven;
+    return woven == null ? null : ConstantPools.restoreEnd(bytes, woven);
   }
 }

@@ -41,7 +41,9 @@ public final class Scope {
               + ":com.intellij.rt.*:com.intellij.junit*:org.eclipse.jdt.internal.junit*"
               + ":net.bytebuddy.*:org.jacoco.*:org.objenesis.*:com.vladium.emma.*"
               + ":net.sourceforge.cobertura.*:io.opentelemetry.javaagent.*:com.newrelic.*"
-              + ":co.elastic.apm.*:datadog.*:com.dynatrace.*:org.aspectj.weaver.*");
+              + ":co.elastic.apm.*:datadog.*:com.dynatrace.*:org.aspectj.weaver.*"
+              // JOL derives the layout of objects from its own classes, which must get no fields.
+              + ":org.openjdk.jol.*");
 
   /** Generated proxies: their fields are the generator's, their accesses nobody's code. */
   private static final NamePattern PROXIES =

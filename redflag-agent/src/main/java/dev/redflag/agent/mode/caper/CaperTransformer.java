@@ -8,6 +8,7 @@ import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.mode.escape.EscapeWeaver;
 import dev.redflag.instrument.mode.escape.MarkSlots;
+import dev.redflag.instrument.reflect.ConstantPools;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
 import dev.redflag.instrument.reflect.MemberFilterWeaver;
 import dev.redflag.runtime.hook.HiddenClasses;
@@ -217,8 +218,10 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   public byte[] weave(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
     try {
       HookAccess.grant(host, bytes);
-      return MarkSlots.assign(
-          weaver.weave(bytes, EscapeWeaver.Kind.HIDDEN, EscapeWeaver.Chosen.NONE, counted));
+      byte[] woven =
+          MarkSlots.assign(
+              weaver.weave(bytes, EscapeWeaver.Kind.HIDDEN, EscapeWeaver.Chosen.NONE, counted));
+      return woven == null ? null : ConstantPools.restoreEnd(bytes, woven);
     } catch (RuntimeException error) {
       giveUp("a hidden class of " + host.getName(), "instrumentation failed with " + error);
       return null;
