@@ -1,6 +1,7 @@
 package java.redflag;
 
 import dev.redflag.runtime.mode.explore.hook.MemoryHooks;
+import dev.redflag.runtime.mode.explore.memory.PlainObjects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,18 @@ public final class ExploreMemoryHook {
   /** Runs after code whose accesses have no hooks. */
   public static void unobserved() {
     MemoryHooks.onUnobserved();
+  }
+
+  /** Returns true if a call of the JDK is unobserved, because of this operand or an earlier one. */
+  public static boolean operand(@Nullable Object operand, boolean unobserved) {
+    return unobserved || (operand != null && !PlainObjects.isPlain(operand));
+  }
+
+  /** Runs before and after a call of the JDK. */
+  public static void unobservedIf(boolean unobserved) {
+    if (unobserved) {
+      MemoryHooks.onUnobserved();
+    }
   }
 
   /** Runs at the end of a constructor, with the value of a final field. */

@@ -94,6 +94,7 @@ class StaleReadsIT {
           """
           Config             | reads Config.port -> 0, a stale value; thread " | declare Config.instance volatile.
           BehindFlag         | "loader" wrote 2.5 at BehindFlag.main:          | declare BehindFlag.ready volatile.
+          PastPlainCalls     | data -> 0, a stale value                        | declare PastPlainCalls.ready volatile.
           StopFlag           | a loop never ends                               | declare StopFlag.stop volatile.
           CancelByFailedSwap | cancelled -> false, a stale value               | declare CancelByFailedSwap.cancelled volatile.
           FreedUnderReader   | AtomicReference.get -> "old", a stale value     | replace AtomicReference.lazySet at
@@ -170,5 +171,13 @@ class StaleReadsIT {
                 "FreedUnderReader");
 
     assertThat(outcome.stderr()).contains("option 'weak-memory' had no effect");
+  }
+
+  @Test
+  void aCallIntoTheJdkMayHaveSynchronized() throws IOException {
+    Outcome outcome = user().explore("--weak-memory --seed 1 --schedules 100", "ThroughTheJdk");
+
+    assertThat(user().run().failures()).as(outcome.stderr()).isEmpty();
+    assertThat(user().run().exploration().schedules()).isEqualTo(100);
   }
 }

@@ -63,7 +63,7 @@ public final class ExploreWeaver {
     ClassNode owner = received.tree();
     declarations.add(owner);
     if (wanted.hasPoints()) {
-      MethodReferences.expand(owner, wanted.isProject());
+      MethodReferences.expand(owner, wanted.isProject(), weakMemory && wanted.isProject());
       received.requireChecksInPlace();
     }
     for (MethodNode method : owner.methods) {
@@ -99,7 +99,7 @@ public final class ExploreWeaver {
       }
       ClassUses.weave(code, sites, declarations);
       if (weakMemory) {
-        new MemoryAccesses(code, sites, declarations).weave();
+        new MemoryAccesses(code.in(MethodHooks.Layer.OUTER), sites, declarations).weave();
       }
       if (!ExploreHooks.isComparison(code.method)) {
         HashOrders.weave(code);

@@ -72,7 +72,7 @@ final class MemoryAccesses {
         uninitialized -= (uninitialized > 0 && call.name.equals("<init>")) ? 1 : 0;
         calls.weave(i, call);
       } else if (insn instanceof InvokeDynamicInsnNode dynamic) {
-        calls.reportResult(dynamic, dynamic.desc);
+        calls.weaveDynamic(dynamic);
       } else if (insn instanceof FieldInsnNode field) {
         if (uninitialized == 0 || opcode != Opcodes.PUTFIELD) {
           weaveField(i, field);

@@ -8,6 +8,7 @@ import dev.redflag.instrument.config.UnsafeModes;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
 import dev.redflag.runtime.mode.explore.memory.Access;
+import dev.redflag.runtime.mode.explore.memory.PlainObjects;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.ArrayList;
@@ -15,12 +16,18 @@ import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Reports the calls that the memory model must know. All of them go to the JDK. */
+/**
+ * Reports the calls that the memory model must know. All of them go to the JDK, whose code has no
+ * hooks. Any such call may have synchronized or accessed a variable, unless it only works on {@link
+ * PlainObjects}.
+ */
 record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
   private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
 
@@ -31,32 +38,36 @@ record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
           "java/util/concurrent/atomic/AtomicLong",
           "java/util/concurrent/atomic/AtomicReference");
 
-  /** The calls that may access the program's variables, although they take no array. */
-  private static final Prefixes UNOBSERVED =
-      Prefixes.of(
-          "java/lang/System.arraycopy",
-          "java/lang/reflect/Array.",
-          "java/lang/reflect/Field.",
-          "java/lang/reflect/Method.invoke",
-          "java/lang/invoke/MethodHandle.invoke",
-          "java/lang/foreign/",
-          "java/nio/",
-          "java/util/Collections.",
-          "java/util/List.set",
-          "java/util/List.sort",
-          "java/util/List.replaceAll",
-          "java/util/ListIterator.set",
-          "sun/misc/Unsafe.",
-          "jdk/internal/misc/Unsafe.");
+  private static final Prefixes JDK = Prefixes.of("java/", "javax/", "jdk/", "sun/", "com/sun/");
 
-  /** The calls that take an array of arguments, and only format it. */
-  private static final Prefixes FORMATTING =
-      Prefixes.of("java/lang/String.format", "java/io/PrintStream.", "java/util/logging/");
+  /** The calls that do not synchronize, or only as the detector knows, whatever their operands. */
+  private static final Prefixes KNOWN =
+      Prefixes.of(
+          "java/lang/Object.getClass",
+          "java/lang/Object.wait",
+          "java/lang/Object.notify",
+          "java/lang/System.nanoTime",
+          "java/lang/System.currentTimeMillis",
+          "java/lang/Thread.currentThread",
+          "java/lang/Thread.getName",
+          "java/lang/Thread.sleep",
+          "java/lang/Thread.yield",
+          "java/lang/Thread.onSpinWait",
+          "java/lang/Thread.start",
+          "java/lang/Thread.join",
+          "java/util/Objects.requireNonNull",
+          "java/util/concurrent/TimeUnit.",
+          "java/util/concurrent/CountDownLatch.await",
+          "java/util/concurrent/CountDownLatch.countDown",
+          "java/util/concurrent/locks/Lock.lock",
+          "java/util/concurrent/locks/Lock.unlock",
+          "java/util/concurrent/locks/ReentrantLock.lock",
+          "java/util/concurrent/locks/ReentrantLock.unlock");
 
   void weave(int index, MethodInsnNode call) {
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
     String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
-    if (!(unsafe || owner.startsWith("java/"))) {
+    if (!JDK.match(owner)) {
       return;
     }
     int mode = modeOf(owner, call);
@@ -76,20 +87,56 @@ record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
     } else {
       reportResult(call, call.desc);
     }
-    if (mode == 0 ? isUnobserved(owner, call) : call.desc.contains("/function/")) {
+    if (mode == 0 && !KNOWN.match(owner + '.' + call.name)) {
+      boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
+      boolean constructs = call.name.equals("<init>");
+      boolean ofPlainClass =
+          PlainObjects.isPlainClass(owner.replace('/', '.'))
+              || (constructs && (owner.startsWith("java/lang/") || owner.startsWith("java/util/")));
+      reportOperands(
+          call, call.desc, !isStatic && !constructs, (isStatic || constructs) && !ofPlainClass);
+    } else if (mode != 0 && call.desc.contains("/function/")) {
       code.after(call, hook("unobserved", "()V"));
     }
   }
 
-  /**
-   * No specification orders a park after its unpark, but every JVM does, and programs rely on it.
-   */
-  private static boolean isUnobserved(String owner, MethodInsnNode call) {
-    String name = owner + '.' + call.name;
-    boolean takesArray = call.desc.lastIndexOf('[', call.desc.indexOf(')')) >= 0;
-    return UNOBSERVED.match(name)
-        || (takesArray && !FORMATTING.match(name))
-        || name.startsWith("java/util/concurrent/locks/LockSupport.park");
+  /** Reports a lambda, which has final fields, or a call such as a string concatenation. */
+  void weaveDynamic(InvokeDynamicInsnNode dynamic) {
+    reportResult(dynamic, dynamic.desc);
+    if (!dynamic.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+      reportOperands(dynamic, dynamic.desc, false, false);
+    }
+  }
+
+  /** Reports an unobserved call both before and after it, because it may call back or block. */
+  private void reportOperands(
+      AbstractInsnNode call, String descriptor, boolean hasReceiver, boolean always) {
+    Type[] arguments = Type.getArgumentTypes(descriptor);
+    InsnList test = MethodCode.list(new InsnNode(always ? Opcodes.ICONST_1 : Opcodes.ICONST_0));
+    if (hasReceiver) {
+      test.insert(new InsnNode(Opcodes.DUP));
+      test.add(hook("operand", "(" + OBJECT + "Z)Z"));
+    }
+    int local = code.firstOperand();
+    for (Type argument : arguments) {
+      if (argument.getSort() >= Type.ARRAY) {
+        test.add(
+            MethodCode.list(
+                new VarInsnNode(Opcodes.ALOAD, local),
+                new InsnNode(Opcodes.SWAP),
+                hook("operand", "(" + OBJECT + "Z)Z")));
+      }
+      local += argument.getSize();
+    }
+    if (always || test.size() > 1) {
+      test.add(
+          MethodCode.list(
+              new InsnNode(Opcodes.DUP),
+              new VarInsnNode(Opcodes.ISTORE, code.scratch),
+              hook("unobservedIf", "(Z)V")));
+      code.below(call, arguments, test.toArray());
+      code.after(call, new VarInsnNode(Opcodes.ILOAD, code.scratch), hook("unobservedIf", "(Z)V"));
+    }
   }
 
   /** Returns the {@link Access#mode} of a call, or 0 if it accesses no single variable. */
@@ -162,7 +209,7 @@ record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
   }
 
   /** Reports the result of a call, which may be a new object with final fields. */
-  void reportResult(AbstractInsnNode call, String descriptor) {
+  private void reportResult(AbstractInsnNode call, String descriptor) {
     if (mayHoldVariables(Type.getReturnType(descriptor))) {
       code.after(call, new InsnNode(Opcodes.DUP), hook("constructed", "(" + OBJECT + ")V"));
     }

@@ -39,11 +39,12 @@ final class MethodReferences {
    * Expands the references to methods that may synchronize, unless they are serializable.
    *
    * @param project whether references to the methods of collections are expanded too
+   * @param weakMemory whether those to other JDK methods are, which the memory model must see
    */
-  static void expand(ClassNode owner, boolean project) {
+  static void expand(ClassNode owner, boolean project, boolean weakMemory) {
     boolean inInterface = (owner.access & Opcodes.ACC_INTERFACE) != 0;
     List<MethodNode> lambdas = new ArrayList<>();
-    int[] numbers = new int[2]; // Schedule files of version 1 contain the first kind's names.
+    int[] numbers = new int[3]; // Schedule files of version 1 contain the first kind's names.
     for (MethodNode method : owner.methods) {
       int line = 0;
       for (AbstractInsnNode insn : method.instructions) {
@@ -53,13 +54,15 @@ final class MethodReferences {
             && dynamic.bsm.getName().equals("metafactory")
             && dynamic.bsmArgs.length > 1
             && dynamic.bsmArgs[1] instanceof Handle target
-            && (synchronizes(target) || (project && mayUseSharedObject(target)))) {
+            && (synchronizes(target)
+                || (project && mayUseSharedObject(target))
+                || (weakMemory && callsJdkObject(target)))) {
           String name =
               synchronizes(target)
                   ? target.getName() + "$r" + numbers[0]++
                   : method.name.replace("<", "").replace(">", "").replace("lambda$", "")
                       + SINCE_VERSION_2
-                      + numbers[1]++;
+                      + (mayUseSharedObject(target) ? "" + numbers[1]++ : "m" + numbers[2]++);
           if (isLogger(target.getOwner())) {
             continue; // It keeps its number, because schedule files name the later lambdas.
           }
@@ -88,6 +91,12 @@ final class MethodReferences {
   private static boolean mayUseSharedObject(Handle target) {
     return target.getTag() == Opcodes.H_INVOKEINTERFACE
         || (target.getTag() == Opcodes.H_INVOKEVIRTUAL && COLLECTIONS.match(target.getOwner()));
+  }
+
+  private static boolean callsJdkObject(Handle target) {
+    return target.getTag() == Opcodes.H_INVOKEVIRTUAL
+        && target.getOwner().startsWith("java/")
+        && !target.getOwner().startsWith("java/lang/invoke/");
   }
 
   private static boolean synchronizes(Handle target) {
