@@ -54,7 +54,7 @@ public final class AccessVector {
     long latest = 0;
     int fewest = 0;
     for (long word : words) {
-      if (word != 0 && Epoch.thread(word) != t.number) {
+      if (t.isOfOther(word)) {
         int known = t.clock.get(Epoch.thread(word)) - Epoch.clock(word);
         if (latest == 0 || known < fewest) {
           latest = word;

@@ -42,6 +42,13 @@ public final class Script {
     return thread(number, clock, VectorClock.EMPTY.with(number, clock - 1));
   }
 
+  /** Returns a thread that takes over the id of an ended one, and so is ordered after it. */
+  public ScriptThread successorOf(ScriptThread ended) {
+    int number = ended.state.number;
+    VectorClock known = ended.state.releaseClock();
+    return thread(number, known.get(number) + 1, known);
+  }
+
   /** The thread that {@code parent} is about to start. */
   ScriptThread child(ThreadState parent) {
     return thread(threads++, 1, parent.releaseClock());
