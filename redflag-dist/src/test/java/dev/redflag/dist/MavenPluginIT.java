@@ -56,6 +56,12 @@ class MavenPluginIT {
         "<plugins><plugin><artifactId>maven-surefire-plugin</artifactId>"
             + "<version>2.22.2</version></plugin>");
     assertThat(Maven.run(sample, "test").failed()).contains("WARNING: DATA RACE", "Fix: ");
+
+    sample.replace("pom.xml", Manual.block("README.md", "xml", "redflag-maven-plugin"), "");
+    List<String> command = Maven.command("test");
+    command.addAll(0, List.of(Distribution.command(), "run", "--fail-tests", "--quiet", "--"));
+    String log = Execution.of(sample.directory(), Maven.ENVIRONMENT, command).log();
+    assertThat(log).containsSubsequence("WARNING: DATA RACE", "Fix: ", "BUILD FAILURE");
   }
 
   @Test

@@ -127,7 +127,7 @@ final class TestExecutions {
     }
     // The agent must know this, because a trimmed stack trace shows only the failure's message.
     String trims =
-        Boolean.parseBoolean(valueOf(event, "trimStackTrace")) ? " -DtrimStackTrace=true " : " ";
+        " -DtrimStackTrace=" + Boolean.parseBoolean(valueOf(event, "trimStackTrace")) + " ";
     changed.getChild("argLine").setValue((flag + trims + valueOf(event, "argLine")).strip());
     Path reports = module.getBasedir().toPath().resolve(valueOf(event, "reportsDirectory"));
     execution.setConfiguration(changed);

@@ -19,12 +19,13 @@ public final class RaceFailure extends AssertionError {
 
   /**
    * Surefire prints the stack trace and then the message, so the headline suffices there. That does
-   * not hold if it trims stack traces, as its versions before 3 do by default.
+   * not hold if it trims stack traces, as its versions before 3 do by default. Only the Maven
+   * plugin knows which applies.
    */
   private static String messageOf(String text) {
     boolean brief =
         System.getProperty("sun.java.command", "").contains("surefire")
-            && !Boolean.getBoolean("trimStackTrace");
+            && "false".equals(System.getProperty("trimStackTrace"));
     return brief ? text.lines().findFirst().orElse(text) : text;
   }
 
