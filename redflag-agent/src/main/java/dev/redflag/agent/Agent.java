@@ -1,6 +1,7 @@
 package dev.redflag.agent;
 
 import dev.redflag.agent.attach.AttachRequests;
+import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.AgentRun;
@@ -13,6 +14,8 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.EndReport;
+import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.detectors.caper.CaperDetector;
@@ -42,7 +45,9 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
       Options options = Options.of(texts);
       if (!skipBuildTool(options)) {
         ModuleAccess.open(instrumentation);
-        requests.serveDumpsFrom(AgentRun.start(mode(options, texts), options, instrumentation));
+        EndReport report = AgentRun.start(mode(options, texts), options, instrumentation);
+        JvmEnd.beforeReport(new IdleOptions(options, texts, report.explorations()));
+        requests.serveDumpsFrom(report);
       }
     } catch (OptionException | SuppressionException e) {
       StandardError.say("detection is off: " + e.getMessage() + ".");

@@ -213,4 +213,41 @@ class IneffectiveInputIT {
     assertThat(outcome.status()).isEqualTo(70);
     assertThat(outcome.stderr()).hasLineCount(1).contains("ran out of memory", "-Xmx");
   }
+
+  @Test
+  void eachOptionOfAFeatureThatDidNotRunIsReported() throws Exception {
+    List<String> idle =
+        List.of(
+            "--schedules=5",
+            "--seed=1",
+            "--max-stall=1s",
+            "--early-timeouts=true",
+            "--total=1m",
+            "--not-explored=A",
+            "--not-twinned=A",
+            "--fail-tests=on",
+            "--disabled-tests=A",
+            "--source-root=.");
+    List<String> options = new ArrayList<>(idle);
+    options.add("--weak-memory=false");
+    Outcome outcome = run(options.toArray(new String[0]));
+
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
+    for (String option : idle) {
+      assertThat(outcome.stderr())
+          .contains(option.replaceAll("--(.*)=.*", "option '$1' had no effect"));
+    }
+    assertThat(outcome.stderr()).doesNotContain("weak-memory");
+  }
+
+  @Test
+  void aValueThatAnOptionCannotTakeIsAUsageError() throws Exception {
+    assertThat(List.of(run("--twins", "true"), run("--twins=maybe"), run("--escape", "maybe")))
+        .allMatch(outcome -> outcome.status() == 64)
+        .extracting(Outcome::stderr)
+        .satisfiesExactly(
+            text -> assertThat(text).contains("write --twins=true"),
+            text -> assertThat(text).contains("true or false"),
+            text -> assertThat(text).contains("on or off"));
+  }
 }

@@ -43,7 +43,7 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "Run each test in two threads at once, and report the races on what the product shares. Side effects happen twice, and only findings decide the run."),
+      "Run each test in two threads at once, and report the races on what the product shares. Side effects happen twice, and a test that fails without a finding is skipped."),
   THREAD_SAFE(
       "thread-safe",
       Type.PATTERNS,

@@ -339,7 +339,8 @@ public record Options(
       case "false", "off", "no":
         return false;
       default:
-        throw OptionException.invalid(option.key(), text, "true or false");
+        throw OptionException.invalid(
+            option.key(), text, option.type() == Option.Type.FLAG ? "true or false" : "on or off");
     }
   }
 

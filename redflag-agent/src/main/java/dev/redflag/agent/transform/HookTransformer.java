@@ -17,6 +17,7 @@ import java.lang.instrument.ClassFileTransformer;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Gives each class that the JVM loads to its weaver. Never throws: a class that cannot be woven is

@@ -11,6 +11,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "redflag",
     description = "Finds data races in programs that run on a stock JVM.",
+    footer = {
+      "",
+      "To check a build:             redflag run -- mvn test",
+      "To run each test as twins:    redflag run --twins -- mvn test",
+      "To explore thread schedules:  redflag explore -- mvn test"
+    },
     mixinStandardHelpOptions = true,
     versionProvider = RedflagCommand.VersionText.class,
     synopsisSubcommandLabel = "COMMAND")

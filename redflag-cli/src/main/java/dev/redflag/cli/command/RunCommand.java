@@ -9,12 +9,16 @@ import dev.redflag.cli.status.CommandException;
 import java.io.File;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -75,10 +79,39 @@ final class RunCommand implements Callable<Integer> {
                 option.sentence().replace("%", "%%"),
                 "Default: " + option.byDefault().replace("%", "%%"));
     return switch (option.type()) {
-      case FLAG -> builder.type(boolean.class).arity("0").description(option.sentence()).build();
+      case FLAG ->
+          builder
+              .type(boolean.class)
+              .arity("0")
+              .preprocessor(RunCommand::readFlag)
+              .description(option.sentence())
+              .build();
       case FILES, FOLDERS, PATTERNS -> repeatable(builder, option);
       case NAME, NUMBER, PAIR, SITES, SHARE, DURATION, FILE, FOLDER -> single(builder, option);
     };
+  }
+
+  /** Accepts {@code --flag=true}. In {@code --flag true}, the word would become the command. */
+  @SuppressWarnings("JdkObsolete") // picocli's interface
+  private static boolean readFlag(
+      Stack<String> rest, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
+    String name = ((OptionSpec) flag).longestName();
+    String word = rest.isEmpty() ? "" : rest.peek().toLowerCase(Locale.ROOT);
+    boolean isBoolean = word.matches("true|on|yes|false|off|no");
+    if (!"=".equals(info.get("separator"))) {
+      if (isBoolean) {
+        throw new ParameterException(
+            command.commandLine(),
+            "option '" + name + "' takes no separate value; write " + name + "=" + word);
+      }
+      return false;
+    } else if (!isBoolean) {
+      throw new ParameterException(
+          command.commandLine(), "option '" + name + "' must be true or false");
+    }
+    rest.pop();
+    flag.setValue(word.matches("true|on|yes"));
+    return true;
   }
 
   private static OptionSpec single(OptionSpec.Builder builder, Option option) {
@@ -130,6 +163,10 @@ final class RunCommand implements Callable<Integer> {
     for (Option option : Option.values()) {
       Object value =
           spec.commandLine().getParseResult().matchedOptionValue("--" + option.key(), null);
+      OptionSpec declared = spec.findOption(option.key());
+      if (declared != null && option.type() == Option.Type.FLAG) {
+        value = declared.getValue();
+      }
       if (value instanceof List<?> several) {
         String between = option.type() == Option.Type.PATTERNS ? ":" : File.pathSeparator;
         given.put(option, String.join(between, several.toArray(new String[0])));
@@ -142,7 +179,7 @@ final class RunCommand implements Callable<Integer> {
 
   private static String valueLabel(Option option) {
     return switch (option) {
-      case CACHE -> "on|off";
+      case CACHE, ESCAPE -> "on|off";
       case FAIL_ON -> "all|project|main";
       case MODE -> "precise|fast";
       default -> option.type().placeholder();

@@ -73,6 +73,10 @@ public final class Launch {
       throws CommandException, IOException, InterruptedException {
     Path agent = AgentJar.find();
     LaunchOptions options = LaunchOptions.of(given);
+    if (given.containsKey(Option.SOURCE_ROOT) && options.options().report() == null) {
+      System.err.println(
+          "Redflag: option 'source-root' had no effect, because only the option report uses it.");
+    }
     try (SessionFolder session = session(options.texts())) {
       Process process;
       try (InterimReports interim = new InterimReports(() -> writeInterim(options, session))) {

@@ -8,7 +8,9 @@ import dev.redflag.agent.mode.twins.frameworks.TwinSelection;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
@@ -70,6 +72,14 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
     if (options.twins().all()) {
       instrument();
       JvmEnd.beforeReport(this::checkRun);
+    } else if (!scheduled && !options.twins().notTwinned().isEmpty()) {
+      JvmEnd.beforeReport(
+          () -> {
+            if (summary() == null) {
+              IdleOptions.add(
+                  Option.NOT_TWINNED, "no test was to run as twins. Add the option twins");
+            }
+          });
     }
     instrumentation.addTransformer(this, true);
   }

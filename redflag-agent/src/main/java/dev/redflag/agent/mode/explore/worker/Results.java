@@ -60,8 +60,6 @@ public final class Results {
     this.seed = options.explore().chooseSeed();
     if (options.explore().all() || options.explore().replay() != null) {
       JvmEnd.beforeReport(this::reportIfIdle);
-    } else if (!options.explore().worker()) {
-      JvmEnd.beforeReport(this::reportUnusedOptions);
     }
   }
 
@@ -198,19 +196,6 @@ public final class Results {
     return findings.stream()
         .filter(f -> !f.suppressed() && options.reporting().policy().fails(f))
         .toList();
-  }
-
-  private void reportUnusedOptions() {
-    if (options().millis() > 0 && !log().hasExplored()) {
-      RunNotices.add(
-          Notice.Kind.UNUSED,
-          "option 'for' had no effect: with this detector it limits only exploration, and no test was explored.");
-    }
-    if (options().weakMemory() && !log().hasExplored()) {
-      RunNotices.add(
-          Notice.Kind.UNUSED,
-          "option 'weak-memory' had no effect, because nothing was explored. Add the option explore, or mark a test with @Explore.");
-    }
   }
 
   private void reportIfIdle() {
