@@ -17,6 +17,7 @@ class StacksIT {
   private static final String WEB_TESTS = "-Dtest=Ordinary*,Concurrent*#correctTickets";
   private static final String RACY_BEAN = "-Dtest=ConcurrentBeanTest#racyQuotes";
   private static final String TWINS = "-Dredflag.twins";
+  private static final String JACOCO = "org.jacoco:jacoco-maven-plugin:0.8.14:prepare-agent";
   private static final String[] PLANTED = {
     "shop.QuoteService.served", "shop.QuoteService.prices", "shop.QuoteService.day"
   };
@@ -38,6 +39,7 @@ class StacksIT {
     Sample sample = Maven.withPlugin(Sample.copy(stack, "stack"));
 
     assertRoots(sample, Maven.run(sample, "verify", "-Dtest=Ordinary*", TWINS), PLANTED);
+    assertRoots(sample, runWithJacoco(sample, "-Dtest=Ordinary*", TWINS), PLANTED);
   }
 
   @Test
@@ -160,9 +162,19 @@ class StacksIT {
 
   private static Sample checkRaces(String name, String correct, String racy) throws IOException {
     Sample sample = Maven.withPlugin(Sample.copy(name, "stack"));
+    assertPasses(runWithJacoco(sample, correct));
+    assertRaces(sample, runWithJacoco(sample, racy));
     assertPasses(Maven.run(sample, "verify", correct));
     assertRaces(sample, Maven.run(sample, "verify", racy));
     return sample;
+  }
+
+  private static Execution runWithJacoco(Sample sample, String... options) throws IOException {
+    List<String> command = Maven.command(JACOCO, "verify");
+    command.addAll(List.of(options));
+    Execution build = Execution.of(sample.directory(), Maven.ENVIRONMENT, command);
+    assertThat(sample.file("target/jacoco.exec")).as(build.log()).isNotEmptyFile();
+    return build;
   }
 
   private static void assertPasses(Execution build) {

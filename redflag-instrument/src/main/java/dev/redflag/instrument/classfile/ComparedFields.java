@@ -3,6 +3,7 @@ package dev.redflag.instrument.classfile;
 import dev.redflag.instrument.config.ObjectsCalls;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.ProbeStores;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -105,6 +106,7 @@ final class ComparedFields {
   }
 
   private boolean compares(MethodNode method) {
+    ProbeStores.removeFrom(method.instructions);
     if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0
         || !method.tryCatchBlocks.isEmpty()
         || method.instructions.size() > MAX_INSTRUCTIONS) {
@@ -198,6 +200,9 @@ final class ComparedFields {
 
   private static boolean returnsFalse(AbstractInsnNode from) {
     AbstractInsnNode first = Instructions.isReal(from) ? from : Instructions.nextReal(from);
+    if (first instanceof JumpInsnNode jump && jump.getOpcode() == Opcodes.GOTO) {
+      first = Instructions.nextReal(jump.label); // A probe on a branch leaves this detour.
+    }
     AbstractInsnNode second = first == null ? null : Instructions.nextReal(first);
     return second != null
         && first.getOpcode() == Opcodes.ICONST_0

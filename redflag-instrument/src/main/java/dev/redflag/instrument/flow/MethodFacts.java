@@ -34,6 +34,9 @@ public final class MethodFacts {
   /** Stores that a coverage tool makes to its own probe arrays. */
   public final Set<AbstractInsnNode> probes;
 
+  /** The original instructions without those probes, in which idioms are contiguous. */
+  public final AbstractInsnNode[] withoutProbes;
+
   private final String owner;
   private @Nullable OperandStack<Symbol> @Nullable [] symbols;
   private boolean @Nullable [] inLoops;
@@ -50,6 +53,7 @@ public final class MethodFacts {
     this.barred = uses == null ? Collections.emptySet() : uses;
     this.prologue = Prologue.of(method, owner);
     this.probes = ProbeStores.find(original, hidden);
+    this.withoutProbes = ProbeStores.without(probes, original);
   }
 
   public boolean isStatic() {

@@ -1,11 +1,15 @@
 package dev.redflag.instrument.flow;
 
+import java.util.List;
 import dev.redflag.happensbefore.HiddenState;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Set;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -32,6 +36,49 @@ public final class ProbeStores {
       }
     }
     return stores;
+  }
+
+  /** Returns the stores of a method, without counting them as unchecked code. */
+  public static Set<AbstractInsnNode> find(AbstractInsnNode[] code) {
+    return find(code, uncounted());
+  }
+
+  /** Returns the instructions of a method without these stores and their operands. */
+  static AbstractInsnNode[] without(Set<AbstractInsnNode> stores, AbstractInsnNode[] code) {
+    if (stores.isEmpty()) {
+      return code;
+    }
+    List<AbstractInsnNode> kept = new ArrayList<>();
+    for (AbstractInsnNode insn : code) {
+      if (stores.contains(insn)) {
+        kept.subList(kept.size() - 3, kept.size()).clear();
+      } else {
+        kept.add(insn);
+      }
+    }
+    return kept.toArray(new AbstractInsnNode[0]);
+  }
+
+  /** Removes the probes from a copy of a method that is only analyzed. */
+  public static void removeFrom(InsnList code) {
+    for (AbstractInsnNode store : find(code.toArray())) {
+      for (int operand = 0; operand < 3; operand++) {
+        code.remove(before(store));
+      }
+      code.remove(store);
+    }
+    for (AbstractInsnNode insn : code.toArray()) {
+      if (insn.getOpcode() == Opcodes.ASTORE && isProbes(before(insn), uncounted())) {
+        if (before(insn).getOpcode() == Opcodes.CHECKCAST) {
+          code.remove(before(insn));
+        }
+        code.set(before(insn), new InsnNode(Opcodes.ACONST_NULL));
+      }
+    }
+  }
+
+  private static HiddenState uncounted() {
+    return HiddenState.ofRun().loggingTo(new ArrayList<>());
   }
 
   private static boolean isProbes(AbstractInsnNode insn, HiddenState hidden) {

@@ -1,5 +1,7 @@
 package dev.redflag.instrument.flow;
 
+import java.util.List;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
@@ -62,12 +64,14 @@ public final class StreamUse {
   }
 
   private final MethodNode method;
+  private final List<AbstractInsnNode> code;
 
   /** Ends of streams whose elements count as read where the stream is made. */
   private final Set<AbstractInsnNode> streamsTold = new HashSet<>();
 
   /** Follows the streams of one method, whose calls must be presented in code order. */
-  public StreamUse(MethodNode method) {
+  public StreamUse(MethodNode method, AbstractInsnNode[] code) {
+    this.code = Arrays.asList(code);
     this.method = method;
   }
 
@@ -118,13 +122,9 @@ public final class StreamUse {
   /** What the instructions behind a call do with the stream that it makes. */
   private Use useOf(MethodInsnNode made) {
     boolean each = made.desc.equals("()Ljava/util/stream/Stream;"); // rows tell elements of these
-    for (AbstractInsnNode insn = made.getNext(); insn != null; insn = insn.getNext()) {
+    for (AbstractInsnNode insn : code.subList(code.indexOf(made) + 1, code.size())) {
       int opcode = insn.getOpcode();
-      if (insn.getPrevious() instanceof MethodInsnNode hook
-          && hook.owner.equals("java/redflag/ExploreHook")
-          && hook.name.equals("enter")) {
-        continue; // Exploration stores the result of its hook here, not the stream.
-      }
+
       if (insn instanceof MethodInsnNode call && isOfStream(call)) {
         boolean all = ENDS.contains(call.name);
         if (all || SHORT_ENDS.contains(call.name)) {

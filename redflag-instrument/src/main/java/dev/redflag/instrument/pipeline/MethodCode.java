@@ -1,10 +1,8 @@
 package dev.redflag.instrument.pipeline;
 
-import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.flow.ProbeStores;
 import dev.redflag.instrument.pipeline.MethodHooks.Layer;
 import dev.redflag.instrument.pipeline.MethodHooks.Position;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +46,7 @@ public final class MethodCode {
     this.scratch = method.maxLocals;
   }
 
-  /** Returns a view whose hooks go into another layer. */
+  /** Returns a view with its own local variables, whose hooks go into a layer. */
   public MethodCode in(Layer other) {
     return new MethodCode(received, method, other);
   }
@@ -70,7 +68,7 @@ public final class MethodCode {
   /** Returns true for the store by which a coverage tool sets a probe. */
   public boolean isProbe(AbstractInsnNode insn) {
     if (probes == null && insn.getOpcode() == Opcodes.BASTORE) {
-      probes = ProbeStores.find(original, HiddenState.ofRun().loggingTo(new ArrayList<>()));
+      probes = ProbeStores.find(original);
     }
     return probes != null && probes.contains(insn);
   }

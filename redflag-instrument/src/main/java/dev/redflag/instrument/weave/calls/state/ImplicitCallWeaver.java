@@ -38,7 +38,7 @@ final class ImplicitCallWeaver {
   ImplicitCallWeaver(Body body, StateMethods methods) {
     this.body = body;
     this.methods = methods;
-    this.objectsCalls = body.isChecked() ? ObjectsCalls.in(body.facts.original) : Map.of();
+    this.objectsCalls = body.isChecked() ? ObjectsCalls.in(body.facts.withoutProbes) : Map.of();
   }
 
   /** Instruments {@code Objects.equals} or {@code Objects.hashCode} on a collection. */

@@ -22,7 +22,7 @@ final class TraversalWeaver {
 
   TraversalWeaver(Body body) {
     this.body = body;
-    this.streams = new StreamUse(body.method);
+    this.streams = new StreamUse(body.method, body.facts.withoutProbes);
   }
 
   /** Returns a call's name in the method table. For a stream source, it shows the stream's use. */
