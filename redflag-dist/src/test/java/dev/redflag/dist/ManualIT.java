@@ -63,6 +63,12 @@ class ManualIT {
         "package com.acme; class PricesTest { @org.junit.jupiter.api.Test void showsAPrice() { Prices.show(3); } }");
     String command = Manual.block(START, "sh", "twins");
 
+    String pom = sample.read("pom.xml");
+    sample.replace("pom.xml", Manual.block("README.md", "xml", "redflag-maven-plugin"), "");
+    assertThat(run(sample, Manual.block("README.md", "sh", "prepare-agent")).failed())
+        .contains("Shared through: com.acme.Prices.FORMAT");
+    sample.write("pom.xml", pom);
+
     String log = run(sample, command).failed();
     for (String page : List.of("README.md", START)) {
       assertShows(log, Manual.block(page, "text", "DATA RACE"));
