@@ -79,9 +79,9 @@ public final class TwinHook {
   }
 
   /** See {@link TwinEvents#onFixture}. */
-  public static void fixture(@Nullable Object object) {
+  public static void fixture(@Nullable Object object, String creator) {
     if (object != null) {
-      installed().onFixture(object);
+      installed().onFixture(object, creator);
     }
   }
 
@@ -104,6 +104,16 @@ public final class TwinHook {
     if (object != null) {
       installed().onMock(object, settings);
     }
+  }
+
+  /** See {@link TwinEvents#onHandler}. */
+  public static void handler(Object handler, Object settings) {
+    installed().onHandler(handler, settings);
+  }
+
+  /** See {@link TwinEvents#ownHandler}. */
+  public static Object ownHandler(Object handler, Object settings, @Nullable Object invocation) {
+    return installed().ownHandler(handler, settings, invocation);
   }
 
   /** See {@link TwinEvents#ownMock}. */

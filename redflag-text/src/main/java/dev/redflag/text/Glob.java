@@ -1,7 +1,6 @@
 package dev.redflag.text;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -94,13 +93,5 @@ public final class Glob {
       }
     }
     return -1;
-  }
-
-  /**
-   * Returns true if a pattern matches the name of a test or its class, with or without the package.
-   */
-  public static boolean matchesTest(List<String> patterns, String name) {
-    return patterns.stream()
-        .anyMatch(pattern -> matches(pattern, name) || matches("*." + pattern, name));
   }
 }

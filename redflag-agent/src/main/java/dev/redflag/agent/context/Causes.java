@@ -50,6 +50,11 @@ record Causes(ProgramClasses classes) {
           "write the field before you send or hand over the object, and leave the object to the"
               + " receiver afterwards");
     }
+    if (isResetByCall(race.current()) || isResetByCall(race.earlier())) {
+      return withFix(
+          finding,
+          "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call");
+    }
     if (finding.raceClass() != RaceClass.LAZY_INITIALIZATION && storesOwnObjects(race)) {
       String owner = finding.variable().substring(0, finding.variable().lastIndexOf('.'));
       boolean isStatic = finding.kind() == Finding.Kind.STATIC;
@@ -115,6 +120,21 @@ record Causes(ProgramClasses classes) {
     boolean isSignal = has(read, ENDS_LOOP) && !has(read, LEAVES);
     PrecedingCode code = isSignal || "Z".equals(site.descriptor()) ? null : codeOf(site.frame());
     return code != null && code.initializesAfterHandOver(site.field());
+  }
+
+  /** An atomic counter would remove the race, but one call would still reset another's count. */
+  private boolean isResetByCall(AccessRecord access) {
+    Site site = access.site();
+    if (site == null || site.field() == null || !has(access, UPDATE | AccessShape.UPDATES)) {
+      return false;
+    }
+    return Stream.of(access.stack())
+        .filter(
+            frame ->
+                frame.getClassName().equals(site.className())
+                    && !frame.getMethodName().matches("main|<.*"))
+        .map(this::codeOf)
+        .anyMatch(code -> code != null && code.resets(site.field()));
   }
 
   /** Returns true if both threads store an object that they have just made, whatever was there. */

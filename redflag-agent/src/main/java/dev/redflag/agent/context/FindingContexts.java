@@ -88,7 +88,7 @@ public final class FindingContexts {
     if (path == null) {
       return finding;
     }
-    FindingContext context = finding.context().withSharedThrough(path.fields());
+    FindingContext context = finding.context().withSharedThrough(path.fields(), path.narrowest());
     return finding.withContext(
         context.fix() == null ? context.withFix(Advice.ofRoot(finding, path)) : context);
   }

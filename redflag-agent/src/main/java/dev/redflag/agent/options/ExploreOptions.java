@@ -2,8 +2,8 @@ package dev.redflag.agent.options;
 
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.text.Glob;
 import dev.redflag.text.Quotes;
+import dev.redflag.text.TestPattern;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +102,7 @@ public record ExploreOptions(
 
   /** Returns true if a pattern leaves this class or test out of exploration. */
   public boolean excludes(String name) {
-    return Glob.matchesTest(notExplored, name);
+    return TestPattern.anyMatches(notExplored, name);
   }
 
   /** Returns the time for the search of a program, or 0 for no limit. */

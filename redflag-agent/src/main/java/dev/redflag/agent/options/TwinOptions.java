@@ -1,7 +1,7 @@
 package dev.redflag.agent.options;
 
-import dev.redflag.text.Glob;
 import dev.redflag.text.Quotes;
+import dev.redflag.text.TestPattern;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +39,6 @@ public record TwinOptions(boolean all, String threadSafe, List<String> notTwinne
 
   /** Returns true if a pattern says that this class or test runs once. */
   public boolean excludes(String name) {
-    return Glob.matchesTest(notTwinned, name);
+    return TestPattern.anyMatches(notTwinned, name);
   }
 }

@@ -13,6 +13,7 @@ import dev.redflag.runtime.race.EvidenceRecord.Role;
 import dev.redflag.runtime.race.EvidenceRecord.StepRecord;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
+import dev.redflag.runtime.race.RaceScreen;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.sync.SyncObject;
@@ -249,7 +250,7 @@ final class CheckThenActs {
             ? new EvidenceRecord(Claim.CACHE_FILL, new String[0], steps, null)
             : new EvidenceRecord(Claim.CHECK_THEN_ACT, new String[0], steps, guard.rule().fix());
     Attribution tests = Attribution.of(t, (actsNow ? other : act).work());
-    Races.publish(
+    RaceRecord record =
         new RaceRecord(
             "atomicity",
             RaceRecord.LocationKind.OBJECT,
@@ -264,7 +265,23 @@ final class CheckThenActs {
             null,
             System.identityHashCode(container),
             new Attribution(act.work(), other.work(), tests.tests()),
-            evidence));
+            evidence);
+    Execution earlier = actsNow ? other : act;
+    // Negative numbers keep these sites apart from the detector's.
+    RaceScreen.Candidate candidate =
+        new RaceScreen.Candidate(
+            record.kind(),
+            record.variable(),
+            container,
+            -1 - guard.check(),
+            act.call().site().line(),
+            check.className(),
+            earlier.epoch(),
+            earlier.work(),
+            () -> () -> record);
+    if (!Races.tryHold(candidate)) {
+      Races.publish(record);
+    }
   }
 
   private static AccessRecord access(Execution execution, StackTraceElement[] stack) {

@@ -9,7 +9,7 @@ import static dev.redflag.agent.tests.TestTracker.unobserved;
 
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.work.TestControl;
-import dev.redflag.text.Glob;
+import dev.redflag.text.TestPattern;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -32,13 +32,18 @@ final class TestControls implements TestControl {
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
   private final TestExtension extension;
-  private final AtomicBoolean hinted = new AtomicBoolean();
+  private final AtomicBoolean hinted;
 
   /** The thread that has reported the failure of its running JUnit 4 test. */
   private volatile @Nullable Thread lastJunit4Failure;
 
+  /** Creates the controls. With twins, a failed test is reported as skipped, and gets no hint. */
   TestControls(
-      List<String> patterns, BiConsumer<Notice.Kind, String> notices, TestExtension extension) {
+      List<String> patterns,
+      BiConsumer<Notice.Kind, String> notices,
+      TestExtension extension,
+      boolean hints) {
+    this.hinted = new AtomicBoolean(!hints);
     this.extension = extension;
     this.notices = notices;
     this.patterns = patterns;
@@ -238,7 +243,7 @@ final class TestControls implements TestControl {
   }
 
   private boolean matches(String name) {
-    return Glob.matchesTest(patterns, name);
+    return TestPattern.anyMatches(patterns, name);
   }
 
   private void noteSkipped(@Nullable String test) {

@@ -40,6 +40,7 @@ public final class TestFailures {
   private final Options options;
   private final BiConsumer<Notice.Kind, String> notices;
   private final PrintedRaces printed;
+  private final UnmatchedTests unmatched;
   private TestExtension extension = TestExtension.NONE;
   private boolean started;
   private boolean marked;
@@ -48,6 +49,7 @@ public final class TestFailures {
   public TestFailures(Options options, BiConsumer<Notice.Kind, String> notices) {
     this.options = options;
     this.notices = notices;
+    this.unmatched = new UnmatchedTests(options);
     this.enabled = options.reporting().failTests();
     this.printed = new PrintedRaces(options.reporting().layout().shared());
   }
@@ -62,7 +64,8 @@ public final class TestFailures {
   }
 
   TestControls controls() {
-    return new TestControls(options.reporting().disabledTests(), notices, extension);
+    return new TestControls(
+        options.reporting().disabledTests(), notices, extension, !options.twins().all());
   }
 
   void enable() {
@@ -71,6 +74,7 @@ public final class TestFailures {
 
   synchronized void start(TestCase test) {
     ofRunning.put(test, new ArrayList<>());
+    unmatched.onStart(test.name());
     if (!started) {
       started = true;
       markTestJvm();
@@ -89,8 +93,12 @@ public final class TestFailures {
 
   /**
    * Makes the run incomplete if a test JVM ends during a test, as it does on a build tool's signal.
+   * Also reports the patterns that matched no test.
    */
   public synchronized void noteUnfinishedTest() {
+    for (String sentence : unmatched.sentences()) {
+      notices.accept(Notice.Kind.UNUSED, sentence);
+    }
     ofRunning.keySet().stream()
         .filter(test -> marked && test.isRunningTest())
         .findFirst()
@@ -109,6 +117,7 @@ public final class TestFailures {
       List<Race> races = ofRunning.get(test.whole());
       if (races != null) {
         races.add(new Race(record, finding));
+        test.whole().failsByRace = enabled;
       }
     }
   }
@@ -156,7 +165,7 @@ public final class TestFailures {
     out.append(first.kind().title()).append(" on ");
     SharedObject object = first.context().object();
     String name = object == null ? first.variable() : object.type() + " in " + object.place();
-    out.append(Objects.requireNonNullElse(first.context().root(), name));
+    out.append(Objects.requireNonNullElse(first.context().sharedField(), name));
     if (groups.size() > 1) {
       out.append(" and ").append(Plural.of(groups.size() - 1, "more variable"));
     }

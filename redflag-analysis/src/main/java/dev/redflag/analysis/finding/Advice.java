@@ -30,7 +30,7 @@ public final class Advice {
       List.of(
           Rule.of(
               ".*\\$MockitoMock",
-              "stub the mock before another thread can call it, or first wait for that thread's"
+              "the test causes this race and needs the fix: stub the mock before another thread can call it, or first wait for that thread's"
                   + " calls; to change an answer later, let it read an AtomicReference"),
           Rule.of(
               "java\\.lang\\.foreign\\.MemorySegment",
@@ -98,21 +98,27 @@ public final class Advice {
 
   /** Returns the fix for a race between twins, or null if the usual one fits its root. */
   public static @Nullable String ofRoot(Finding finding, SharedPath path) {
-    String root = path.root();
-    boolean isRoot = root.equals(finding.variable());
-    boolean holdsJdkObject = finding.kind() == Finding.Kind.OBJECT && path.fields().size() == 1;
+    String field = path.narrowest();
+    boolean isVariable = field.equals(finding.variable());
+    boolean holdsJdkObject =
+        finding.kind() == Finding.Kind.OBJECT && field.equals(finding.context().holder());
     boolean isLazy =
         finding.raceClass() == RaceClass.LAZY_INITIALIZATION
             || finding.raceClass() == RaceClass.DOUBLE_CHECKED_LOCKING;
-    if (holdsJdkObject || finding.raceClass().benign() || (isRoot && isLazy)) {
+    if (holdsJdkObject || finding.raceClass().benign() || (isVariable && isLazy)) {
       return null;
     }
     String remedy =
-        isRoot
+        isVariable
             ? "if the value belongs to one call, keep it in a local variable; otherwise "
                 + finding.raceClass().repair()
             : "create that object for each call and keep it in a local variable, or make it thread-safe";
-    String cause = "all callers share " + (isRoot ? "" : "the object in ") + root + "; ";
+    String cause =
+        "all callers share "
+            + (isVariable ? "" : "the object in ")
+            + field
+            + (field.equals(path.root()) ? "" : " through " + path.root())
+            + "; ";
     return cause
         + remedy
         + (path.isStatic()

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param inTestCode whether the variable and both accesses are in test code
  * @param fix advice for the cause of the race, which replaces the usual advice of its pattern
  * @param sharedThrough for a race between twins, the fields from the root to the object; else empty
+ * @param sharedField the narrowest field that explains a race between twins; by default, its root
  */
 @NullMarked
 public record FindingContext(
@@ -34,7 +35,8 @@ public record FindingContext(
     @Nullable Evidence evidence,
     boolean inTestCode,
     @Nullable String fix,
-    List<String> sharedThrough) {
+    List<String> sharedThrough,
+    @Nullable String sharedField) {
   /** The scope, as files name it, of a finding that lies wholly in test code. */
   public static final String TEST_SCOPE = "test";
 
@@ -46,7 +48,7 @@ public record FindingContext(
       List<String> tests,
       @Nullable SharedObject object,
       @Nullable String doubt) {
-    this(origin, jar, module, tests, object, doubt, null, false, null, List.of());
+    this(origin, jar, module, tests, object, doubt, null, false, null, List.of(), null);
   }
 
   /** The context of a finding about which nothing more is known. It counts as the project's. */
@@ -84,6 +86,8 @@ public record FindingContext(
 
   public FindingContext {
     sharedThrough = List.copyOf(sharedThrough);
+    sharedField =
+        (sharedField == null && !sharedThrough.isEmpty()) ? sharedThrough.get(0) : sharedField;
     tests = new TreeSet<>(tests).stream().limit(MAX_TESTS).map(Printable::wellFormed).toList();
   }
 
@@ -109,7 +113,8 @@ public record FindingContext(
         evidence,
         inTestCode,
         fix,
-        sharedThrough);
+        sharedThrough,
+        sharedField);
   }
 
   /** Returns this context with other names for its tests. */
@@ -124,31 +129,62 @@ public record FindingContext(
         evidence,
         inTestCode,
         fix,
-        sharedThrough);
+        sharedThrough,
+        sharedField);
   }
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
     return new FindingContext(
-        origin, jar, module, tests, object, newDoubt, evidence, inTestCode, fix, sharedThrough);
+        origin,
+        jar,
+        module,
+        tests,
+        object,
+        newDoubt,
+        evidence,
+        inTestCode,
+        fix,
+        sharedThrough,
+        sharedField);
   }
 
   /** Returns this context with other evidence. */
   public FindingContext withEvidence(@Nullable Evidence newEvidence) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, newEvidence, inTestCode, fix, sharedThrough);
+        origin,
+        jar,
+        module,
+        tests,
+        object,
+        doubt,
+        newEvidence,
+        inTestCode,
+        fix,
+        sharedThrough,
+        sharedField);
   }
 
   /** Returns this context for a finding that does or does not lie wholly in test code. */
   public FindingContext withTestCode(boolean test) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, test, fix, sharedThrough);
+        origin, jar, module, tests, object, doubt, evidence, test, fix, sharedThrough, sharedField);
   }
 
   /** Returns this context with another fix. */
   public FindingContext withFix(@Nullable String newFix) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, inTestCode, newFix, sharedThrough);
+        origin,
+        jar,
+        module,
+        tests,
+        object,
+        doubt,
+        evidence,
+        inTestCode,
+        newFix,
+        sharedThrough,
+        sharedField);
   }
 
   /**
@@ -160,7 +196,12 @@ public record FindingContext(
 
   /** Returns this context for a race between twins. */
   public FindingContext withSharedThrough(List<String> fields) {
+    return withSharedThrough(fields, null);
+  }
+
+  /** Returns this context for a race between twins, given the narrowest field that explains it. */
+  public FindingContext withSharedThrough(List<String> fields, @Nullable String narrowest) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, inTestCode, fix, fields);
+        origin, jar, module, tests, object, doubt, evidence, inTestCode, fix, fields, narrowest);
   }
 }

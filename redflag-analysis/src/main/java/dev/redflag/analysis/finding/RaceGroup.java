@@ -41,12 +41,13 @@ public record RaceGroup(List<Finding> findings) {
   }
 
   /**
-   * Returns the root, the variable, the field that holds the object, or the object with its method.
+   * Returns the field that twins share, the variable, the field that holds the object, or the
+   * object with its method.
    */
   public static String subject(Finding finding) {
-    String root = finding.context().root();
-    if (root != null) {
-      return root;
+    String shared = finding.context().sharedField();
+    if (shared != null) {
+      return shared;
     }
     SharedObject object = finding.context().object();
     if (object != null) {

@@ -91,7 +91,9 @@ public final class ScheduleFindings {
             "check-then-act " + NormalizedNames.className(finding.variable()),
             place(evidence.steps().get(0), true),
             place(evidence.steps().get(1), true));
-    return as(finding, id, finding.variable(), Kind.ATOMICITY, Confidence.POSSIBLE, pattern);
+    Confidence confidence =
+        finding.context().doubt() == null ? Confidence.POSSIBLE : Confidence.SUSPECTED;
+    return as(finding, id, finding.variable(), Kind.ATOMICITY, confidence, pattern);
   }
 
   private static Finding as(
@@ -192,7 +194,8 @@ public final class ScheduleFindings {
                   ? "Proved: another schedule of this run ends in this deadlock."
                   : "Possible, not proved: the threads take these locks in a cyclic order, and no common lock, thread start, join or handover keeps them apart.";
           case ATOMICITY ->
-              "Each call is thread-safe, but no lock covers both, so the other thread can update the container between them.";
+              "Each call is thread-safe, but no lock covers both, so the other thread can update the container between them."
+                  + (finding.context().doubt() == null ? "" : " " + finding.context().doubt());
           case FIELD, STATIC, ARRAY, OBJECT ->
               evidence.witness().isEmpty()
                   ? "Suspected, not proved: the accesses hold no common lock, and only locks ordered them in this run. No schedule is known in which they race; redflag confirm tries to force one."

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param unfinished the tests that threw or blocked, and are reported as skipped
  * @param notTwinned the tests that did not run in two threads at once
  * @param dropped the variables whose races are no findings
+ * @param onlyStatic whether the twins shared no instance
+ * @param unshared the classes that the tests create most often, and that the twins did not share
  */
 @NullMarked
 public record Twinning(
@@ -22,7 +24,9 @@ public record Twinning(
     long twinned,
     List<Entry> unfinished,
     List<Entry> notTwinned,
-    List<Entry> dropped) {
+    List<Entry> dropped,
+    boolean onlyStatic,
+    List<String> unshared) {
   /** A test or a variable, and a clause that says why it is listed. */
   public record Entry(String name, String reason) {
     public Entry {
@@ -33,6 +37,7 @@ public record Twinning(
 
   public Twinning {
     unfinished = List.copyOf(unfinished);
+    unshared = unshared.stream().distinct().toList();
     notTwinned = List.copyOf(notTwinned);
     dropped = dropped.stream().distinct().toList();
   }
@@ -48,10 +53,12 @@ public record Twinning(
         one.twinned + other.twinned,
         concat(one.unfinished, other.unfinished),
         concat(one.notTwinned, other.notTwinned),
-        concat(one.dropped, other.dropped));
+        concat(one.dropped, other.dropped),
+        one.onlyStatic && other.onlyStatic,
+        concat(one.unshared, other.unshared));
   }
 
-  private static List<Entry> concat(List<Entry> one, List<Entry> other) {
+  private static <T> List<T> concat(List<T> one, List<T> other) {
     return Stream.concat(one.stream(), other.stream()).toList();
   }
 }

@@ -37,15 +37,19 @@ final class ObjectNames {
     String root = finding.context().root();
     if (root != null) {
       names.add(root);
+      names.add(RaceGroup.subject(finding));
+      if (finding.kind() == Finding.Kind.FIELD) {
+        names.add(finding.variable()); // An earlier run may have seen only this part race.
+      }
     }
     return names;
   }
 
   /** Returns the names that a baseline records for a finding. */
   static List<String> recorded(Finding finding) {
-    String root = finding.context().root();
-    if (root != null) {
-      return List.of(root);
+    String shared = finding.context().sharedField();
+    if (shared != null) {
+      return List.of(shared);
     }
     String holder = finding.context().holder();
     List<String> names = users(finding, holder == null);

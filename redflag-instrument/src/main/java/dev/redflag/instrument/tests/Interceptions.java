@@ -38,13 +38,26 @@ final class Interceptions extends ClassVisitor {
       case TestFrameworkWeaver.PLATFORM ->
           Map.of("executionStarted(", PLATFORM_STARTED, "executionFinished(", PLATFORM_FINISHED);
       case JUPITER + "TestMethodTestDescriptor" ->
-          Map.of("prepare(", JUPITER_PREPARE, "execute(", JUPITER_EXECUTE);
+          Map.of(
+              "prepare(",
+              JUPITER_PREPARE,
+              "execute(",
+              JUPITER_EXECUTE,
+              "invokeTestMethod(",
+              InterceptionPoint.JUPITER_INVOKE,
+              "invokeAfter",
+              BODY_ENDS);
       case JUPITER + "DynamicTestTestDescriptor" -> Map.of("execute(", JUPITER_EXECUTE);
       case "org/junit/runners/BlockJUnit4ClassRunner",
           "org/springframework/test/context/junit4/SpringJUnit4ClassRunner" ->
           Map.of("methodBlock(", JUNIT4_PREPARE);
       case "org/junit/internal/runners/statements/InvokeMethod" ->
           Map.of("evaluate(", JUNIT4_INVOKE);
+      case "org/junit/internal/runners/statements/RunBefores",
+          "org/springframework/test/context/junit4/statements/RunBeforeTestMethodCallbacks" ->
+          Map.of("evaluate(", InterceptionPoint.JUNIT4_SET_UP);
+      case "org/springframework/test/context/support/DefaultTestContext" ->
+          Map.of("markApplicationContextDirty(", InterceptionPoint.CONTEXT_DIRTIED);
       case TestFrameworkWeaver.JUNIT4 ->
           Map.of("fireTestFailure(", JUNIT4_FAILURE, "fireTestFinished(", JUNIT4_FINISHED);
       case "junit/framework/TestCase" -> Map.of("runBare(", JUNIT3_RUN);
@@ -143,10 +156,10 @@ final class Interceptions extends ClassVisitor {
     @Override
     public void visitMethodInsn(
         int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      if (point == JUPITER_EXECUTE || point == JUNIT3_RUN) {
+      if (point == JUNIT3_RUN) {
         switch (name) {
-          case "invokeTestMethod", "runTest" -> report(BODY_STARTS);
-          case "invokeAfterTestExecutionCallbacks", "tearDown" -> report(BODY_ENDS);
+          case "runTest" -> report(BODY_STARTS);
+          case "tearDown" -> report(BODY_ENDS);
           default -> {}
         }
       }

@@ -43,6 +43,10 @@ final class ContextRecords {
       return new Read(finding.withSharedThrough(fields), current, earlier);
     }
 
+    Read withSharedField(@Nullable String field) {
+      return new Read(finding.withSharedThrough(finding.sharedThrough(), field), current, earlier);
+    }
+
     Finding applyTo(Finding f) {
       return f.withContext(finding, current, earlier);
     }
@@ -77,6 +81,7 @@ final class ContextRecords {
       addAll(numbers, access.submittedAt(), text);
     }
     int fix = text.applyAsInt(context.fix());
+    int sharedField = text.applyAsInt(context.sharedField());
     List<Integer> path = new ArrayList<>();
     addAll(path, context.sharedThrough(), text);
     out.begin(SessionFormat.CONTEXT);
@@ -91,6 +96,8 @@ final class ContextRecords {
     if (context.root() != null) {
       out.begin(SessionFormat.SHARED_THROUGH);
       path.forEach(out::number);
+      out.begin(SessionFormat.SHARED_FIELD);
+      out.number(sharedField);
     }
   }
 

@@ -51,6 +51,9 @@ final class SessionFormat {
   /** A number of texts. Follows the context of a race between twins. Since release 0.6.0. */
   static final int SHARED_THROUGH = 11;
 
+  /** A text. Follows {@link #SHARED_THROUGH}. Since release 0.7.0. */
+  static final int SHARED_FIELD = 12;
+
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 

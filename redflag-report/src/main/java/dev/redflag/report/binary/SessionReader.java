@@ -142,6 +142,10 @@ public final class SessionReader {
           List<String> fields = ContextRecords.list(in, this::text);
           context = context == null ? null : context.withSharedThrough(fields);
         }
+        case SessionFormat.SHARED_FIELD -> {
+          String field = text();
+          context = context == null ? null : context.withSharedField(field);
+        }
         case SessionFormat.SHARING -> coverage = coverage.withSharing(sharing());
         case SessionFormat.EXPLORATION -> exploration = exploration();
         case SessionFormat.NOTICE ->

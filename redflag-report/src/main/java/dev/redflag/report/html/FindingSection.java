@@ -151,9 +151,9 @@ final class FindingSection {
   }
 
   private static String variable(Finding f) {
-    String root = f.context().root();
-    if (root != null) {
-      return root;
+    String shared = f.context().sharedField();
+    if (shared != null) {
+      return shared;
     }
     SharedObject object = f.context().object();
     return object == null ? f.variable() : object.type() + " in " + object.place();

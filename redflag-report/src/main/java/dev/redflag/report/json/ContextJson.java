@@ -35,6 +35,7 @@ final class ContextJson {
     if (context.root() != null) {
       JsonReport.strings(out.name("sharedThrough"), context.sharedThrough());
     }
+    optional(out, "sharedField", context.sharedField());
     optional(out, "doubt", context.doubt());
     optional(out, "advice", context.fix());
     if (context.evidence() != null) {
@@ -60,7 +61,8 @@ final class ContextJson {
         EvidenceJson.read(o),
         FindingContext.TEST_SCOPE.equals(optional(o, "scope")),
         optional(o, "advice"),
-        JsonInput.strings(o, "sharedThrough"));
+        JsonInput.strings(o, "sharedThrough"),
+        optional(o, "sharedField"));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {

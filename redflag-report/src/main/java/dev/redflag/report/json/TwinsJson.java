@@ -26,6 +26,8 @@ final class TwinsJson {
     writeEntries(out.name("unfinishedTests"), twins.unfinished());
     writeEntries(out.name("notTwinned"), twins.notTwinned());
     writeEntries(out.name("droppedRaces"), twins.dropped());
+    out.name("onlyStatic").value(twins.onlyStatic());
+    JsonReport.strings(out.name("unshared"), twins.unshared());
     out.endObject();
   }
 
@@ -54,7 +56,9 @@ final class TwinsJson {
         required(twins, "twinned").getAsLong(),
         entries(twins, "unfinishedTests"),
         entries(twins, "notTwinned"),
-        entries(twins, "droppedRaces"));
+        entries(twins, "droppedRaces"),
+        JsonMembers.isSet(twins, "onlyStatic"),
+        JsonInput.strings(twins, "unshared"));
   }
 
   private static List<Twinning.Entry> entries(JsonObject twins, String key) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
+import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.Histories;
 import dev.redflag.runtime.thread.History;
@@ -49,13 +50,15 @@ record FoundRace(
   }
 
   RaceScreen.Candidate candidate() {
+    Site place = Sites.site(site);
     return new RaceScreen.Candidate(
         kind,
         variable,
         holder,
         site,
         Epoch.site(t.prior.word),
-        t.history.work,
+        place == null ? "" : place.className(),
+        t.prior.word,
         earlierWork(),
         this);
   }

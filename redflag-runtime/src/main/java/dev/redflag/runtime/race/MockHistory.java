@@ -144,7 +144,7 @@ public final class MockHistory extends IdentityEntry {
       return;
     }
     RaceScreen screen = Races.screen;
-    if (screen != null && screen.tryDropOfMock(type, t.history.work, earlier.work)) {
+    if (screen != null && screen.tryDropOfMock(type, earlier.epoch, earlier.work)) {
       return;
     }
     t.prior.word = earlier.epoch;

@@ -76,13 +76,15 @@ public record RaceRecord(
         null);
   }
 
-  /** Returns this record for a race between the twins of a test. */
-  public RaceRecord betweenTwins(TestCase test, SharedPath path) {
+  /**
+   * Returns this record for a race between the twins of a test. The path and the doubt may be null.
+   */
+  public RaceRecord betweenTwins(TestCase test, SharedPath path, String newDoubt) {
     Attribution ofTest =
         new Attribution(attribution.current(), attribution.earlier(), List.of(test));
     return new RaceRecord(
-        detector, kind, variable, index, proved, level, accuracy, caught, current, earlier, doubt,
-        object, ofTest, evidence, path);
+        detector, kind, variable, index, proved, level, accuracy, caught, current, earlier,
+        newDoubt, object, ofTest, evidence, path);
   }
 
   /** A record without a doubt, an object or tests. */

@@ -11,7 +11,8 @@ public interface RaceScreen {
    * A race that the current thread has just found.
    *
    * @param holder the object or array; null for a static field, or if it is not known
-   * @param current what the thread of the current access works for
+   * @param accessor the class whose code makes the current access
+   * @param earlierEpoch the epoch of the earlier access
    * @param earlier what the thread of the earlier access worked for
    * @param capture captures both accesses; valid only during {@link #tryHold}
    */
@@ -21,7 +22,8 @@ public interface RaceScreen {
       @Nullable Object holder,
       int site,
       int earlierSite,
-      @Nullable Work current,
+      String accessor,
+      long earlierEpoch,
       @Nullable Work earlier,
       Capture capture) {}
 
@@ -36,5 +38,5 @@ public interface RaceScreen {
   boolean tryHold(Candidate race);
 
   /** Returns true if a race on the stubbing of a mock is not to be recorded. */
-  boolean tryDropOfMock(String variable, @Nullable Work current, @Nullable Work earlier);
+  boolean tryDropOfMock(String variable, long earlierEpoch, @Nullable Work earlier);
 }

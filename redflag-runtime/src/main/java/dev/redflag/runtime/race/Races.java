@@ -116,12 +116,28 @@ public final class Races {
    * @param always whether the sink gets the race even if it is known, so that a further test fails
    */
   public static void admit(RaceRecord made, int site, int earlierSite, long count, boolean always) {
-    Key key = new Key(made.variable().concat(made.sharedPath().root()), site, earlierSite);
+    if (made.evidence() != null) {
+      publish(made);
+      return;
+    }
+    String root = made.sharedPath() == null ? "" : made.sharedPath().root();
+    // A suspected race must not stand for a later one that is proved.
+    Key key =
+        new Key(
+            made.variable().concat(root).concat(made.doubt() == null ? "" : "?"),
+            site,
+            earlierSite);
     boolean isNew = addToTally(key, made, count);
     RaceSink to = sink;
     if (to != null && (isNew || always)) {
       to.race(made, !isNew);
     }
+  }
+
+  /** Returns true if the screen holds a race back. The caller has turned the hooks off. */
+  public static boolean tryHold(RaceScreen.Candidate race) {
+    RaceScreen by = screen;
+    return by != null && by.tryHold(race);
   }
 
   /** Counts occurrences of a race, and returns true if they are its first. */

@@ -64,6 +64,37 @@ final class HookCalls {
     out.visitVarInsn(Opcodes.ASTORE, local);
   }
 
+  /** Reports the object on top of the stack, which a class has created for the test. */
+  void fixture(String creator) {
+    out.visitInsn(Opcodes.DUP);
+    out.visitLdcInsn(creator.replace('/', '.'));
+    call("fixture", "(Ljava/lang/Object;Ljava/lang/String;)V");
+  }
+
+  /** Reports the handler of a mock at the end of its constructor, which takes the settings. */
+  void handler() {
+    out.visitVarInsn(Opcodes.ALOAD, 0);
+    out.visitVarInsn(Opcodes.ALOAD, 1);
+    call("handler", "(Ljava/lang/Object;Ljava/lang/Object;)V");
+  }
+
+  /** Replaces the receiver with the current twin's own handler. A call is the first argument. */
+  void ownHandler(String type, boolean isCall) {
+    out.visitVarInsn(Opcodes.ALOAD, 0);
+    out.visitInsn(Opcodes.DUP);
+    out.visitFieldInsn(
+        Opcodes.GETFIELD, type, "mockSettings", "Lorg/mockito/mock/MockCreationSettings;");
+    if (isCall) {
+      out.visitVarInsn(Opcodes.ALOAD, 1);
+    } else {
+      out.visitInsn(Opcodes.ACONST_NULL);
+    }
+    call(
+        "ownHandler", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;");
+    out.visitTypeInsn(Opcodes.CHECKCAST, type);
+    out.visitVarInsn(Opcodes.ASTORE, 0);
+  }
+
   private void pushSite() {
     out.visitLdcInsn(nextSite++ & (TwinSites.COUNT - 1));
   }

@@ -12,6 +12,7 @@ final class LibraryHooks extends MethodVisitor {
       "org/springframework/beans/factory/support/DefaultSingletonBeanRegistry";
   private static final String GUICE = "com/google/inject/internal/SingletonScope$1";
   private static final String MOCKS = "org/mockito/internal/util/MockUtil";
+  private static final String HANDLER = "org/mockito/internal/handler/MockHandlerImpl";
   private static final String CORE = "org/mockito/internal/MockitoCore";
   private static final String INTERCEPTOR =
       "org/mockito/internal/creation/bytebuddy/MockMethodInterceptor";
@@ -34,7 +35,7 @@ final class LibraryHooks extends MethodVisitor {
 
   static boolean concerns(String className) {
     return switch (className) {
-      case SPRING, GUICE, MOCKS, CORE, INTERCEPTOR, MOVED_INTERCEPTOR -> true;
+      case SPRING, GUICE, MOCKS, CORE, HANDLER, INTERCEPTOR, MOVED_INTERCEPTOR -> true;
       default -> false;
     };
   }
@@ -49,6 +50,8 @@ final class LibraryHooks extends MethodVisitor {
       hooks.ownMock(1, "java/lang/Object");
     } else if (method.equals(CORE + ".verify") || method.equals(MOCKS + ".getMockHandler")) {
       hooks.ownMock(firstParameter, "java/lang/Object");
+    } else if (className.equals(HANDLER) && firstParameter == 1 && !method.endsWith("<init>")) {
+      hooks.ownHandler(HANDLER, method.endsWith(".handle"));
     }
   }
 
@@ -59,6 +62,7 @@ final class LibraryHooks extends MethodVisitor {
         case GUICE + ".get" -> hooks.reportTop("singleton");
         case MOCKS + ".createMock" -> hooks.mock(firstParameter);
         case INTERCEPTOR + ".<init>" -> hooks.reportLocal("interceptor", 0);
+        case HANDLER + ".<init>" -> hooks.handler();
         default -> {}
       }
     }

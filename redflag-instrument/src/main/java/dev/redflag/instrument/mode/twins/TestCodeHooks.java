@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.twins;
 
 import dev.redflag.instrument.sharing.SharedByDesign;
 import dev.redflag.runtime.thread.Prefixes;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -26,6 +27,9 @@ final class TestCodeHooks extends AnalyzerAdapter {
           "org/assertj/",
           "org/hamcrest/",
           "org/testng/");
+
+  private static final Pattern JDK_OBJECTS =
+      Pattern.compile("\\)Ljava/(util|text|security|nio)/\\w+;");
 
   private final HookCalls hooks;
   private final String className;
@@ -61,9 +65,9 @@ final class TestCodeHooks extends AnalyzerAdapter {
     boolean creates = name.equals("<init>") && leavesNewObject(descriptor);
     super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
     boolean isFactory = opcode == Opcodes.INVOKESTATIC || FACTORIES.match(name);
-    if (creates && owner.startsWith("java/")) {
+    if ((creates && owner.startsWith("java/")) || mayCreateJdkObject(opcode, name, descriptor)) {
       if (tryAddSite()) {
-        hooks.reportTop("fixture");
+        hooks.fixture(owner);
       }
     } else if (creates) {
       obtain(Type.getObjectType(owner), false);
@@ -71,6 +75,12 @@ final class TestCodeHooks extends AnalyzerAdapter {
         && (!owner.startsWith("java/util/") || owner.startsWith("java/util/function/"))) {
       obtain(Type.getReturnType(descriptor), !isFactory);
     }
+  }
+
+  private static boolean mayCreateJdkObject(int opcode, String name, String descriptor) {
+    return (opcode == Opcodes.INVOKESTATIC && JDK_OBJECTS.matcher(descriptor).find())
+        || (name.equals("collect")
+            && descriptor.equals("(Ljava/util/stream/Collector;)Ljava/lang/Object;"));
   }
 
   /** Returns true if the new object is on top of the stack after the call of its constructor. */

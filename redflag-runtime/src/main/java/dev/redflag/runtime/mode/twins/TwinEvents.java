@@ -32,8 +32,17 @@ public interface TwinEvents {
    */
   Object onObtain(Object object, int site, boolean isQuery);
 
-  /** Test code has created an object of the JDK. */
-  void onFixture(Object object);
+  /** Test code has got an object of the JDK from a constructor or a factory method of a class. */
+  void onFixture(Object object, String creator);
+
+  /** Mockito has created the handler of a new mock, or of one that is being reset. */
+  void onHandler(Object handler, Object settings);
+
+  /**
+   * Returns the handler that the current thread is to use for a mock, and for a call if one is
+   * given.
+   */
+  Object ownHandler(Object handler, Object settings, @Nullable Object invocation);
 
   /** A container has made an object a singleton. */
   void onSingleton(Object bean);

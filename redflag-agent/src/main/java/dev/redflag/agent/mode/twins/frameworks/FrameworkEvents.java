@@ -62,12 +62,22 @@ public final class FrameworkEvents extends CodeEvents {
     }
     InterceptionPoint point = InterceptionPoint.valueOf(name);
     switch (point) {
-      case BODY_STARTS ->
-          rounds.startBody(
-              () ->
-                  Reflective.callDeclared(
-                      receiver, arguments.length == 0 ? "runTest" : "invokeTestMethod", arguments));
-      case BODY_ENDS -> rounds.endBody();
+      case BODY_STARTS -> {
+        if (!rounds.tryStartBody(() -> Reflective.callDeclared(receiver, "runTest"))) {
+          throw new IllegalStateException("another thread has run the test method for this twin");
+        }
+      }
+      case BODY_ENDS -> rounds.startTearDown();
+      case JUPITER_INVOKE -> {
+        return resultOf(
+            !rounds.tryStartBody(() -> callOriginal(receiver, "invokeTestMethod", arguments)));
+      }
+      case JUNIT4_SET_UP -> {
+        return rounds.isInSecondTwin() ? setUpJunit4(receiver) : PROCEED;
+      }
+      case CONTEXT_DIRTIED -> {
+        return resultOf(rounds.isInSecondTwin()); // Both twins use the first one's context.
+      }
       case JUNIT4_INVOKE -> {
         return resultOf(junit4.tryInvoke(receiver));
       }
@@ -76,6 +86,14 @@ public final class FrameworkEvents extends CodeEvents {
       }
     }
     return PROCEED;
+  }
+
+  private @Nullable Object setUpJunit4(Object statement) {
+    try {
+      return callOriginal(statement, "evaluate");
+    } finally {
+      rounds.startTearDown();
+    }
   }
 
   private @Nullable Object observe(

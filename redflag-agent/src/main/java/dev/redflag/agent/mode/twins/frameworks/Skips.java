@@ -3,8 +3,12 @@ package dev.redflag.agent.mode.twins.frameworks;
 import static dev.redflag.agent.tests.FrameworkObjects.TESTNG_FAILURE;
 import static dev.redflag.agent.tests.FrameworkObjects.TESTNG_SKIP;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.tests.FrameworkObjects;
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +64,11 @@ record Skips(TwinSelection selection) {
             "org.junit.internal.AssumptionViolatedException",
             FrameworkObjects.junit4Name(description),
             failure);
+    Hidden.run(Races::drain);
+    Work work = Threads.current().history.work;
+    if (work != null && work.test().failsByRace) {
+      return true; // JUnit 4 would list the test twice, as skipped and as failed.
+    }
     Object skipped =
         FrameworkObjects.type(notifier, "org.junit.runner.notification.Failure")
             .getConstructors()[0]

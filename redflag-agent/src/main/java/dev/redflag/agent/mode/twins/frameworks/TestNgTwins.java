@@ -33,6 +33,13 @@ final class TestNgTwins {
    */
 
   private record Call(Method method, List<@Nullable Object> arguments) {
+    boolean alwaysRuns() {
+      return Stream.of(method.getAnnotations())
+          .filter(
+              mark -> mark.annotationType().getName().equals("org.testng.annotations.AfterMethod"))
+          .anyMatch(mark -> Reflective.get(mark, "alwaysRun").equals(true));
+    }
+
     void runOn(Object instance) {
       Reflective.invoke(method, instance, arguments.toArray());
     }
@@ -86,6 +93,12 @@ final class TestNgTwins {
     }
     Call call = new Call(method, Arrays.asList(arguments));
     if (method.equals(test.method) && test.round == null) {
+      // A listener may have opened a static mock since the first decision.
+      if (selection.decide(instance.getClass(), method, test.name, null) == Mode.ONCE) {
+        running.remove();
+        test.setUp.forEach(each -> each.runOn(instance));
+        return false;
+      }
       Throwable outcome = test.runBodies(call, instance);
       if (outcome != null) {
         throw new InvocationTargetException(outcome);
@@ -156,15 +169,24 @@ final class TestNgTwins {
           rounds.start(name, strict, () -> run(body, instance), () -> run(body, second));
       round = started;
       failure = Round.worse(started.awaitBodies(), failure);
-      return failure == null ? expected : failure;
+      Throwable failed = failure;
+      if (failed == null) {
+        return expected;
+      }
+      return strict ? started.explain(failed) : failed;
     }
 
     private void run(Call body, Object instance) throws Throwable {
       try {
         setUp.forEach(call -> call.runOn(instance));
       } catch (Throwable e) {
-        fail(e);
-        return; // TestNG runs no tear-down after a failed set-up either.
+        if (!rounds.isInSecondTwin()) {
+          fail(e);
+        }
+        rounds.startTearDown();
+        tearDownKnown.join();
+        tearDown.stream().filter(Call::alwaysRuns).forEach(call -> call.runOn(instance));
+        return;
       }
       rounds.runBody(() -> runMethod(body, instance));
       tearDownKnown.join();

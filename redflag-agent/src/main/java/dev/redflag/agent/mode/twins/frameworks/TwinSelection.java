@@ -1,8 +1,11 @@
 package dev.redflag.agent.mode.twins.frameworks;
 
+import dev.redflag.agent.mode.twins.round.GlobalMocks;
 import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.mode.twins.round.Round;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.SecondInstance;
+import dev.redflag.agent.mode.twins.round.ThreadMocks;
 import dev.redflag.agent.mode.twins.round.Twin;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.TwinOptions;
@@ -34,6 +37,7 @@ public final class TwinSelection {
   private final TwinLog log;
   private final Rounds rounds;
   private final Runnable instrument;
+  private final GlobalMocks globalMocks = new GlobalMocks();
 
   /** The mode of the test whose result the current thread reports next. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
@@ -59,7 +63,7 @@ public final class TwinSelection {
       boolean runsOnce =
           Hidden.get(
               () ->
-                  isExcluded(type, second.test(), mark)
+                  whyOnce(type, second.test(), mark) != null
                       || (mark.isEmpty() && hasObstacle.getAsBoolean()),
               true);
       rounds.prepare(runsOnce ? null : second);
@@ -89,16 +93,28 @@ public final class TwinSelection {
     if (!options.all() && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
-    boolean excluded = isExcluded(type, name, mark);
-    if (!excluded && mark.equals(TWINS)) {
+    String always = whyOnce(type, name, mark);
+    if (always == null && mark.equals(TWINS)) {
       return Mode.STRICT;
     }
-    String reason = excluded ? "it is excluded" : obstacle;
+    String reason = always == null ? obstacle : always;
     if (reason == null) {
       return Mode.LENIENT;
     }
     log.addNotTwinned(name, reason);
     return Mode.ONCE;
+  }
+
+  /** Returns why a test runs once even if it is marked, as a clause, or else null. */
+  private @Nullable String whyOnce(Class<?> type, String name, String mark) {
+    if (isExcluded(type, name, mark)) {
+      return "it is excluded";
+    } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
+      return "a static or constructor mock was opened before its set-up, and applies in one thread only";
+    }
+    return globalMocks.get(type)
+        ? "its class uses the global mocks of MockK, PowerMock or JMockit"
+        : null;
   }
 
   private boolean isExcluded(Class<?> type, String name, String mark) {
@@ -142,12 +158,13 @@ public final class TwinSelection {
 
   /** Runs a test as twins, and throws its failure. */
   void run(String name, Mode mode, Twin.Script first, Twin.Script second) throws Throwable {
-    Throwable failure = rounds.start(name, mode == Mode.STRICT, first, second).finish();
+    Round round = rounds.start(name, mode == Mode.STRICT, first, second);
+    Throwable failure = round.finish();
     if (failure
         instanceof OutOfMemoryError) { // JUnit would end the whole run for this class of error.
       throw new AssertionError("the twins ran out of memory", failure);
     } else if (failure != null) {
-      throw failure;
+      throw mode == Mode.STRICT ? round.explain(failure) : failure;
     }
   }
 }

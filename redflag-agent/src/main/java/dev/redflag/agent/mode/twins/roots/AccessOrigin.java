@@ -1,61 +1,65 @@
 package dev.redflag.agent.mode.twins.roots;
 
 import dev.redflag.analysis.finding.Frames;
-import dev.redflag.runtime.race.RaceRecord.AccessRecord;
-import dev.redflag.runtime.race.SharedPath;
-import dev.redflag.runtime.site.AccessShape;
-import dev.redflag.runtime.site.Site;
-import java.util.regex.Pattern;
+import dev.redflag.runtime.thread.OwnPackages;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a test came to make one access.
+ * How a thread came to make one access.
  *
- * @param passesMain whether main code lies between the test and the access. True if the stack trace
- *     does not show it.
- * @param entry the method of main code that test code has called directly, if there is one
+ * @param entry the method through which the caller entered main code, if it did
  */
-record AccessOrigin(AccessRecord access, boolean passesMain, @Nullable StackTraceElement entry) {
-  /** An application calls these before or after it shares an object. */
-  private static final Pattern CONFIGURES =
-      Pattern.compile(
-          "(set|init|initialize|configure|reset|clear|enable|disable)([A-Z_$].*)?|setup|afterPropertiesSet|postConstruct|start|stop|close|destroy|shutdown");
+record AccessOrigin(Caller caller, @Nullable StackTraceElement entry) {
+  private static final String SPRING_SINGLETONS =
+      "org.springframework.beans.factory.support.DefaultSingletonBeanRegistry";
 
-  private static final Pattern CONFIGURES_STATICS =
-      Pattern.compile("((un|de)?register|(un)?install|use)([A-Z].*)?");
-
-  static AccessOrigin of(AccessRecord access, CodeRoles roles) {
-    StackTraceElement[] stack = access.stack();
-    StackTraceElement outermost = null;
-    String called = "";
-    for (StackTraceElement frame : stack) {
-      if (roles.isTest(frame.getClassName())) {
-        // A proxy has the name of the method that it stands for.
-        boolean direct = outermost != null && outermost.getMethodName().equals(called);
-        return new AccessOrigin(access, outermost != null, direct ? outermost : null);
-      }
-      outermost = roles.isMain(frame.getClassName()) ? frame : outermost;
-      called = Frames.isJdk(frame.getClassName()) ? called : frame.getMethodName();
-    }
-    return new AccessOrigin(access, outermost != null || stack.length <= 1, null);
+  enum Caller {
+    /** Test code has called the entry, at most through a proxy. */
+    TEST,
+    /** Test code has called a library, such as a mock of a web server. */
+    TEST_THROUGH_LIBRARY,
+    /** A container is creating or destroying a singleton. */
+    CONTAINER,
+    /** The thread starts in main code. */
+    OWN_THREAD,
+    /** The thread belongs to a server or another library. */
+    LIBRARY,
+    /** Only the innermost frame is known. */
+    UNKNOWN
   }
 
-  /** Returns true if the access is a write by which the test configures the product. */
-  boolean configures(SharedPath path, CodeRoles roles) {
-    if (!access.write()) {
-      return false;
-    } else if (entry == null) {
-      return !passesMain;
+  static AccessOrigin of(StackTraceElement[] stack, CodeRoles roles) {
+    Deque<StackTraceElement> main = new ArrayDeque<>(); // The outermost frame comes first.
+    StackTraceElement outermost = null;
+    for (StackTraceElement frame : stack) {
+      String type = frame.getClassName();
+      if (roles.isTest(type)) {
+        // A proxy has the name of the method that it stands for, and an aspect may lie between
+        // them.
+        String called = outermost == null ? "" : outermost.getMethodName();
+        return main.stream()
+            .filter(entry -> entry.getMethodName().equals(called))
+            .findFirst()
+            .map(entry -> new AccessOrigin(Caller.TEST, entry))
+            .orElse(new AccessOrigin(Caller.TEST_THROUGH_LIBRARY, main.peek()));
+      } else if (type.equals(SPRING_SINGLETONS)) {
+        return new AccessOrigin(Caller.CONTAINER, main.peek());
+      } else if (roles.isMain(type)) {
+        main.push(frame);
+      }
+      outermost = (Frames.isJdk(type) || OwnPackages.contains(type)) ? outermost : frame;
     }
-    String method = entry.getMethodName();
-    Site site = access.site();
-    boolean counts =
-        site != null
-            && site.method().equals(method)
-            && AccessShape.has(site.shape(), AccessShape.ADDS);
-    return !counts
-        && (roles.setters().contains(entry.getClassName() + '.' + method)
-            || CONFIGURES.matcher(method).matches()
-            || (path.isStatic() && CONFIGURES_STATICS.matcher(method).matches()));
+    if (stack.length <= 1) {
+      return new AccessOrigin(Caller.UNKNOWN, main.peek());
+    }
+    boolean startsInMain = outermost != null && outermost.equals(main.peek());
+    return new AccessOrigin(startsInMain ? Caller.OWN_THREAD : Caller.LIBRARY, main.peek());
+  }
+
+  /** Returns true unless it is known that main code took no part in the access. */
+  boolean mayPassMain() {
+    return entry != null || caller == Caller.UNKNOWN;
   }
 }

@@ -15,14 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the races between the twins of one test until both have left the test method. Then the
- * objects are at rest, and those races that have a root become findings. Callers have the hooks
+ * objects are at rest, and the {@link DecisionTable} rules on each race. Callers have the hooks
  * off.
  */
 public final class HeldRaces {
@@ -34,7 +33,8 @@ public final class HeldRaces {
   private static final int MAX_OBJECTS = 200_000;
   private static final int MAX_SEARCHED_OBJECTS = 1_000_000;
 
-  private record Pair(LocationKind kind, String variable, int site, int earlierSite) {}
+  private record Pair(
+      LocationKind kind, String variable, int site, int earlierSite, Parties parties) {}
 
   private static final class Occurrences {
     /** The key is null for a static field. */
@@ -48,45 +48,50 @@ public final class HeldRaces {
     }
   }
 
-  private record Rooted(Pair pair, RaceRecord race, SharedPath path, long count) {}
+  private record Ruled(Pair pair, LocatedRace race, Ruling ruling, long count) {}
 
-  private final CodeRoles roles;
+  private final MainCode code;
   private final Supplier<Roots> roots;
-  private final FormerContainers containers;
-  private final BiConsumer<String, Drop> dropped;
+  private final EarlyPaths earlyPaths;
+  private final BiConsumer<String, Ruling> dropped;
 
   /** Guarded by this object, like the other mutable state. */
   private final Map<Pair, Occurrences> held = new LinkedHashMap<>();
-
-  /** The variables that the test has changed as settings. No path may pass them. */
-  private final Set<String> settings = new HashSet<>();
 
   private int objects;
   private boolean judged;
 
   /** Creates an empty collection, given the receiver of each variable that is dropped. */
-  public HeldRaces(CodeRoles roles, Supplier<Roots> roots, BiConsumer<String, Drop> dropped) {
+  public HeldRaces(MainCode code, Supplier<Roots> roots, BiConsumer<String, Ruling> dropped) {
     this.roots = roots;
-    this.containers = new FormerContainers(roles, roots);
-    this.roles = roles;
+    this.earlyPaths = new EarlyPaths(code, roots);
+    this.code = code;
     this.dropped = dropped;
   }
 
-  /** Keeps or drops the race that the current thread has just found. */
-  public void add(RaceScreen.Candidate race) {
-    keep(race);
-    if (race.kind() == LocationKind.OBJECT && race.holder() != null) {
-      containers.note(race.holder());
+  /**
+   * Keeps or drops the race that the current thread has just found. Returns false if it is to be
+   * reported at once, as in an ordinary run.
+   */
+  public boolean tryAdd(RaceScreen.Candidate race, Parties parties) {
+    Ruling drop = keep(race, parties);
+    if (drop != null && parties == Parties.ONE_TWIN) {
+      return false;
+    } else if (drop != null) {
+      dropped.accept(race.variable(), drop);
+    } else if (race.holder() != null && code.roles.isMain(race.accessor())) {
+      earlyPaths.note(race.holder(), race.site());
     }
+    return true;
   }
 
-  private synchronized void keep(RaceScreen.Candidate race) {
-    Drop drop = dropAtOnce(race);
+  /** Returns null if the race is kept, and otherwise why it is not. */
+  private synchronized @Nullable Ruling keep(RaceScreen.Candidate race, Parties parties) {
+    Ruling drop = dropAtOnce(race);
     if (drop != null) {
-      dropped.accept(race.variable(), drop);
-      return;
+      return drop;
     }
-    Pair pair = new Pair(race.kind(), race.variable(), race.site(), race.earlierSite());
+    Pair pair = new Pair(race.kind(), race.variable(), race.site(), race.earlierSite(), parties);
     Occurrences known = held.get(pair);
     if (known == null) { // A frame of computeIfAbsent would be part of the captured stack trace.
       known = new Occurrences(race.capture().get());
@@ -94,32 +99,28 @@ public final class HeldRaces {
     }
     known.count++;
     if (known.byObject.containsKey(race.holder())) {
-      return;
+      return null;
     } else if (known.byObject.size() >= CAPTURED_OBJECTS && objects >= MAX_OBJECTS) {
-      dropped.accept(race.variable(), Drop.LIMIT);
-      return;
+      return Ruling.LIMIT;
     }
     if (known.count > 1 && known.byObject.size() < CAPTURED_OBJECTS) {
       known.last = race.capture().get();
     }
     known.byObject.put(race.holder(), known.last);
     objects++;
+    return null;
   }
 
-  private @Nullable Drop dropAtOnce(RaceScreen.Candidate race) {
+  private @Nullable Ruling dropAtOnce(RaceScreen.Candidate race) {
     if (judged) {
-      return Drop.OUTSIDE_TEST;
+      return Ruling.OUTSIDE_TEST;
     } else if (race.kind() == LocationKind.STATIC) {
-      return roles.isMain(race.variable().substring(0, race.variable().lastIndexOf('.')))
-          ? null
-          : Drop.NOT_MAIN;
+      return LocatedRace.isOfMain(race.variable(), code.roles) ? null : Ruling.NOT_MAIN;
     }
-    return race.holder() == null ? Drop.UNKNOWN_OBJECT : null;
+    return race.holder() == null ? Ruling.UNKNOWN_OBJECT : null;
   }
 
-  /**
-   * Reports the races that have a root, and drops the others. Only the first call has an effect.
-   */
+  /** Reports or drops each race. Only the first call has an effect. */
   public void judge(TestCase test) {
     synchronized (this) {
       boolean isDone = judged || held.isEmpty();
@@ -129,95 +130,79 @@ public final class HeldRaces {
         return;
       }
     }
-    RootSearch search = new RootSearch(roles, roots.get(), MAX_SEARCHED_OBJECTS);
-    List<Rooted> rooted = new ArrayList<>();
-    held.forEach((pair, occurrences) -> rooted.addAll(rootsOf(pair, occurrences, search)));
-    held.clear();
-    Set<String> reported = new HashSet<>();
-    for (Rooted one : rooted) {
-      boolean passesSetting =
-          one.path.fields().stream()
-              .anyMatch(field -> settings.contains(field) && !field.equals(one.pair.variable));
-      if (passesSetting) {
-        dropped.accept(one.pair.variable, Drop.SETTING);
-      } else {
-        boolean isFirstOfVariable = reported.add(one.path.root() + one.pair.variable);
-        Races.admit(
-            one.race.betweenTwins(test, one.path),
-            one.pair.site,
-            one.pair.earlierSite,
-            one.count,
-            isFirstOfVariable);
-      }
-    }
-  }
-
-  /** Returns one race for each root that leads to an object on which two sites have raced. */
-  private Collection<Rooted> rootsOf(Pair pair, Occurrences occurrences, RootSearch search) {
-    Map<String, Rooted> byRoot = new TreeMap<>();
-    IdentityHashMap<RaceSink.Captured, RaceRecord> described = new IdentityHashMap<>();
-    occurrences.byObject.forEach(
-        (object, captured) -> {
-          RootSearch.Step step = object == null ? null : find(object, search);
-          if (object != null && step == null) {
-            dropped.accept(pair.variable, search.isExhausted() ? Drop.LIMIT : Drop.NO_PATH);
-            return;
-          }
-          SharedPath path = pathOf(pair, step);
-          if (!byRoot.containsKey(path.root())) {
-            RaceRecord race = described.computeIfAbsent(captured, RaceSink.Captured::describe);
-            Drop drop = dropByOrigin(race, path, step);
-            if (drop == null) {
-              byRoot.put(path.root(), new Rooted(pair, race, path, occurrences.count));
+    RootSearch search = new RootSearch(code, roots.get(), MAX_SEARCHED_OBJECTS);
+    Map<Pair, List<LocatedRace>> located = new LinkedHashMap<>();
+    held.forEach((pair, occurrences) -> located.put(pair, locate(pair, occurrences, search)));
+    RaceFacts facts = new RaceFacts(code, located.values().stream().flatMap(List::stream).toList());
+    Map<List<Object>, Ruled> kept = new LinkedHashMap<>();
+    held.forEach(
+        (pair, occurrences) -> {
+          for (LocatedRace race : located.getOrDefault(pair, List.of())) {
+            Ruling ruling = DecisionTable.decide(facts.of(race));
+            if (ruling.outcome == Ruling.Outcome.DROPPED) {
+              dropped.accept(pair.variable, ruling);
             } else {
-              dropped.accept(pair.variable, drop);
+              kept.putIfAbsent(
+                  List.of(pair, ruling, race.path() == null ? "" : race.path().root()),
+                  new Ruled(pair, race, ruling, occurrences.count));
             }
           }
         });
-    return byRoot.values();
+    held.clear();
+    report(test, kept.values());
+  }
+
+  /** Describing a race is expensive, so those that only the twins share are dropped here. */
+  private List<LocatedRace> locate(Pair pair, Occurrences occurrences, RootSearch search) {
+    List<LocatedRace> races = new ArrayList<>();
+    IdentityHashMap<RaceSink.Captured, Set<List<String>>> paths = new IdentityHashMap<>();
+    occurrences.byObject.forEach(
+        (object, captured) -> {
+          RootSearch.Step step = object == null ? null : find(object, search);
+          boolean hasRoot = object == null || step != null;
+          if (!hasRoot && search.isExhausted() && pair.parties != Parties.ONE_TWIN) {
+            dropped.accept(pair.variable, Ruling.LIMIT);
+          } else if (!hasRoot && pair.parties == Parties.BOTH_TWINS) {
+            dropped.accept(pair.variable, Ruling.NO_PATH);
+          } else if (paths
+              .computeIfAbsent(captured, key -> new HashSet<>())
+              .add(step == null ? List.of() : step.fields())) {
+            races.add(LocatedRace.of(captured.describe(), pair.parties, step, code.roles));
+          }
+        });
+    return races;
   }
 
   private RootSearch.@Nullable Step find(Object object, RootSearch search) {
     RootSearch.Step step = search.find(object);
-    return step == null ? search.find(containers.of(object)) : step;
+    return step == null ? earlyPaths.of(object) : step;
   }
 
-  /** A static field, and a field of a shared instance, is its own root. */
-  private static SharedPath pathOf(Pair pair, RootSearch.@Nullable Step step) {
-    if (step == null) {
-      return new SharedPath(List.of(pair.variable), true);
-    }
-    SharedPath path = step.path();
-    if (!path.fields().isEmpty()) {
-      return path;
-    }
-    return new SharedPath(
-        List.of(
-            pair.kind == LocationKind.FIELD
-                ? pair.variable
-                : step.first().getClass().getName() + ".this"),
-        false);
-  }
-
-  private @Nullable Drop dropByOrigin(
-      RaceRecord race, SharedPath path, RootSearch.@Nullable Step step) {
-    List<AccessOrigin> both =
-        List.of(AccessOrigin.of(race.current(), roles), AccessOrigin.of(race.earlier(), roles));
-    boolean configures = both.stream().anyMatch(access -> access.configures(path, roles));
-    if (configures) {
-      settings.add(race.variable());
-    }
-    if (!both.stream().allMatch(AccessOrigin::passesMain)) {
-      return Drop.OUTSIDE_MAIN;
-    } else if (configures) {
-      return Drop.SETTING;
-    }
-    for (AccessOrigin access : both) {
-      StackTraceElement entry = access.entry();
-      if (step != null && !path.isStatic() && entry != null && step.passes(entry.getClassName())) {
-        return Drop.FIXTURE;
+  private static void report(TestCase test, Collection<Ruled> kept) {
+    Set<String> wholeObjects =
+        LocatedRace.rootsOfUnsafeObjects(
+            kept.stream().filter(one -> one.ruling == Ruling.SHARED).map(Ruled::race).toList());
+    Set<List<Object>> reported = new HashSet<>();
+    for (Ruled one : kept) {
+      RaceRecord record = one.race.record();
+      SharedPath path = one.race.path();
+      if (path != null && wholeObjects.contains(path.root())) {
+        path = new SharedPath(path.fields(), path.isStatic(), path.root());
       }
+      if (one.ruling != Ruling.ORDINARY) {
+        record =
+            record.betweenTwins(
+                test,
+                path,
+                one.ruling == Ruling.SHARED
+                    ? record.doubt()
+                    : "The application may not have this race, because "
+                        + one.ruling.reason()
+                        + ".");
+      }
+      boolean isFirstOfVariable =
+          reported.add(List.of(one.ruling, one.pair.variable, path == null ? "" : path.root()));
+      Races.admit(record, one.pair.site, one.pair.earlierSite, one.count, isFirstOfVariable);
     }
-    return null;
   }
 }

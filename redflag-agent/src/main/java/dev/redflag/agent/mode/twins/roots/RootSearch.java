@@ -1,27 +1,29 @@
 package dev.redflag.agent.mode.twins.roots;
 
 import dev.redflag.analysis.finding.Frames;
-import dev.redflag.runtime.race.SharedPath;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Prefixes;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the shortest paths to some objects from the instances that are meant to be shared, and from
- * the static fields of main code. No path passes a test's object, a mock, a thread or a container.
- * It runs no code of the program.
+ * the static fields of main code. No path passes a test's object, a mock, a thread, a container, or
+ * a bean of one request. It runs no code of the program.
  */
 final class RootSearch {
 
@@ -49,72 +51,112 @@ final class RootSearch {
           "jdk.internal.ref.",
           "java.lang.ref.ReferenceQueue");
 
-  /** An object, and the last step of its path. A root instance has no field. */
-  record Step(Object object, @Nullable Step previous, ReferenceFields.@Nullable Member field) {
-    /** Returns the path. It is empty for a root instance. */
-    SharedPath path() {
+  /**
+   * An object, and the last step of its path. A root instance has no field.
+   *
+   * @param isSupplied whether the path passes an object that the test has supplied
+   */
+  record Step(
+      Object object,
+      @Nullable Step previous,
+      ReferenceFields.@Nullable Member field,
+      boolean isSupplied) {
+    /** Returns the fields of the path, the root first. A root instance has none. */
+    List<String> fields() {
       List<String> names = new ArrayList<>();
-      boolean isStatic = false;
       for (Step step = this; step != null; step = step.previous) {
         ReferenceFields.Member member = step.field;
-        if (member != null && !member.isOfJdk()) {
-          if (names.isEmpty() || !names.get(0).equals(member.name())) {
-            names.add(0, member.name());
-          }
-          isStatic = member.isStatic();
+        if (member != null
+            && !member.isOfJdk()
+            && (names.isEmpty() || !names.get(0).equals(member.name()))) {
+          names.add(0, member.name());
         }
       }
-      return new SharedPath(names, isStatic);
+      return names;
     }
 
-    /** Returns the value of the last field that the path shows, such as the map of an entry. */
-    Object container() {
+    Step first() {
       Step step = this;
-      while (step.previous != null && (step.field == null || step.field.isOfJdk())) {
+      while (step.previous != null) {
         step = step.previous;
       }
-      return step.object;
+      return step;
     }
 
-    Object first() {
-      return previous == null ? object : previous.first();
+    boolean isStatic() {
+      return first().field != null;
+    }
+
+    /** Returns true if the path passes no collection or array. */
+    boolean passesOnlyFields() {
+      for (Step step = this; step.previous != null; step = step.previous) {
+        if (step.field == null || step.field.isOfJdk()) {
+          return false;
+        }
+      }
+      return true;
     }
 
     /** Returns true if an object on the path, other than the first, is an instance of a class. */
     boolean passes(String className) {
       for (Step step = this; step.previous != null; step = step.previous) {
-        for (Class<?> type = step.object.getClass(); type != null; type = type.getSuperclass()) {
-          if (type.getName().equals(className)) {
-            return true;
-          }
+        if (step.isInstanceOf(className)) {
+          return true;
         }
       }
       return false;
     }
+
+    /** Returns true if any object on the path is an instance of a class. */
+    boolean includes(String className) {
+      return passes(className) || first().isInstanceOf(className);
+    }
+
+    private boolean isInstanceOf(String className) {
+      return Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
+          .anyMatch(type -> type.getName().equals(className));
+    }
   }
 
+  private final MainCode code;
   private final CodeRoles roles;
   private final int maxObjects;
   private final IdentityHashMap<Object, @Nullable Step> reached = new IdentityHashMap<>();
   private final Map<Class<?>, Boolean> passable = new HashMap<>();
   private final Queue<Step> frontier = new ArrayDeque<>();
 
-  RootSearch(CodeRoles roles, Roots roots, int maxObjects) {
+  private final Set<Object> fixtures = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The values of the static fields of tests. */
+  private final Set<Object> constants = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  RootSearch(MainCode code, Roots roots, int maxObjects) {
     this.maxObjects = maxObjects;
-    this.roles = roles;
-    roots.fixtures().forEach(fixture -> reached.put(fixture, null));
+    this.code = code;
+    this.roles = code.roles;
+    fixtures.addAll(roots.fixtures());
+    List<Class<?>> classes = code.projectClasses();
+    for (Class<?> type : classes) {
+      if (roles.isTest(type.getName())) {
+        staticsOf(type)
+            .map(field -> field.valueIn(type))
+            .filter(Objects::nonNull)
+            .forEach(constants::add);
+      }
+    }
     roots.mocks().forEach(this::excludeMock);
     roots.instances().stream()
         .sorted(Comparator.comparing(instance -> instance.getClass().getName()))
-        .forEach(instance -> reach(new Step(instance, null, null)));
+        .forEach(instance -> reach(new Step(instance, null, null, false)));
     // The fields of instances come first, so that a static field that holds one is not its root.
     for (int left = frontier.size(); left > 0; left--) {
       expand(frontier.remove());
     }
-    Stream.of(roots.classes().get())
-        .filter(type -> roles.isMain(type.getName()))
-        .sorted(Comparator.comparing(Class::getName))
-        .forEach(this::addStatics);
+    for (Class<?> type : classes) {
+      if (roles.isMain(type.getName())) {
+        staticsOf(type).forEach(field -> add(field.valueIn(type), null, field));
+      }
+    }
   }
 
   /**
@@ -138,12 +180,8 @@ final class RootSearch {
     forEachField(mock, field -> reached.put(field.valueIn(mock), null));
   }
 
-  private void addStatics(Class<?> type) {
-    for (ReferenceFields.Member field : FIELDS.get(type)) {
-      if (field.isStatic()) {
-        add(field.valueIn(type), null, field);
-      }
-    }
+  private static Stream<ReferenceFields.Member> staticsOf(Class<?> type) {
+    return FIELDS.get(type).stream().filter(ReferenceFields.Member::isStatic);
   }
 
   private void expand(Step step) {
@@ -172,8 +210,26 @@ final class RootSearch {
   private void add(
       @Nullable Object object, @Nullable Step previous, ReferenceFields.@Nullable Member field) {
     if (object != null && passable.computeIfAbsent(object.getClass(), this::isPassable)) {
-      reach(new Step(object, previous, field));
+      reach(new Step(object, previous, field, isSupplied(object, previous, field)));
     }
+  }
+
+  /**
+   * An object of main code that a field holds is a collaborator, which the application has too. In
+   * a collection, it is the test's data. A test may also have read it from a static field of main
+   * code.
+   */
+  private boolean isSupplied(
+      Object object, @Nullable Step previous, ReferenceFields.@Nullable Member field) {
+    boolean isOfJdk = object.getClass().getClassLoader() == null;
+    boolean isFixture = fixtures.contains(object);
+    if ((previous != null && previous.isSupplied) || (isOfJdk && isFixture)) {
+      return true;
+    }
+    return (isFixture || constants.contains(object))
+        && (isOfJdk || field == null || field.isOfJdk())
+        && previous != null
+        && !previous.isStatic();
   }
 
   private void reach(Step step) {
@@ -197,6 +253,6 @@ final class RootSearch {
     boolean isFramework =
         !roles.isMain(name)
             && (CONTAINERS.match(name) || Frames.isTool(name) || OwnPackages.contains(name));
-    return !isOfJvm && !isFramework && !roles.isMockOrTest(type);
+    return !isOfJvm && !isFramework && !roles.isMockOrTest(type) && !code.hasScopedProxy(type);
   }
 }

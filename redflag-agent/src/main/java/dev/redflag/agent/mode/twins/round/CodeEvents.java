@@ -5,6 +5,7 @@ import dev.redflag.instrument.sharing.SharedByDesign.Intent;
 import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,9 @@ public abstract class CodeEvents implements TwinEvents {
   public Object onObtain(Object object, int site, boolean isQuery) {
     Caller caller = caller();
     Intent intent = caller == null ? Intent.NONE : intentOf(object);
+    if (intent == Intent.NONE && !isQuery) {
+      Hidden.run(() -> addUnshared(caller, object));
+    }
     // An immutable result of a query is a value, which may rightly differ between the twins.
     if (caller == null || intent == Intent.NONE || (isQuery && intent == Intent.IMMUTABLE)) {
       return object;
@@ -74,9 +78,58 @@ public abstract class CodeEvents implements TwinEvents {
     return chosen.instance();
   }
 
+  private void addUnshared(@Nullable Caller caller, Object object) {
+    Round round = rounds.current;
+    if (!rounds.roles.isMain(object.getClass().getName())) {
+      return;
+    } else if (caller == null || (round != null && round.hasOneFixture())) {
+      addFixture(caller, object);
+    }
+    if (caller != null) {
+      caller.instances.unshared.add(object.getClass());
+    }
+  }
+
   @Override
-  public void onFixture(Object object) {
-    withCaller(caller -> caller.instances.addFixture(object));
+  public void onFixture(Object object, String creator) {
+    Caller caller = caller();
+    Hidden.run(
+        () -> {
+          if (!rounds.roles.isMain(creator) && !rounds.roles.isTest(creator)) {
+            addFixture(caller, object);
+          }
+        });
+  }
+
+  private void addFixture(@Nullable Caller caller, Object object) {
+    if (caller == null) {
+      rounds.addCommonFixture(object);
+    } else {
+      caller.instances.addFixture(object);
+    }
+  }
+
+  @Override
+  public void onHandler(Object handler, Object settings) {
+    withCaller(caller -> caller.instances.commonMocks.addHandler(caller.twin, handler, settings));
+  }
+
+  @Override
+  public Object ownHandler(Object handler, Object settings, @Nullable Object invocation) {
+    Round round = rounds.current;
+    if (round == null) {
+      return handler;
+    }
+    CommonMocks mocks = round.instances().commonMocks;
+    Work work = Threads.current().history.work;
+    Twin twin = round.twinOf(work);
+    if (twin != null
+        && (invocation == null || (work != null && work.isCertain()) || !round.servesBoth())) {
+      return Hidden.get(() -> mocks.handlerOf(twin.index, handler, settings), handler);
+    }
+    return (invocation == null || !round.isInTestMethod() || round.isOfOtherTest(work))
+        ? handler
+        : Hidden.get(() -> mocks.handlerOfCall(handler, settings, invocation), handler);
   }
 
   @Override
@@ -98,7 +151,7 @@ public abstract class CodeEvents implements TwinEvents {
             rounds.roles.addSpy(mock);
           }
           caller.instances.addMock(
-              caller.twin, mock, isSpy && rounds.roles.intentOf(mock) != Intent.NONE);
+              caller.twin, mock, settings, isSpy && rounds.roles.intentOf(mock) != Intent.NONE);
         });
   }
 

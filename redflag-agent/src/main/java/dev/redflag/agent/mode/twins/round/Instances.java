@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,12 @@ final class Instances {
 
   private record Source(int twin, int site, Class<?> type) {}
 
-  private record Mock(Object mock, @Nullable Object interceptor) {}
+  private record Mock(Object mock, Object settings, @Nullable Object interceptor) {}
+
+  final CommonMocks commonMocks = new CommonMocks();
+
+  /** The classes of main code of which each twin has its own instances. */
+  final Set<Class<?>> unshared = ConcurrentHashMap.newKeySet();
 
   private final Map<Source, List<Offer>> offers = new HashMap<>();
   private final IdentityHashMap<Object, Offer> agreed = new IdentityHashMap<>();
@@ -106,8 +112,8 @@ final class Instances {
    *
    * @param isSharedSpy whether it runs the real code of a class that is meant to be shared
    */
-  synchronized void addMock(int twin, Object object, boolean isSharedSpy) {
-    Mock own = new Mock(object, lastInterceptors[twin]);
+  synchronized void addMock(int twin, Object object, Object settings, boolean isSharedSpy) {
+    Mock own = new Mock(object, settings, lastInterceptors[twin]);
     lastInterceptors[twin] = null;
     (isSharedSpy ? sharedSpies : mocks).add(object);
     List<Mock> mine =
@@ -125,6 +131,7 @@ final class Instances {
 
   private void link(int twin, Mock foreign, Mock own) {
     if (foreign.interceptor != null && own.interceptor != null) {
+      commonMocks.exclude(own.settings);
       counterparts.get(twin).put(foreign.mock, own.mock);
       counterparts.get(twin).put(foreign.interceptor, own.interceptor);
     }
@@ -135,7 +142,29 @@ final class Instances {
     return Objects.requireNonNullElse(counterparts.get(twin).get(object), object);
   }
 
-  synchronized Roots roots(Supplier<Class<?>[]> classes) {
+  /** Forgets the objects of the second set-up, because both twins use those of the first. */
+  synchronized void forgetPairs() {
+    offers.clear();
+    mocksByType.clear();
+    counterparts.forEach(Map::clear);
+  }
+
+  /** Returns true if the test has used an instance that is meant to be shared. */
+  synchronized boolean hasShared() {
+    return !used.isEmpty();
+  }
+
+  /** Returns the classes of the instances that one twin got in place of its own. */
+  synchronized List<String> replacedClasses() {
+    return agreed.keySet().stream()
+        .map(object -> object.getClass().getName())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the roots, given the fixtures that were created before the test. */
+  synchronized Roots roots(List<WeakReference<Object>> earlierFixtures) {
     // Two spies of one original have the same parts, but different monitors. So they count as
     // mocks.
     List<Object> ends = new ArrayList<>(mocks);
@@ -147,7 +176,10 @@ final class Instances {
         .filter(spies -> spies.size() > 1)
         .forEach(ends::addAll);
     List<Object> living =
-        fixtures.stream().map(WeakReference::get).filter(Objects::nonNull).toList();
-    return new Roots(classes, List.copyOf(used), living, ends);
+        Stream.concat(fixtures.stream(), earlierFixtures.stream())
+            .map(WeakReference::get)
+            .filter(Objects::nonNull)
+            .toList();
+    return new Roots(List.copyOf(used), living, ends);
   }
 }

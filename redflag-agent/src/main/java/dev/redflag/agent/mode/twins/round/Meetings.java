@@ -3,7 +3,6 @@ package dev.redflag.agent.mode.twins.round;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.thread.OwnPackages;
-import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +39,8 @@ final class Meetings {
   /** After so many waits in vain, the twins, or the other threads, stop waiting in this test. */
   private static final int TIMEOUTS = 2;
 
-  private static final class Visitor {
+  private final class Visitor {
+    final Waits partnerWaits = new Waits(rounds.roles);
     final Thread thread = Thread.currentThread();
 
     /** The sites that the thread has passed in a class initializer. Only the thread uses them. */
@@ -54,6 +54,7 @@ final class Meetings {
   private final Twin first;
   private final Twin second;
   private final Rounds rounds;
+  private final @Nullable Turns turns;
 
   /** By site, the number of tests that have reached it. Guarded by this object, like the rest. */
   private final char[] attempts;
@@ -63,7 +64,9 @@ final class Meetings {
   private int timeoutsOfTwins;
   private int timeoutsOfOthers;
 
-  Meetings(Twin first, Twin second, Rounds rounds) {
+  /** Creates the meetings of two twins, given their turns if only one may run at a time. */
+  Meetings(Twin first, Twin second, Rounds rounds, @Nullable Turns turns) {
+    this.turns = turns;
     this.first = first;
     this.second = second;
     this.rounds = rounds;
@@ -79,9 +82,16 @@ final class Meetings {
   @SuppressWarnings("ThreadPriorityCheck") // The other twin may need this core.
   void arrive(int site) {
     Twin other = otherTwin();
+    Turns own = other == null ? null : turns;
+    if (own != null && isDue(attempts[site]) && !Turns.maySwitch()) {
+      TwinSites.close(site);
+      return;
+    }
     Visitor me = register(site, other);
     if (me == null) {
       return;
+    } else if (own != null) {
+      own.give();
     }
     long start = System.nanoTime();
     try {
@@ -96,6 +106,9 @@ final class Meetings {
     } finally {
       if (me.waitsAt == site) {
         leave(me);
+      }
+      if (own != null) {
+        own.take();
       }
     }
   }
@@ -116,6 +129,8 @@ final class Meetings {
     if (there != null) {
       me.partner = there.thread;
       there.partner = me.thread;
+      me.partnerWaits.reset();
+      there.partnerWaits.reset();
       leave(there);
       return null;
     }
@@ -152,7 +167,9 @@ final class Meetings {
       me.waitsAt = -1;
     }
     long busy = 0;
-    while (me.waitsAt == site && mayCome(other, me)) {
+    for (int polls = 0;
+        me.waitsAt == site && mayCome(other, me) && !isPartnerHeldUp(me, polls);
+        polls++) {
       long now = System.nanoTime();
       busy = Math.max(busy, isBusyInAgent(me.partner) ? now - start : rounds.lastClassLoad - start);
       if (other == null
@@ -168,6 +185,17 @@ final class Meetings {
       }
       wait(1);
     }
+  }
+
+  /** A stack trace stops the partner, so one that seems to run is observed only rarely. */
+  private static boolean isPartnerHeldUp(Visitor me, int polls) {
+    Thread partner = me.partner;
+    if (partner == null) {
+      return false;
+    }
+    boolean mayWait = me.partnerWaits.wasWaiting() || partner.getState() != Thread.State.RUNNABLE;
+    return (mayWait ? polls % 8 == 0 : polls % 64 == 63)
+        && me.partnerWaits.observe(partner) != Waits.Kind.OTHER;
   }
 
   /**
@@ -201,7 +229,7 @@ final class Meetings {
     boolean needsMyLock =
         (state == Thread.State.BLOCKED || state == Thread.State.WAITING)
             && Threads.current().locks.size() > 0
-            && !isArriving(partner);
+            && !Waits.isInAgent(partner);
     return !needsMyLock && state != Thread.State.TERMINATED;
   }
 
@@ -228,15 +256,6 @@ final class Meetings {
     return current.equals(second.worker) ? first : null;
   }
 
-  /**
-   * A thread that is blocked on this monitor, or in the agent, does not wait for a lock of the
-   * program.
-   */
-  private static boolean isArriving(@Nullable Thread thread) {
-    ThreadState state = thread == null ? null : Threads.peek(thread);
-    return state != null && state.inRuntime;
-  }
-
   private boolean isAnyTwinRunning() {
     return first.worker.getState() == Thread.State.RUNNABLE
         || second.worker.getState() == Thread.State.RUNNABLE;
@@ -244,7 +263,7 @@ final class Meetings {
 
   private boolean isBusyInAgent(@Nullable Thread partner) {
     Visitor visitor = visitors.get(partner);
-    return isArriving(partner) && (visitor == null || visitor.waitsAt < 0);
+    return Waits.isInAgent(partner) && (visitor == null || visitor.waitsAt < 0);
   }
 
   /** Compares the lines in the outermost frame in which two stack traces differ. */

@@ -33,15 +33,16 @@ record Patience(int factor) {
    *
    * @param lead how long the test ran until a twin last reached a new stage
    * @param lag the time since then
-   * @param unchanged how long the activity has been the same
+   * @param unchanged how long the twins have done the same thing in the same place
    */
   Action decide(Activity activity, Other other, long lead, long lag, long unchanged) {
     boolean waits = activity != Activity.COMPUTING;
-    if (waits && other == Other.AT_GATE && lag > (1_000L * factor) + (2 * lead)) {
+    if (waits && other == Other.AT_GATE && unchanged > (1_000L * factor) + (2 * lead)) {
       return Action
           .OPEN_GATE; // The other twin may hold a lock or a transaction until its tear-down.
     }
-    boolean isLeftBehind = waits && other == Other.ENDED && lag > (2_000L * factor) + (2 * lead);
+    boolean isLeftBehind =
+        waits && other == Other.ENDED && unchanged > (2_000L * factor) + (2 * lead);
     boolean isStuck = activity == Activity.STUCK && unchanged > 10_000L * factor;
     return (isLeftBehind || isStuck || lag > 60_000L * factor) ? Action.GIVE_UP : Action.WAIT;
   }

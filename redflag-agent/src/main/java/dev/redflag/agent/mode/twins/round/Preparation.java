@@ -1,7 +1,8 @@
 package dev.redflag.agent.mode.twins.round;
 
-import dev.redflag.agent.mode.twins.roots.Drop;
 import dev.redflag.agent.mode.twins.roots.HeldRaces;
+import dev.redflag.agent.mode.twins.roots.Parties;
+import dev.redflag.agent.mode.twins.roots.Ruling;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceScreen;
@@ -35,7 +36,8 @@ final class Preparation {
     this.rounds = rounds;
     this.secondInstance = secondInstance;
     races =
-        new HeldRaces(rounds.roles, () -> instances.roots(rounds.classes), rounds.log::addDropped);
+        new HeldRaces(
+            rounds.code, () -> instances.roots(rounds.commonFixtures()), rounds.log::addDropped);
   }
 
   /**
@@ -45,7 +47,8 @@ final class Preparation {
   void meetAtUpdate(int site) {
     if (secondInstance == null
         || rounds.attempts[site] > 0
-        || !Hidden.get(this::isInConstructorOfTest, false)) {
+        || !Hidden.get(
+            () -> isInConstructorOfTest() && ThreadMocks.ofCurrentThread().isEmpty(), false)) {
       TwinSites.close(site);
       return;
     }
@@ -70,7 +73,7 @@ final class Preparation {
     Twin first = new Twin(0, test, twin -> {});
     first.worker = Thread.currentThread();
     Twin second = new Twin(1, test, twin -> create(twin, instance));
-    Overlap started = new Overlap(first, second, new Meetings(first, second, rounds));
+    Overlap started = new Overlap(first, second, new Meetings(first, second, rounds, null));
     overlap = started;
     Hidden.run(() -> rounds.early.put(second.part, this));
     second.thread.start();
@@ -87,9 +90,9 @@ final class Preparation {
   /** Takes a race between the two constructors. The hooks are off. */
   void hold(RaceScreen.Candidate race) {
     if (race.kind() == RaceRecord.LocationKind.STATIC) {
-      races.add(race);
+      races.tryAdd(race, Parties.BOTH_TWINS);
     } else {
-      rounds.log.addDropped(race.variable(), Drop.OUTSIDE_TEST);
+      rounds.log.addDropped(race.variable(), Ruling.OUTSIDE_TEST);
     }
   }
 

@@ -1,7 +1,8 @@
 package dev.redflag.agent.mode.twins.round;
 
-import dev.redflag.agent.mode.twins.roots.Drop;
 import dev.redflag.agent.mode.twins.roots.HeldRaces;
+import dev.redflag.agent.mode.twins.roots.Parties;
+import dev.redflag.agent.mode.twins.roots.Ruling;
 import dev.redflag.runtime.hook.OwnThreads;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceRecord;
@@ -10,10 +11,10 @@ import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
-import java.net.BindException;
+import dev.redflag.text.FirstNames;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,24 +31,36 @@ public final class Round {
    *
    * A set-up that initializes a static field lazily would hide that race. So the second set-up
    * starts early if the first is about to write such a field. Only static fields count then.
+   *
+   * If the second set-up fails or blocks, the fixture can exist only once. A stand-in then runs the
+   * second test method on the first fixture. The replaced twin only runs its tear-down, afterwards.
    */
 
   private final Rounds rounds;
   private final TestCase test;
   private final Twin first;
-  private final Twin second;
+
   private final Instances instances;
   private final HeldRaces races;
-  private final Meetings meetings;
+
   private final Supervision supervision;
   private final Object judgement = new Object();
   private final CompletableFuture<Boolean> secondMayStart = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> replacedMayEnd = new CompletableFuture<>();
+
+  private volatile Twin second;
+  private volatile Meetings meetings;
+
+  /** The twin whose set-up has failed or blocked. Set once, under this monitor. */
+  private volatile @Nullable Twin replaced;
+
+  private volatile @Nullable Turns turns;
 
   /** Whether both twins have reached the test method in step. Set once, under this monitor. */
   private volatile boolean overlapped;
 
   private volatile boolean outOfStep;
-  private volatile boolean sharesFixture;
+
   private volatile boolean judging;
   private volatile @Nullable Throwable blocked;
 
@@ -64,8 +77,8 @@ public final class Round {
     first = new Twin(0, test, twin -> run(twin, one));
     second = new Twin(1, test, twin -> run(twin, other));
     races = preparation.races;
-    meetings = new Meetings(first, second, rounds);
-    supervision = new Supervision(first, second, strict, () -> judging);
+    meetings = new Meetings(first, second, rounds, null);
+    supervision = new Supervision(this::pair, new Waits(rounds.roles), strict, () -> judging);
   }
 
   void start() {
@@ -80,41 +93,34 @@ public final class Round {
       if (twin.index == 1) {
         twin.await(secondMayStart);
       }
+      twin.stepStart = Threads.current().useEpoch();
       script.run();
     } catch (Throwable failure) {
       twin.failure = failure;
-      if (twin.index == 1 && twin.stage == Twin.Stage.SET_UP && isPortInUse(failure)) {
-        runWithFirstFixture();
-      }
     } finally {
+      twin.mocksAtEnd = Hidden.get(ThreadMocks::ofCurrentThread, ThreadMocks.NONE);
       twin.stage = Twin.Stage.ENDED;
       secondMayStart.complete(true);
+      if (twin.index == 0) {
+        replacedMayEnd.complete(true);
+      }
       twin.openGates();
     }
   }
 
-  private static boolean isPortInUse(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(10)
-        .anyMatch(BindException.class::isInstance);
+  private List<Twin> pair() {
+    Twin late = replaced;
+    boolean isNext = second.stage == Twin.Stage.ENDED && replacedMayEnd.isDone();
+    return List.of(first, (late != null && isNext) ? late : second);
   }
 
-  /**
-   * A server with a fixed port can exist only once, so the second twin uses the first one's test
-   * instance.
-   */
-  private void runWithFirstFixture() {
-    Twin.Script body = first.body;
-    if (body != null) {
-      sharesFixture = true;
-      startBody(second, body);
-      try {
-        body.run();
-        second.failure = null;
-      } catch (Throwable failure) {
-        second.failure = failure;
-      }
-    }
+  /** Returns the two twins of the test method. */
+  List<Twin> twins() {
+    return List.of(first, second);
+  }
+
+  boolean hasOneFixture() {
+    return replaced != null;
   }
 
   /**
@@ -123,51 +129,134 @@ public final class Round {
    */
   boolean servesBoth() {
     ThreadState t = Threads.current();
-    return sharesFixture
+    return hasOneFixture()
         || (overlapped
-            && t.knows(first.bodyStart)
-            && t.knows(second.bodyStart)
+            && t.knows(first.stepStart)
+            && t.knows(second.stepStart)
             && !OwnThreads.isOwn(t));
   }
 
-  /** Holds a twin whose set-up has ended until the other is ready too. */
-  void startBody(Twin twin, Twin.Script body) {
-    twin.body = body;
-    if (twin.stage != Twin.Stage.SET_UP) {
-      return; // A rule repeats the test method.
-    }
-    twin.worker = Thread.currentThread();
+  /**
+   * Holds a twin whose set-up has ended until the other is ready too. Returns false if a stand-in
+   * has taken its place.
+   *
+   * @param body runs only the test method, on the instance of this twin
+   */
+  boolean tryStartBody(Twin twin, Twin.Script body) {
     Twin other = otherThan(twin);
     synchronized (this) {
+      if (twin.equals(replaced) || twin.stage != Twin.Stage.SET_UP) {
+        return !twin.equals(replaced); // A rule may repeat the test method.
+      }
+      twin.worker = Thread.currentThread();
       twin.stage = Twin.Stage.BODY;
       if (other.stage == Twin.Stage.BODY && !outOfStep) {
-        TwinSites.openAll();
-        overlapped = true;
+        overlap();
       }
     }
+    twin.mocksOfSetUp =
+        Hidden.get(() -> ThreadMocks.ofCurrentThread().snapshot(), ThreadMocks.NONE);
     secondMayStart.complete(true);
     twin.setUpDone.complete(true);
     twin.await(other.setUpDone);
-    twin.bodyStart = Threads.current().useEpoch();
+    if (twin.index == 0 && tryReplaceSecond(body)) {
+      second.thread.start();
+    }
     synchronized (this) {
       outOfStep |= !overlapped;
     }
+    enterBody(twin);
+    return true;
   }
 
-  /** Holds a twin whose test method has ended until it may run its tear-down. */
-  void endBody(Twin twin) {
-    if (twin.stage != Twin.Stage.BODY) {
-      return;
+  private void overlap() {
+    Hidden.run(() -> instances.commonMocks.startTestMethods(hasOneFixture()));
+    TwinSites.openAll();
+    overlapped = true;
+  }
+
+  private void enterBody(Twin twin) {
+    twin.stepStart = Threads.current().useEpoch();
+    if (twin.index == 1 && overlapped) {
+      Hidden.run(first.mocksOfSetUp::applyInCurrentThread);
     }
+    withTurns(Turns::take);
+  }
+
+  private void withTurns(Consumer<Turns> step) {
+    Turns shared = turns;
+    if (shared != null) {
+      Hidden.run(() -> step.accept(shared));
+    }
+  }
+
+  /**
+   * Creates a stand-in if the second twin has not reached the test method. The first one calls
+   * this.
+   */
+  private synchronized boolean tryReplaceSecond(Twin.Script body) {
+    if (overlapped || outOfStep || supervision.hasStopped()) {
+      return false;
+    }
+    SpringBindings bindings = Hidden.get(SpringBindings::ofCurrentThread, SpringBindings.NONE);
+    replaced = second;
+    second.leftBody.countDown();
+    rounds.abandon(second.part);
+    second = new Twin(1, test, twin -> run(twin, () -> standIn(twin, bindings, body)));
+    second.stage = Twin.Stage.BODY;
+    turns = (bindings.hasTransaction() && rounds.hasTimeLimits) ? new Turns() : null;
+    meetings = new Meetings(first, second, rounds, turns);
+    Hidden.run(instances::forgetPairs);
+    overlap();
+    return true;
+  }
+
+  private void standIn(Twin twin, SpringBindings bindings, Twin.Script body) throws Throwable {
+    Hidden.run(bindings::bindToCurrentThread);
+    enterBody(twin);
+    try {
+      body.run();
+    } finally {
+      withTurns(Turns::give);
+    }
+  }
+
+  /**
+   * Holds a twin whose test method has ended, or whose set-up has failed, until it may run its
+   * tear-down.
+   */
+  void startTearDown(Twin twin) {
+    if (twin.stage == Twin.Stage.BODY) {
+      endBody(twin);
+    } else if (twin.stage == Twin.Stage.SET_UP && twin.index == 1) {
+      twin.stage = Twin.Stage.TEAR_DOWN;
+      twin.setUpDone.complete(true);
+      twin.await(replacedMayEnd); // Its tear-down may remove the first twin's fixture.
+    } else if (twin.stage == Twin.Stage.SET_UP) {
+      twins().forEach(each -> each.leftBody.countDown());
+    }
+  }
+
+  private void endBody(Twin twin) {
+    withTurns(Turns::give);
+    Twin other = otherThan(twin);
     twin.stage = Twin.Stage.TEAR_DOWN;
     twin.worker = twin.thread;
     twin.bodyDone.complete(true);
     twin.leftBody.countDown();
-    twin.await(otherThan(twin).bodyDone);
-    if (twin.index == 0 && second.stage != Twin.Stage.BODY) {
-      twin.await(second.ended);
+    twin.await(other.bodyDone);
+    if (twin.index == 0 && other.stage != Twin.Stage.BODY) {
+      twin.await(other.ended);
+    } else if (other.stage != Twin.Stage.BODY) {
+      other.stepStart = 0;
     }
     judge();
+    Twin late = replaced;
+    if (late != null && late.stage == Twin.Stage.TEAR_DOWN) {
+      replacedMayEnd.complete(true);
+      twin.await(late.ended);
+    }
+    twin.stepStart = Threads.current().useEpoch();
   }
 
   private void judge() {
@@ -183,14 +272,59 @@ public final class Round {
    */
   public @Nullable Throwable finish() {
     try {
-      Throwable failure = worse(await(Twin.Stage.ENDED), worse(first.failure, second.failure));
+      Throwable failure =
+          worse(await(Twin.Stage.ENDED), worse(failureOf(first), failureOf(second)));
       Hidden.run(() -> count(failure));
+      if (!second.mocksAtEnd.isEmpty()) { // The test leaves its mocks open for the later ones.
+        Hidden.run(first.mocksAtEnd::applyInCurrentThread);
+      }
       return failure;
     } finally {
-      first.part.finish();
-      second.part.finish();
+      Stream.concat(twins().stream(), Stream.ofNullable(replaced))
+          .forEach(twin -> twin.part.finish());
       rounds.end();
     }
+  }
+
+  private @Nullable Throwable failureOf(Twin twin) {
+    Throwable failure = twin.failure;
+    if (failure == null) {
+      return null;
+    }
+    // The framework judges the first twin's exception, which the test may expect.
+    Throwable ofFirst = first.thrown;
+    boolean isJudged =
+        twin.index == 1
+            && hasOneFixture()
+            && ofFirst != null
+            && ofFirst.getClass().isInstance(failure);
+    // A shared cache asks the mock of only one twin.
+    boolean isUnusedStub =
+        failure.getClass().getSimpleName().equals("UnnecessaryStubbingException");
+    return (isJudged || isUnusedStub) ? null : failure;
+  }
+
+  /**
+   * Returns a failure of the test, with a note if it may come from an object that Redflag has
+   * replaced.
+   */
+  public Throwable explain(Throwable failure) {
+    List<String> types = Hidden.get(instances::replacedClasses, List.of());
+    if (isSkip(failure) || (types.isEmpty() && !hasOneFixture())) {
+      return failure;
+    }
+    AssertionError explained =
+        new AssertionError(
+            failure
+                + "\nThis failure may come from the twins: "
+                + (hasOneFixture()
+                    ? "the second set-up failed or blocked, so both used the fixture of the first."
+                    : "Redflag replaced one twin's instance of "
+                        + FirstNames.of(types)
+                        + " with the other's, because it is meant to be shared."),
+            failure);
+    explained.setStackTrace(failure.getStackTrace());
+    return explained;
   }
 
   /**
@@ -215,13 +349,16 @@ public final class Round {
   }
 
   private void count(@Nullable Throwable failure) {
+    if (failure != null || hasOneFixture() || !instances.replacedClasses().isEmpty()) {
+      rounds.leaky.add(test);
+    }
     if (overlapped) {
-      rounds.log.addTwinned();
+      rounds.log.addTwinned(test.name(), instances.hasShared(), instances.unshared);
     } else {
       rounds.log.addNotTwinned(
           test.name(),
           (outOfStep || failure != null)
-              ? "a twin threw or blocked in its set-up"
+              ? "its set-up threw or blocked"
               : "no twin reached the test method");
     }
   }
@@ -256,13 +393,25 @@ public final class Round {
     return overlapped && first.stage == Twin.Stage.BODY && second.stage == Twin.Stage.BODY;
   }
 
-  /** Takes a race between the twins. The hooks are off. */
-  void hold(RaceScreen.Candidate race) {
-    if (overlapped || (race.kind() == RaceRecord.LocationKind.STATIC && !outOfStep)) {
-      races.add(race);
-    } else {
-      rounds.log.addDropped(race.variable(), Drop.OUTSIDE_TEST);
+  /** Returns true while any twin is in the test method. */
+  boolean isInTestMethod() {
+    return overlapped && (first.stage == Twin.Stage.BODY || second.stage == Twin.Stage.BODY);
+  }
+
+  /** Takes a race, unless it is to be reported as in an ordinary run. The hooks are off. */
+  boolean tryHold(RaceScreen.Candidate race, Parties parties) {
+    if (overlapped) {
+      return races.tryAdd(race, parties);
+    } else if (parties == Parties.ONE_TWIN) {
+      return false;
+    } else if (race.kind() == RaceRecord.LocationKind.STATIC
+        && !outOfStep
+        && first.stage != Twin.Stage.ENDED
+        && parties == Parties.BOTH_TWINS) {
+      return races.tryAdd(race, parties);
     }
+    rounds.log.addDropped(race.variable(), Ruling.OUTSIDE_TEST);
+    return true;
   }
 
   /** Returns the twin that a thread works for, if any. */
@@ -270,6 +419,10 @@ public final class Round {
     TestCase part = work == null ? null : work.test();
     if (first.part.equals(part)) {
       return first;
+    }
+    Twin late = replaced;
+    if (late != null && late.part.equals(part)) {
+      return late;
     }
     return second.part.equals(part) ? second : null;
   }
@@ -289,12 +442,13 @@ public final class Round {
 
   /** Returns the first failure, unless it only skips the test and the second does not. */
   public static @Nullable Throwable worse(@Nullable Throwable one, @Nullable Throwable other) {
-    return (one == null
-            || (other != null
-                && one.getClass()
-                    .getSimpleName()
-                    .matches("(TestAborted|AssumptionViolated|Skip)Exception")))
-        ? other
-        : one;
+    return (one == null || (other != null && isSkip(one))) ? other : one;
+  }
+
+  private static boolean isSkip(Throwable failure) {
+    return failure
+        .getClass()
+        .getSimpleName()
+        .matches("(TestAborted|AssumptionViolated|Skip)Exception");
   }
 }

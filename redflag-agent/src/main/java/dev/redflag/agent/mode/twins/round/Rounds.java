@@ -1,28 +1,36 @@
 package dev.redflag.agent.mode.twins.round;
 
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
-import dev.redflag.agent.mode.twins.roots.Drop;
+import dev.redflag.agent.mode.twins.roots.MainCode;
+import dev.redflag.agent.mode.twins.roots.Parties;
+import dev.redflag.agent.mode.twins.roots.Ruling;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceScreen;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
+import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one {@link Round} at a time, and gives it the races between its twins. */
 public final class Rounds implements RaceScreen {
+  private static final int COMMON_FIXTURES = 1_024;
+
   final CodeRoles roles;
   final TwinLog log;
-  final Supplier<Class<?>[]> classes;
+  final MainCode code;
   final boolean hasTimeLimits;
   final char[] attempts = new char[TwinSites.COUNT];
 
@@ -32,6 +40,13 @@ public final class Rounds implements RaceScreen {
 
   /** By the part of its second twin, each test whose two instances are being created at once. */
   final Map<TestCase, Preparation> early = Collections.synchronizedMap(new HashMap<>());
+
+  /** See {@link Influence}. */
+  final Set<TestCase> leaky =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /** The latest objects that test code has created outside the twins. Guarded by itself. */
+  private final Deque<WeakReference<Object>> commonFixtures = new ArrayDeque<>();
 
   private final Semaphore turn = new Semaphore(1);
 
@@ -50,7 +65,7 @@ public final class Rounds implements RaceScreen {
   public Rounds(CodeRoles roles, TwinLog log, Supplier<Class<?>[]> classes, boolean hasTimeLimits) {
     this.roles = roles;
     this.log = log;
-    this.classes = classes;
+    this.code = new MainCode(roles, classes);
     this.hasTimeLimits = hasTimeLimits;
   }
 
@@ -113,6 +128,21 @@ public final class Rounds implements RaceScreen {
     turn.release();
   }
 
+  void addCommonFixture(Object object) {
+    synchronized (commonFixtures) {
+      commonFixtures.add(new WeakReference<>(object));
+      if (commonFixtures.size() > COMMON_FIXTURES) {
+        commonFixtures.remove();
+      }
+    }
+  }
+
+  List<WeakReference<Object>> commonFixtures() {
+    synchronized (commonFixtures) {
+      return List.copyOf(commonFixtures);
+    }
+  }
+
   void abandon(TestCase part) {
     synchronized (abandoned) {
       abandoned.add(part);
@@ -126,79 +156,89 @@ public final class Rounds implements RaceScreen {
         || (round != null && round.twinOf(Threads.current().history.work) != null);
   }
 
-  /** Reports that the current twin's set-up has ended, and waits for the other's. */
-  public void startBody(Twin.Script body) {
-    withTwin((round, twin) -> round.startBody(twin, body));
+  /** Returns true if the current thread runs the second twin, or works for it. */
+  public boolean isInSecondTwin() {
+    Twin twin = twinIn(current);
+    return twin != null && twin.index == 1;
   }
 
   /**
-   * Reports that the current twin's test method has ended, and waits until its tear-down may start.
+   * Reports that the current twin's set-up has ended, and waits for the other's. Returns false if
+   * this twin must leave out the test method.
    */
-  public void endBody() {
-    withTwin(Round::endBody);
+  public boolean tryStartBody(Twin.Script body) {
+    Round round = current;
+    Twin twin = twinIn(round);
+    return round == null || twin == null || round.tryStartBody(twin, body);
+  }
+
+  /**
+   * Waits until the current twin may run its tear-down, after its test method or a failed set-up.
+   */
+  public void startTearDown() {
+    Round round = current;
+    Twin twin = twinIn(round);
+    if (round != null && twin != null) {
+      round.startTearDown(twin);
+    }
   }
 
   /** Runs the test method of the current twin. */
   public void runBody(Twin.Script body) throws Throwable {
-    startBody(body);
     try {
-      body.run();
+      if (tryStartBody(body)) {
+        body.run();
+      }
+    } catch (Throwable thrown) {
+      Twin twin = twinIn(current);
+      if (twin != null) {
+        twin.thrown = thrown;
+      }
+      throw thrown;
     } finally {
-      endBody();
+      startTearDown();
     }
   }
 
-  private void withTwin(BiConsumer<Round, Twin> step) {
-    Round round = current;
-    Twin twin = round == null ? null : round.twinOf(Threads.current().history.work);
-    if (round != null && twin != null) {
-      step.accept(round, twin);
-    }
+  private static @Nullable Twin twinIn(@Nullable Round round) {
+    return round == null ? null : round.twinOf(Threads.current().history.work);
   }
 
   @Override
   public boolean tryHold(Candidate race) {
-    Preparation preparation = preparationOf(race);
+    Work work = Threads.current().history.work;
+    Preparation preparation = preparationOf(work, race.earlier());
     Round round = current;
-    if (isAbandoned(race.current()) || isAbandoned(race.earlier())) {
-      log.addDropped(race.variable(), Drop.BLOCKED);
+    if (isAbandoned(work) || isAbandoned(race.earlier())) {
+      log.addDropped(race.variable(), Ruling.BLOCKED);
+      return true;
     } else if (preparation != null) {
       preparation.hold(race);
-    } else if (!mayBeBetweenTwins(round, race.current(), race.earlier())) {
+      return true;
+    }
+    Parties parties = new Influence(round, leaky).partiesOf(race.earlierEpoch(), race.earlier());
+    if (parties == null) {
       return false;
     } else if (round == null) {
-      log.addDropped(race.variable(), Drop.OUTSIDE_TEST);
-    } else {
-      round.hold(race);
+      log.addDropped(race.variable(), Ruling.OUTSIDE_TEST);
+      return true;
     }
-    return true;
+    return round.tryHold(race, parties);
   }
 
   @Override
-  public boolean tryDropOfMock(String variable, @Nullable Work one, @Nullable Work other) {
-    boolean drops = mayBeBetweenTwins(current, one, other);
+  public boolean tryDropOfMock(String variable, long earlierEpoch, @Nullable Work earlier) {
+    Parties parties = new Influence(current, leaky).partiesOf(earlierEpoch, earlier);
+    boolean drops = parties != null && parties != Parties.ONE_TWIN;
     if (drops) {
-      log.addDropped(variable, Drop.MOCK);
+      log.addDropped(variable, Ruling.MOCK);
     }
     return drops;
   }
 
-  /** A thread that works for no twin, such as a server's, may act for either. */
-  private static boolean mayBeBetweenTwins(
-      @Nullable Round round, @Nullable Work one, @Nullable Work other) {
-    if (one != null && other != null && one.test().isTwin() && other.test().isTwin()) {
-      if (!one.test().equals(other.test())) {
-        return true;
-      } else if (one.test().isRunningTest()) {
-        return round != null && round.servesBoth();
-      }
-    }
-    return round != null && !round.isOfOtherTest(one) && !round.isOfOtherTest(other);
-  }
-
-  private @Nullable Preparation preparationOf(Candidate race) {
-    Preparation found = race.current() == null ? null : early.get(race.current().test());
-    return (found != null || race.earlier() == null) ? found : early.get(race.earlier().test());
+  private @Nullable Preparation preparationOf(@Nullable Work one, @Nullable Work other) {
+    Preparation found = one == null ? null : early.get(one.test());
+    return (found != null || other == null) ? found : early.get(other.test());
   }
 
   private boolean isAbandoned(@Nullable Work work) {

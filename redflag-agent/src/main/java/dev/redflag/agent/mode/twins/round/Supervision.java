@@ -12,14 +12,21 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for two twins in the framework's thread, and stops them if they block. */
 final class Supervision {
-  private static final long POLL_MILLIS = 100;
+  private static final long POLL_MILLIS = 25;
+  private static final long SAMPLE_MILLIS = 200;
+
+  /** Twins that have moved within this time are slow, and not blocked. */
+  private static final long PROGRESS_MILLIS = 2_000;
+
   private static final long STOP_MILLIS = 1_000;
 
-  private final List<Twin> twins;
+  private final Supplier<List<Twin>> pair;
+  private final Waits waits;
   private final Patience patience;
   private final BooleanSupplier isJudging;
   private final long start = now();
@@ -28,8 +35,16 @@ final class Supervision {
   private Activity activity = Activity.COMPUTING;
   private long activitySince = start;
 
-  Supervision(Twin first, Twin second, boolean strict, BooleanSupplier isJudging) {
-    this.twins = List.of(first, second);
+  private List<Twin> twins;
+  private List<String> places = List.of();
+  private long sampled = start;
+  private volatile boolean stopped;
+
+  /** Creates the supervision, given what returns the first twin and its present partner. */
+  Supervision(Supplier<List<Twin>> pair, Waits waits, boolean strict, BooleanSupplier isJudging) {
+    this.pair = pair;
+    this.waits = waits;
+    this.twins = pair.get();
     this.patience = new Patience(strict ? 3 : 1);
     this.isJudging = isJudging;
   }
@@ -41,13 +56,16 @@ final class Supervision {
   @Nullable Throwable await(Twin.Stage stage, boolean hasTimeLimits) {
     boolean interrupted = false;
     try {
-      for (Twin twin : twins) {
+      // The first twin, its partner in the test method, and then its partner in the tear-down.
+      for (int index : new int[] {0, 1, 1}) {
+        Twin twin = pair.get().get(index);
         while (true) {
           try {
             if (tryAwait(twin, stage, hasTimeLimits)) {
               break;
             }
           } catch (InterruptedException e) {
+            twins = pair.get();
             interrupted = true; // A timeout of the framework means the test.
             twins.forEach(each -> each.worker.interrupt());
           }
@@ -78,7 +96,12 @@ final class Supervision {
     return twin.leftBody.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  boolean hasStopped() {
+    return stopped;
+  }
+
   private Action decide() {
+    twins = pair.get();
     long now = now();
     List<Twin.Stage> present = twins.stream().map(twin -> twin.stage).toList();
     List<Twin> active = twins.stream().filter(twin -> !twin.isParked()).toList();
@@ -87,17 +110,43 @@ final class Supervision {
       stagesSince = now;
       activitySince = now;
     }
-    Activity seen = activityOf(active);
-    if (seen != activity) {
-      activity = seen;
-      activitySince = now;
-    }
+
     Other other = Other.ACTIVE;
     if (active.size() == 1 && twins.get(0).stage != Twin.Stage.SET_UP) {
       other = present.contains(Twin.Stage.ENDED) ? Other.ENDED : Other.AT_GATE;
     }
+    if (other != Other.AT_GATE) {
+      waits.reset();
+    } else if (awaitsDatabase(active.get(0))) {
+      return Action.OPEN_GATE;
+    }
+    if (now - sampled < SAMPLE_MILLIS) {
+      return Action.WAIT;
+    }
+    sampled = now;
+    Activity seen = activityOf(active);
+    List<String> reached =
+        active.stream().map(twin -> placeOf(twin.worker.getStackTrace())).toList();
+    if (seen != activity || !reached.equals(places)) {
+      activity = seen;
+      places = reached;
+      activitySince = now;
+    }
     return patience.decide(
         activity, other, stagesSince - start, now - stagesSince, now - activitySince);
+  }
+
+  private boolean awaitsDatabase(Twin twin) {
+    Waits.Kind kind = waits.observe(twin.worker);
+    return kind == Waits.Kind.ROW_LOCK || kind == Waits.Kind.DATABASE_SERVER;
+  }
+
+  private static String placeOf(StackTraceElement[] stack) {
+    return Findings.frames(stack).stream()
+        .filter(frame -> !Frames.isFramework(frame))
+        .findFirst()
+        .map(frame -> " at " + frame)
+        .orElse("");
   }
 
   private Activity activityOf(List<Twin> active) {
@@ -117,17 +166,16 @@ final class Supervision {
     return Activity.STUCK;
   }
 
-  /** A thread that waits for input is runnable too, but in a native method of the I/O packages. */
   private static boolean computes(Thread thread) {
     StackTraceElement[] stack =
         thread.getState() == Thread.State.RUNNABLE
             ? thread.getStackTrace()
             : new StackTraceElement[0];
-    return stack.length > 0
-        && !(stack[0].isNativeMethod() && stack[0].getClassName().startsWith("sun.nio.ch."));
+    return stack.length > 0 && !Waits.awaitsInput(stack[0]);
   }
 
   private void openGates() {
+    waits.reset();
     for (Twin twin : twins) {
       CompletableFuture<Boolean> gate = twin.gate;
       if (gate != null) {
@@ -137,21 +185,17 @@ final class Supervision {
   }
 
   private Throwable stop() {
+    stopped = true;
     List<Twin> active =
         Hidden.get(() -> twins.stream().filter(twin -> !twin.isParked()).toList(), twins);
     Twin blocked = active.isEmpty() ? twins.get(0) : active.get(0);
     StackTraceElement[] stack = blocked.worker.getStackTrace();
-    String place =
-        Findings.frames(stack).stream()
-            .filter(frame -> !Frames.isFramework(frame))
-            .findFirst()
-            .map(frame -> " at " + frame)
-            .orElse("");
+    boolean isSlow = activity == Activity.COMPUTING || now() - activitySince < PROGRESS_MILLIS;
     AssertionError error =
         new AssertionError(
             blocked.thread.getName()
-                + (activity == Activity.COMPUTING ? " does not end" : " is blocked")
-                + place);
+                + (isSlow ? " is slow: at its time limit, it was still working" : " is blocked")
+                + placeOf(stack));
     error.setStackTrace(stack);
     for (Twin twin : active) {
       twin.worker.interrupt();

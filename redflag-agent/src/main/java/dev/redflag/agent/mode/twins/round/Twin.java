@@ -45,11 +45,19 @@ public final class Twin {
 
   volatile @Nullable Throwable failure;
 
-  /** The epoch in which the test method started. */
-  volatile long bodyStart;
+  /**
+   * The epoch in which the twin started its set-up, its test method or its tear-down; 0 between
+   * them.
+   */
+  volatile long stepStart;
 
-  /** Runs only the test method, on the instance of this twin. Null during the set-up. */
-  volatile @Nullable Script body;
+  /** What the test method has thrown, which the test may expect. */
+  volatile @Nullable Throwable thrown;
+
+  /** The static mocks that the twin had open after its set-up, and at its end. */
+  volatile ThreadMocks mocksOfSetUp = ThreadMocks.NONE;
+
+  volatile ThreadMocks mocksAtEnd = ThreadMocks.NONE;
 
   /** How far a twin has come. Reading it adds no happens-before edge. */
   enum Stage {

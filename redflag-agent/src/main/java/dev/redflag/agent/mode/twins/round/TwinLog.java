@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
-import dev.redflag.agent.mode.twins.roots.Drop;
+import dev.redflag.agent.mode.twins.roots.Ruling;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.finding.Printable;
@@ -12,24 +12,41 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What became of the tests and the races of this JVM's twins. Safe for use by several threads. */
 public final class TwinLog {
+  private static final int MAX_UNSHARED = 20;
+
   private final boolean all;
   private final boolean verbose;
   private final List<Twinning.Entry> unfinished = new ArrayList<>();
   private final List<Twinning.Entry> notTwinned = new ArrayList<>();
-  private final Map<String, Set<Drop>> dropped = new LinkedHashMap<>();
+  private final Map<String, Set<Ruling>> dropped = new LinkedHashMap<>();
+  private final Map<String, Integer> unshared = new TreeMap<>();
   private long twinned;
+  private boolean sharedInstance;
 
   public TwinLog(boolean all, boolean verbose) {
     this.all = all;
     this.verbose = verbose;
   }
 
-  synchronized void addTwinned() {
+  /** Counts a test, given the classes of which each twin had its own instances. */
+  synchronized void addTwinned(String test, boolean hasShared, Set<Class<?>> classes) {
     twinned++;
+    sharedInstance |= hasShared;
+    for (Class<?> type : classes) {
+      String name = type.getName();
+      if (!Enum.class.isAssignableFrom(type)
+          && !type.isRecord()
+          && !Throwable.class.isAssignableFrom(type)
+          && !name.endsWith("Builder")) {
+        // A test is usually named after the class that it is about.
+        unshared.merge(name, test.startsWith(name) ? 4 : 1, Integer::sum);
+      }
+    }
   }
 
   /** Counts a test that did not run in two threads at once. */
@@ -47,17 +64,18 @@ public final class TwinLog {
     synchronized (this) {
       unfinished.add(new Twinning.Entry(test, shown));
     }
-    return "Only findings decide a run with twins. This test did not finish: " + shown;
+    return "With twins, only a race fails a test. This test did not finish: " + shown;
   }
 
-  synchronized void addDropped(String variable, Drop drop) {
-    boolean isNew = dropped.computeIfAbsent(variable, name -> EnumSet.noneOf(Drop.class)).add(drop);
+  synchronized void addDropped(String variable, Ruling drop) {
+    boolean isNew =
+        dropped.computeIfAbsent(variable, name -> EnumSet.noneOf(Ruling.class)).add(drop);
     if (isNew && verbose) {
       StandardError.say(
           Printable.of(
               "dropped a race between twins on " + variable + ", because " + drop.reason() + "."));
     }
-    if (isNew && drop == Drop.LIMIT) {
+    if (isNew && drop == Ruling.LIMIT) {
       RunNotices.add(
           Notice.Kind.WARNING,
           "a test had too many objects to find the root of each race between its twins, so a finding may be missing. The option verbose names the variables.");
@@ -70,9 +88,15 @@ public final class TwinLog {
     dropped.forEach(
         (variable, drops) ->
             drops.forEach(drop -> races.add(new Twinning.Entry(variable, drop.reason()))));
+    List<String> likely =
+        unshared.entrySet().stream()
+            .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+            .map(Map.Entry::getKey)
+            .limit(MAX_UNSHARED)
+            .toList();
     long tests = twinned + notTwinned.size();
     return (all || tests > 0)
-        ? new Twinning(all, tests, twinned, unfinished, notTwinned, races)
+        ? new Twinning(all, tests, twinned, unfinished, notTwinned, races, !sharedInstance, likely)
         : null;
   }
 }

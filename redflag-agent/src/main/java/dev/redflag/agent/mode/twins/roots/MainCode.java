@@ -1,0 +1,74 @@
+package dev.redflag.agent.mode.twins.roots;
+
+import dev.redflag.instrument.sharing.MethodPurposes;
+import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
+import dev.redflag.instrument.sharing.SharedByDesign;
+import java.lang.ref.WeakReference;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** The loaded classes of the project, and what their files say. Callers have the hooks off. */
+public final class MainCode {
+  /**
+   * A method of main code.
+   *
+   * @param isGlobal whether it is static, or belongs to a class that is meant to be shared
+   */
+  record Entry(Purpose purpose, boolean isGlobal, boolean isPrivate) {}
+
+  final CodeRoles roles;
+  private final Supplier<Class<?>[]> classes;
+  private final Map<StackTraceElement, Entry> entries = new ConcurrentHashMap<>();
+
+  /** Creates the view, given what returns all loaded classes. */
+  public MainCode(CodeRoles roles, Supplier<Class<?>[]> classes) {
+    this.roles = roles;
+    this.classes = classes;
+  }
+
+  /** Returns the classes of main code and of the tests, sorted by name. */
+  List<Class<?>> projectClasses() {
+    return Stream.of(classes.get())
+        .filter(
+            type ->
+                type.getClassLoader() != null
+                    && (roles.isMain(type.getName()) || roles.isTest(type.getName())))
+        .sorted(Comparator.comparing(Class::getName))
+        .toList();
+  }
+
+  /** Returns true if an application gives each request its own instance of a class. */
+  boolean hasScopedProxy(Class<?> type) {
+    return roles.isMain(type.getName())
+        && roles.readerOf(type.getClassLoader()).hasScopedProxy(Type.getInternalName(type));
+  }
+
+  Entry entryAt(StackTraceElement frame) {
+    return entries.computeIfAbsent(frame, this::read);
+  }
+
+  private Entry read(StackTraceElement frame) {
+    for (Class<?> type : classes.get()) {
+      ClassLoader loader = type.getClassLoader();
+      if (loader != null && type.getName().equals(frame.getClassName())) {
+        MethodPurposes methods =
+            new MethodPurposes(new SharedByDesign.OfLoader(new WeakReference<>(loader)));
+        int access = methods.accessOf(frame);
+        boolean isShared =
+            roles.readerOf(loader).intentOf(Type.getInternalName(type))
+                != SharedByDesign.Intent.NONE;
+        return new Entry(
+            methods.of(frame),
+            isShared || (access & Opcodes.ACC_STATIC) != 0,
+            (access & Opcodes.ACC_PRIVATE) != 0 && !frame.getMethodName().contains("$"));
+      }
+    }
+    return new Entry(Purpose.OPERATION, false, false);
+  }
+}
