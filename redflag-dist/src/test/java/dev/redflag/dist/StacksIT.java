@@ -60,6 +60,36 @@ class StacksIT {
   }
 
   @Test
+  void twinsShareSingleFixturesButNotTheStubsOfAContext() throws IOException {
+    Sample sample = Maven.withPlugin("bank");
+
+    Execution build = Maven.run(sample, "verify", TWINS);
+
+    assertRoots(
+        sample,
+        build,
+        "com.acme.db.Statements.printed",
+        "com.acme.db.Statements.audited",
+        "com.acme.Visits.count",
+        "com.acme.Roster.members");
+    assertThat(build.log())
+        .contains("11 of 11 tests ran as twins", "Redflag found 3 data races")
+        .doesNotContain("threw or blocked");
+  }
+
+  @Test
+  void twinsRespectGlobalMocksAndKotlinsSetters() throws IOException {
+    Sample sample = Maven.withPlugin("global-mocks");
+
+    Execution build = Maven.run(sample, "verify", TWINS);
+
+    assertRoots(sample, build, "shop.Prices.format");
+    assertThat(build.log())
+        .contains("1 of 3 tests ran as twins", "global mocks of MockK")
+        .doesNotContain("REAL mail", "threw or blocked");
+  }
+
+  @Test
   void twinsRunInAPlatformSuiteOnMaven4AndABaselineCountsThemOnce() throws IOException {
     Sample sample = Maven.withPlugin("junit-suite");
     sample.replace("src/test/java/shop/AllTest.java", "TicketChecks", "OrdinaryChecks");

@@ -28,10 +28,21 @@ record SampleShop(Path directory) {
 
   /** The output and the report of one run. */
   record Result(int status, String stdout, String stderr, Run run) {
-    /** Returns the root of each problem, or its variable if the race is not between twins. */
+    /**
+     * Returns the shared field of each problem, or its variable if the race is not between twins.
+     */
     List<String> problems() {
       return RaceGroup.of(run.findings().stream().filter(f -> !f.suppressed()).toList()).stream()
           .map(group -> RaceGroup.subject(group.lead()))
+          .toList();
+    }
+
+    /** Returns the problems that are, or are not, only suspected. */
+    List<String> problems(boolean suspected) {
+      return RaceGroup.of(run.findings()).stream()
+          .map(RaceGroup::lead)
+          .filter(lead -> !lead.suppressed() && (lead.context().doubt() != null) == suspected)
+          .map(RaceGroup::subject)
           .toList();
     }
 

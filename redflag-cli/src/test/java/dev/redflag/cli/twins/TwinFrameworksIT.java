@@ -37,6 +37,7 @@ class TwinFrameworksIT {
     assertThat(result.stdout()).contains(summary);
     assertThat(result.problems()).as(result.stderr()).containsExactly("Shop$Orders.placed");
     assertThat(result.status()).isEqualTo(66);
+    assertThat(result.stderr()).doesNotContain("The agent slows tests down");
     assertThat(result.twins().tests()).isEqualTo(tests).isEqualTo(result.twins().twinned());
     assertThat(result.twins().unfinished())
         .singleElement()
@@ -48,6 +49,32 @@ class TwinFrameworksIT {
           .filteredOn(line -> line.endsWith("tear-down in " + twin))
           .hasSize(tests);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "junit6, org.junit.platform.console.ConsoleLauncher execute -e junit-jupiter -c",
+    "junit4-old, org.junit.runner.JUnitCore",
+    "testng7, org.testng.TestNG -usedefaultlisteners false -testclass"
+  })
+  void bothTwinsUseAFixtureThatCanExistOnlyOnce(String framework, String command)
+      throws IOException {
+    Result result =
+        new SampleShop(directory).run("--twins", framework, command + " SingleFixtureTest");
+
+    assertThat(result.problems()).as(result.stderr()).containsExactly("Shop$Orders.placed");
+    assertThat(result.twins().unfinished()).isEmpty();
+    assertThat(result.stdout())
+        .containsOnlyOnce("twin 1 sees [row]")
+        .containsOnlyOnce("twin 2 sees [row]")
+        .containsSubsequence("tear-down in twin 2", "tear-down in twin 1");
+  }
+
+  @Test
+  void junit4ListsATestThatRacesAndThrowsOnce() throws IOException {
+    Result result = new SampleShop(directory).run("--twins --fail-tests", "junit6", "Junit4Events");
+
+    assertThat(result.stdout()).contains("1 failed, 0 skipped");
   }
 
   @Test

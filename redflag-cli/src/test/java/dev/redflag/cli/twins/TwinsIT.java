@@ -76,7 +76,8 @@ class TwinsIT {
             "--twins --verbose --not-twinned OnceTest#byPattern",
             "FixturesTest ThrowingTest OnceTest IsolatedTest");
 
-    assertThat(result.problems()).isEmpty();
+    assertThat(result.problems(false)).isEmpty();
+    assertThat(result.problems(true)).containsExactly("Shop$Till.receipts");
     assertThat(result.status()).as(result.stdout()).isZero();
     assertThat(result.twins().unfinished())
         .extracting(Twinning.Entry::name)
