@@ -130,7 +130,7 @@ public final class BuildResult {
 
   /** Returns the races in brief. */
   public String list() {
-    return RaceSummary.of(text.shown());
+    return text.brief();
   }
 
   /**
@@ -152,18 +152,21 @@ public final class BuildResult {
             .toList());
   }
 
-  /** Returns one line per dependency, the notices and the summary line. */
+  /** Returns the remarks and the summary line. Those of a passing build are brief. */
   public String summary() {
     int failed = run.openFailures().size();
+    List<Notice> partial =
+        run.notices().stream().filter(n -> n.kind() == Notice.Kind.PARTIAL && passes()).toList();
     return FailureText.ofRun(run)
         + RaceSummary.wrap(text.clusters())
-        + text.dependencies()
-        + RaceSummary.wrap(text.notices())
+        + ((passes() && !options.verbose()) ? "" : text.dependencies())
+        + RaceSummary.wrap(text.noticesWithout(partial))
         + UseReport.text(
             options.suppressions().uses(run.findings(), run.failures()), options.verbose())
         + SharingText.line(run.coverage().sharing())
         + text.summary(Plural.of(jvms, "JVM"))
         + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))
+        + partial.stream().map(notice -> "; " + notice.text()).collect(Collectors.joining())
         + "\n";
   }
 

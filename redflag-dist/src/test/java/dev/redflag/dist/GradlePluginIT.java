@@ -84,9 +84,13 @@ class GradlePluginIT {
         "package com.acme; class PricesTest { @org.junit.jupiter.api.Test void shows() { Prices.show(3); } }");
     run(sample, "check").passed();
 
-    assertThat(run(sample, "check", "-Predflag.twins").failed())
-        .contains("Shared through: com.acme.Prices.FORMAT", "1 of 1 test ran as twins");
+    String log = run(sample, "check", "-Predflag.twins").failed();
+    assertThat(log).contains("Shared through: com.acme.Prices.FORMAT", "1 of 1 test ran as twins");
     assertThat(sample.failedTests()).containsExactly("shows");
+
+    String printed = log.split("fail on new ones: gradle ", 2)[1].lines().findFirst().orElseThrow();
+    run(sample, (printed + " -Predflag.stableRuns=0").split(" ", -1)).passed();
+    assertThat(sample.read("redflag-baseline.txt")).contains("Object com.acme.Prices.FORMAT");
   }
 
   @Test

@@ -74,11 +74,17 @@ class ManualIT {
       assertShows(log, Manual.block(page, "text", "DATA RACE"));
     }
 
+    run(sample, matches("fail on new ones: (.*)", log).get(0) + " -Dredflag.stableRuns=0").passed();
+    assertThat(sample.read("redflag-baseline.txt")).contains("Object com.acme.Prices.FORMAT");
+    Distribution.delete(sample.file("redflag-baseline.txt"));
+
     sample.replace(
         prices,
         "    return FORMAT.format(price);\n",
         Manual.block(START, "java", "return new DecimalFormat"));
-    assertThat(run(sample, command).passed()).contains("1 of 1 test ran as twins");
+    String green = run(sample, command).passed();
+    assertThat(green).contains("1 of 1 test ran as twins");
+    assertThat(green.lines()).filteredOn(line -> line.contains("] Redflag")).hasSizeBetween(1, 4);
     assertThat(run(sample, command.strip() + " -Dredflag.notTwinned=PricesTest").failed())
         .contains("no test ran as twins");
   }

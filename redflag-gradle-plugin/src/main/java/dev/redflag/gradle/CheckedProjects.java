@@ -1,10 +1,14 @@
 package dev.redflag.gradle;
 
+import dev.redflag.build.CommandProperties;
+import dev.redflag.text.ShellWords;
 import java.io.File;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.gradle.StartParameter;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
 import org.gradle.api.execution.TaskExecutionGraph;
@@ -82,6 +86,7 @@ final class CheckedProjects {
         task -> {
           task.usesService(running);
           task.getRunning().set(running);
+          task.getBaselineCommand().set(baselineCommand(owner.getGradle().getStartParameter()));
         });
     report = owner.getTasks().register("redflagReport");
     describe(report, "Runs the tests and writes the report of their data races.");
@@ -90,6 +95,15 @@ final class CheckedProjects {
     describe(baseline, "Runs the tests and adds their data races to the baseline.");
     baseline.configure(task -> task.mustRunAfter(writeReport));
     owner.getGradle().getTaskGraph().whenReady(this::configure);
+  }
+
+  private static String baselineCommand(StartParameter start) {
+    Map<String, String> system = new HashMap<>(start.getSystemPropertiesArgs());
+    system.keySet().removeIf(name -> !name.startsWith("redflag."));
+    List<String> words = new ArrayList<>(List.of("gradle", "redflagBaseline"));
+    words.addAll(CommandProperties.of("-P", start.getProjectProperties()));
+    words.addAll(CommandProperties.of("-D", system));
+    return ShellWords.join(words);
   }
 
   private static void describe(TaskProvider<? extends Task> provider, String description) {

@@ -36,6 +36,10 @@ public abstract class ReportTask extends ResultsTask {
   @Internal
   abstract MapProperty<File, String> getScheduled();
 
+  /** Returns the command that repeats this build, and adds its races to the baseline. */
+  @Internal
+  abstract Property<String> getBaselineCommand();
+
   @Internal
   abstract Property<RunningBuild> getRunning();
 
@@ -59,7 +63,7 @@ public abstract class ReportTask extends ResultsTask {
                 ? result.list()
                 : result.findings(new PrintedRaces(null))
                     + result.list()
-                    + result.nextSteps("gradle redflagBaseline"))
+                    + result.nextSteps(getBaselineCommand().get()))
             + result.summary()
             + "Redflag report: "
             + page.toUri();

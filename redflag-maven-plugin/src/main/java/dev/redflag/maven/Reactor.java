@@ -225,7 +225,7 @@ final class Reactor {
               ? result.list()
               : result.findings(new PrintedRaces(sharedRun(session).directory()))
                   + result.list()
-                  + result.nextSteps("mvn verify redflag:baseline");
+                  + result.nextSteps(BaselineCommandLine.of(session));
       log.info("");
       boolean accepted = writesBaseline() && !session.getResult().hasExceptions();
       if (accepted && result.hasFindings()) {

@@ -6,9 +6,9 @@ import dev.redflag.analysis.run.Verdict;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.FailureText;
-import dev.redflag.report.text.RaceSummary;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;
+import dev.redflag.text.ShellWords;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -65,11 +65,11 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
   private String summary(RunText text) {
     String json = options.json();
     boolean written = json != null && !json.contains("%p");
-    return RaceSummary.of(text.shown())
+    return text.brief()
         + text.nextSteps(
             (written ? "" : "run again with --json races.json\n")
                 + "redflag baseline known.txt "
-                + (written ? json : "races.json")
+                + (written ? ShellWords.quote(String.valueOf(json)) : "races.json")
                 + "\nfrom then on, run with --baseline known.txt");
   }
 

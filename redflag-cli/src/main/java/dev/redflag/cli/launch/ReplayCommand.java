@@ -2,11 +2,10 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.Option;
 import dev.redflag.analysis.explore.Failure;
-import java.io.File;
+import dev.redflag.text.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,7 +24,8 @@ record ReplayCommand(Map<Option, String> given, List<String> command) {
           Option.TEST_CODE,
           Option.INCLUDES,
           Option.EXCLUDES,
-          Option.RULES);
+          Option.RULES,
+          Option.THREAD_SAFE);
 
   String of(Failure failure) {
     boolean explores = failure.test() == null || given.containsKey(Option.EXPLORE_MAIN);
@@ -44,13 +44,6 @@ record ReplayCommand(Map<Option, String> given, List<String> command) {
     }
     words.add("--");
     words.addAll(command);
-    return words.stream().map(ReplayCommand::quoted).collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String word) {
-    if (File.separatorChar == '\\') {
-      return word.matches("[\\w@+=:,./\\\\$-]+") ? word : '"' + word.replace("\"", "\\\"") + '"';
-    }
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return ShellWords.join(words);
   }
 }

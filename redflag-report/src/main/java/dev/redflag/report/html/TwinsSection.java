@@ -11,9 +11,7 @@ import org.jspecify.annotations.NullMarked;
 record TwinsSection(Html html) {
   void write(Twinning twins) throws IOException {
     html.markup("<h2 id=\"twins\">Twins</h2>\n");
-    for (String line : TwinsText.of(twins)) {
-      html.element("p", line);
-    }
+    html.element("p", TwinsText.of(twins));
     writeEntries("Tests that threw or blocked", "Test", twins.unfinished());
     writeEntries("Tests that were not twinned", "Test", twins.notTwinned());
     writeEntries("Dropped races", "Variable", twins.dropped());

@@ -26,16 +26,18 @@ public final class RaceSummary {
             .flatMap(f -> f.context().tests().stream())
             .distinct()
             .count();
-    int findings = groups.stream().mapToInt(group -> group.findings().size()).sum();
-    return ScheduleFindings.count(leads)
-        + (findings == leads.size() ? "" : " (" + findings + " findings)")
-        + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
+
+    return ScheduleFindings.count(leads) + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
   }
 
   /** Returns the count, and two lines for each race that is not folded into a cluster. */
   public static String of(List<RaceGroup> groups) {
-    StringBuilder out =
-        new StringBuilder(groups.isEmpty() ? "" : "Redflag found " + count(groups) + ":\n");
+    return groups.isEmpty() ? "" : "Redflag found " + count(groups) + ":\n" + entries(groups);
+  }
+
+  /** Returns two lines for each race that is not folded into a cluster. */
+  static String entries(List<RaceGroup> groups) {
+    StringBuilder out = new StringBuilder();
     int number = 0;
     for (RaceGroup group : StackClusters.unfolded(groups)) {
       Finding lead = group.lead();

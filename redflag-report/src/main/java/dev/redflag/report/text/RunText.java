@@ -12,6 +12,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Verdict;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
@@ -27,6 +28,30 @@ public record RunText(Run run, FailurePolicy policy) {
   /** Returns the groups of findings that the console shows in full. */
   public List<RaceGroup> shown() {
     return RaceGroup.of(run.findings().stream().filter(policy::shows).toList());
+  }
+
+  private List<RaceGroup> failing() {
+    return RaceGroup.of(run.findings().stream().filter(policy::fails).toList());
+  }
+
+  /** Returns true if the run passes. Its ending is then brief, and the reports have the details. */
+  public boolean passes() {
+    return Verdict.of(run, policy) == Verdict.CLEAN;
+  }
+
+  /**
+   * Returns the races of a failing run in brief: first those that fail it, and then the suspected
+   * ones.
+   */
+  public String brief() {
+    List<RaceGroup> suspected =
+        shown().stream()
+            .filter(group -> group.findings().stream().noneMatch(policy::fails))
+            .toList();
+    return RaceSummary.of(failing())
+        + ((suspected.isEmpty() || passes())
+            ? ""
+            : "Only suspected, which does not fail the run:\n" + RaceSummary.entries(suspected));
   }
 
   /** Returns one block for each group of findings. */
@@ -122,9 +147,14 @@ public record RunText(Run run, FailurePolicy policy) {
 
   /** Returns the notices of the run, one per line. */
   public String notices() {
+    return noticesWithout(List.of());
+  }
+
+  /** Returns the notices of the run other than the given ones, one per line. */
+  public String noticesWithout(List<Notice> omitted) {
     StringBuilder out = new StringBuilder();
     for (Notice notice : run.notices()) {
-      if (notice.kind() != Notice.Kind.SKIPPED_TEST) {
+      if (notice.kind() != Notice.Kind.SKIPPED_TEST && !omitted.contains(notice)) {
         out.append("Redflag: ").append(Printable.of(notice.text())).append('\n');
       }
     }
@@ -183,11 +213,7 @@ public record RunText(Run run, FailurePolicy policy) {
     }
     long skipped = run.notices().stream().filter(n -> n.kind() == Notice.Kind.SKIPPED_TEST).count();
     FastCoverage fast = run.coverage().fast();
-    List<Finding> open =
-        RaceGroup.of(run.findings()).stream()
-            .map(RaceGroup::lead)
-            .filter(f -> !f.suppressed())
-            .toList();
+    List<Finding> failing = failing().stream().map(RaceGroup::lead).toList();
     String verb =
         inDependencies + inTests + suspected == 1
             ? " does not fail the run"
@@ -198,7 +224,9 @@ public record RunText(Run run, FailurePolicy policy) {
         + run.suppressed()
         + " suppressed) in "
         + place
-        + (open.size() == run.open() ? "" : ", counted as " + ScheduleFindings.count(open))
+        + ((failing.isEmpty() || failing.size() == run.open())
+            ? ""
+            : "; " + ScheduleFindings.count(failing) + " to look at")
         + (skipped == 0 ? "" : "; " + Plural.of(skipped, "test") + " skipped")
         + (fast == null ? "" : "; " + fast.phrase())
         + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
@@ -228,7 +256,7 @@ public record RunText(Run run, FailurePolicy policy) {
   /** Returns the remarks without those about exploration. */
   public String otherRemarks() {
     return clusters()
-        + dependencies()
+        + (passes() ? "" : dependencies())
         + unmodelledCalls()
         + notices()
         + SharingText.line(run.coverage().sharing());

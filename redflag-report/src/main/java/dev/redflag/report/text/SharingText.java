@@ -2,6 +2,7 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Sharing;
+import dev.redflag.analysis.run.Twinning;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
@@ -22,25 +23,23 @@ public final class SharingText {
       return "";
     }
     List<String> lines = new ArrayList<>();
-    if (sharing.tests() > 0) {
-      lines.add(of(sharing));
-      if (sharing.sharingTests() < sharing.concurrentTests()
-          && sharing.unknown() == null
-          && !sharing.untested().isEmpty()) {
-        lines.add(
-            "Two threads shared a class of the project in "
-                + Plural.of(sharing.sharingTests(), "test")
-                + ". Requests that follow each other do not count.");
-      }
+    Twinning twins = sharing.twins();
+    if (twins != null && twins.all()) {
+      List<String> untested = sharing.untested().stream().map(Sharing.ProjectClass::name).toList();
+      lines.add(TwinsText.of(twins));
+      lines.add(
+          ((untested.isEmpty() ? "" : ofClasses(sharing))
+                  + TwinsText.adviseSharing(twins, untested))
+              .strip());
+    } else {
+      lines.add(sharing.tests() > 0 ? of(sharing) : "");
+      boolean suggests = sharing.tests() > 0 && !sharing.untested().isEmpty();
+      lines.add(
+          ((twins == null ? "" : TwinsText.of(twins))
+                  + (suggests ? " " + suggestTwins(sharing.untested()) : ""))
+              .strip());
     }
-    if (sharing.twins() != null) {
-      lines.addAll(TwinsText.of(sharing.twins()));
-    }
-    if (sharing.tests() > 0
-        && !sharing.untested().isEmpty()
-        && (sharing.twins() == null || !sharing.twins().all())) {
-      lines.add(suggestTwins(sharing.untested()));
-    }
+    lines.removeIf(String::isEmpty);
     return lines.stream().map(line -> "Redflag: " + line + "\n").collect(Collectors.joining());
   }
 
