@@ -53,6 +53,14 @@ public final class ScheduleHook {
     ScheduleHooks.containerCall(receiver, key, call);
   }
 
+  /** Runs before the read and the write that update a volatile field of an object or a class. */
+  @Hidden
+  public static void volatileAccess(@Nullable Object holder, Object field, int call) {
+    if (holder != null) {
+      ScheduleHooks.reportContainerCall(holder, field, call);
+    }
+  }
+
   /** Runs before a field access or call that is steered, or after a lock was taken. */
   @Hidden
   public static void arrive(@Nullable Object target, @Nullable Object key, int parties) {

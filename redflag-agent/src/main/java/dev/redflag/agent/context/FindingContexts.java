@@ -166,6 +166,10 @@ public final class FindingContexts {
     if (isField(finding) || finding.kind() == Finding.Kind.DEADLOCK) {
       return null;
     }
+    if (record.kind() == RaceRecord.LocationKind.FIELD
+        || record.kind() == RaceRecord.LocationKind.STATIC) {
+      return new SharedObject(finding.variable(), finding.variable(), true); // It is volatile.
+    }
     if (record.sharedPath() != null) {
       List<String> fields = record.sharedPath().fields();
       return new SharedObject(finding.variable(), fields.get(fields.size() - 1), true);

@@ -180,9 +180,11 @@ final class CheckThenActs {
     synchronized (history) {
       Calls own = call.keyed() ? history.of(key) : history.whole;
       if (guard != null && check != null) {
-        update =
-            (guard.rule().onlyRemovals() ? own.removals : own.updates)
-                .unknownTo(t.number, check.clock());
+        ContainerHistory.Latest rivals = guard.rule().onlyRemovals() ? own.removals : own.updates;
+        update = (guard.waits() ? own.acts : rivals).unknownTo(t.number, check.clock());
+        if (guard.waits() && update != null && !update.call().equals(call)) {
+          update = null;
+        }
         own.acts.add(now);
       }
       act = addUpdate(t, own, now);
@@ -214,7 +216,9 @@ final class CheckThenActs {
     }
     Execution act = calls.acts.unknownTo(t.number, t.clock);
     Guard guard = act == null ? null : act.guard();
-    return (guard != null && (effect == Effect.REMOVES || !guard.rule().onlyRemovals()))
+    return (guard != null
+            && !guard.waits()
+            && (effect == Effect.REMOVES || !guard.rule().onlyRemovals()))
         ? act
         : null;
   }
@@ -249,12 +253,15 @@ final class CheckThenActs {
         guard.fillsCache()
             ? new EvidenceRecord(Claim.CACHE_FILL, new String[0], steps, null)
             : new EvidenceRecord(Claim.CHECK_THEN_ACT, new String[0], steps, guard.rule().fix());
+    boolean isField = check.operation() == null;
+    RaceRecord.LocationKind ofField =
+        container instanceof Class ? RaceRecord.LocationKind.STATIC : RaceRecord.LocationKind.FIELD;
     Attribution tests = Attribution.of(t, (actsNow ? other : act).work());
     RaceRecord record =
         new RaceRecord(
             "atomicity",
-            RaceRecord.LocationKind.OBJECT,
-            container.getClass().getName(),
+            isField ? ofField : RaceRecord.LocationKind.OBJECT,
+            isField ? check.fieldOwner() + '.' + check.field() : container.getClass().getName(),
             -1,
             false,
             0,
@@ -272,7 +279,7 @@ final class CheckThenActs {
         new RaceScreen.Candidate(
             record.kind(),
             record.variable(),
-            container,
+            container instanceof Class ? null : container,
             -1 - guard.check(),
             act.call().site().line(),
             check.className(),

@@ -194,7 +194,9 @@ public final class ScheduleFindings {
                   ? "Proved: another schedule of this run ends in this deadlock."
                   : "Possible, not proved: the threads take these locks in a cyclic order, and no common lock, thread start, join or handover keeps them apart.";
           case ATOMICITY ->
-              "Each call is thread-safe, but no lock covers both, so the other thread can update the container between them."
+              (finding.current().operation() == null
+                      ? "The field is volatile, but no lock covers the read and the write, so the other thread can update it between them."
+                      : "Each call is thread-safe, but no lock covers both, so the other thread can update the container between them.")
                   + (finding.context().doubt() == null ? "" : " " + finding.context().doubt());
           case FIELD, STATIC, ARRAY, OBJECT ->
               evidence.witness().isEmpty()

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A call in the program that may check or update a thread-safe container.
+ * A call in the program that may check or update a thread-safe container, or an access of a
+ * volatile field.
  *
  * @param keyed whether the call concerns one key or element
  * @param isCheck whether another call depends on its result
@@ -20,7 +21,13 @@ public record ContainerCall(
    * @param check the number of the checking call
    * @param releasesLock whether the method releases a lock between the two calls
    * @param fillsCache whether all that depends on the check is storing a computed value
+   * @param waits whether the check is the condition of a loop. The update that the loop waits for
+   *     is then no conflict, but the same act by another thread is.
    */
   public record Guard(
-      int check, ContainerMethods.Rule rule, boolean releasesLock, boolean fillsCache) {}
+      int check,
+      ContainerMethods.Rule rule,
+      boolean releasesLock,
+      boolean fillsCache,
+      boolean waits) {}
 }

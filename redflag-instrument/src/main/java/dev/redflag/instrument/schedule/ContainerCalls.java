@@ -1,6 +1,8 @@
 package dev.redflag.instrument.schedule;
 
 import dev.redflag.instrument.pipeline.MethodCode;
+import dev.redflag.instrument.pipeline.MethodHooks;
+import dev.redflag.runtime.site.Site;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -11,7 +13,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 
@@ -44,6 +51,61 @@ public final class ContainerCalls {
 
   /** Weaves a method. */
   void weave(MethodCode code) {
+    try {
+      weaveCalls(code);
+      for (VolatileUpdates.Update update : VolatileUpdates.in(code)) {
+        int check = reserve(2);
+        weaveAccess(code, update.read(), check, List.of());
+        weaveAccess(
+            code,
+            update.write(),
+            check + 1,
+            List.of(new ContainerCall.Guard(check, ContainerMethods.UPDATE, false, false, false)));
+      }
+    } catch (AnalyzerException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /** An object or a class is the container of its volatile fields, and their names are the keys. */
+  private void weaveAccess(
+      MethodCode code, int position, int number, List<ContainerCall.Guard> guards) {
+    FieldInsnNode field = (FieldInsnNode) code.original[position];
+    boolean reads = guards.isEmpty();
+    boolean isStatic =
+        field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC;
+    Site site =
+        new Site(
+            code.className(),
+            code.method.name,
+            code.owner.sourceFile,
+            code.line(position),
+            -1,
+            null,
+            code.className(),
+            field.name,
+            field.desc,
+            isStatic);
+    set(
+        number,
+        new ContainerCall(
+            site,
+            true,
+            reads ? ContainerMethods.Effect.NONE : ContainerMethods.Effect.STORES,
+            reads,
+            guards));
+    // The hook must precede the release of the write, so that the next reader is ordered after it.
+    code.in(MethodHooks.Layer.OUTER)
+        .below(
+            field,
+            reads ? new Type[0] : new Type[] {Type.getType(field.desc)},
+            isStatic ? new LdcInsnNode(Type.getObjectType(field.owner)) : new InsnNode(Opcodes.DUP),
+            new LdcInsnNode(field.name),
+            code.number(number),
+            ScheduleCalls.hook("volatileAccess", ScheduleCalls.TWO_OBJECTS_AND_INT));
+  }
+
+  private void weaveCalls(MethodCode code) throws AnalyzerException {
     Map<Integer, MethodInsnNode> found = new LinkedHashMap<>();
     for (int i = 0; i < code.original.length; i++) {
       if (code.original[i] instanceof MethodInsnNode call
@@ -62,7 +124,7 @@ public final class ContainerCalls {
     }
     List<Integer> positions = List.copyOf(found.keySet());
     int first = reserve(positions.size());
-    CallDependence dependence = checks.isEmpty() ? null : analyze(code, checks);
+    CallDependence dependence = checks.isEmpty() ? null : new CallDependence(code, checks);
     List<List<ContainerCall.Guard>> guards =
         positions.stream()
             .map(
@@ -94,14 +156,6 @@ public final class ContainerCalls {
     }
   }
 
-  private static CallDependence analyze(MethodCode code, Set<AbstractInsnNode> checks) {
-    try {
-      return new CallDependence(code, checks);
-    } catch (AnalyzerException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
-  }
-
   private static List<ContainerCall.Guard> guardsOf(
       MethodCode code, CallDependence dependence, List<Integer> positions, int act, int first) {
     List<ContainerCall.Guard> guards = new ArrayList<>();
@@ -115,7 +169,13 @@ public final class ContainerCalls {
       }
       boolean passesResult = dependence.passesResult(check, act);
       BitSet guarded = dependence.guardedCode(check, act, rule.onlyRemovals());
-      if (passesResult || guarded != null) {
+      boolean waits =
+          !passesResult
+              && guarded == null
+              && ContainerMethods.claims(
+                  (MethodInsnNode) code.original[check], (MethodInsnNode) code.original[act])
+              && dependence.guardedCode(check, act, true) != null;
+      if (passesResult || guarded != null || waits) {
         boolean fillsCache =
             rule.equals(ContainerMethods.PUT)
                 && !passesResult
@@ -123,7 +183,7 @@ public final class ContainerCalls {
                 && dependence.onlyStoresComputedValue(guarded, act);
         guards.add(
             new ContainerCall.Guard(
-                first + k, rule, dependence.releasesLockBetween(check, act), fillsCache));
+                first + k, rule, dependence.releasesLockBetween(check, act), fillsCache, waits));
       }
     }
     return List.copyOf(guards);

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** What the methods of thread-safe containers do, and which pairs of them form a check-then-act. */
@@ -85,6 +86,22 @@ public final class ContainerMethods {
   private static final Rule SET =
       new Rule(
           false, "use compareAndSet, or an atomic update such as updateAndGet or incrementAndGet");
+
+  static final Rule UPDATE =
+      new Rule(
+          false,
+          "volatile does not make an update atomic; use an atomic class such as AtomicInteger, or hold one lock across the read and the write");
+
+  /**
+   * Returns whether an act takes what its check has found free. Threads that pass a turn to each
+   * other compare and store other values.
+   */
+  static boolean claims(MethodInsnNode check, MethodInsnNode act) {
+    int argument = act.getPrevious().getOpcode();
+    return isAtomic(act)
+        ? (argument >= Opcodes.ICONST_M1 && argument <= Opcodes.LDC)
+        : check.name.startsWith("contains");
+  }
 
   static boolean isContainerCall(MethodInsnNode call) {
     return ScheduleCalls.isVirtual(call)

@@ -45,7 +45,8 @@ public record ScheduleWeaver(
     if (verdict == Scope.Verdict.UNTOUCHED
         || !(unobserved != null
             || isSteered(className)
-            || needHooks(references(received.reader, ofInterest)))) {
+            || needHooks(references(received.reader, ofInterest))
+            || (containers != null && checked && VolatileUpdates.mayOccurIn(received.reader)))) {
       return;
     }
     for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {

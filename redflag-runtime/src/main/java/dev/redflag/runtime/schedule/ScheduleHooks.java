@@ -75,8 +75,9 @@ public final class ScheduleHooks {
     }
   }
 
+  /** Reports a check or an update of a container, or of a volatile field of its holder. */
   @DontInline
-  private static void reportContainerCall(Object container, @Nullable Object key, int call) {
+  public static void reportContainerCall(Object container, @Nullable Object key, int call) {
     ThreadState t = Threads.current();
     boolean outer = t.enterRuntime();
     try {
