@@ -46,7 +46,7 @@ record TwinPass(CodeRoles roles, ClassRoles classes, NamePattern declared, boole
           TwinWeaver.concernsLibrary(received.reader.getClassName())
               ? Role.LIBRARY
               : roles.assign(className, isTest);
-      TwinWeaver.weave(received, role, meets, roles.readerOf(definition.loader()), roles.setters());
+      TwinWeaver.weave(received, role, meets, roles.readerOf(definition.loader()));
     }
   }
 

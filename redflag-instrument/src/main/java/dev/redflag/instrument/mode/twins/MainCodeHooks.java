@@ -3,39 +3,27 @@ package dev.redflag.instrument.mode.twins;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AnnotationNode;
 
-/**
- * Reports the instances that main code runs on and the singletons that it produces, and recognizes
- * setters.
- */
+/** Reports the instances that main code runs on and the singletons that it produces. */
 final class MainCodeHooks extends MethodVisitor {
   private final HookCalls hooks;
   private final boolean hasReceiver;
-  private final String method;
+
   private final SharedByDesign types;
-  private final Set<String> setters;
+
   private final List<AnnotationNode> annotations = new ArrayList<>();
-  private boolean stores;
-  private boolean computes;
 
   MainCodeHooks(
-      MethodVisitor next,
-      HookCalls hooks,
-      int access,
-      String method,
-      SharedByDesign types,
-      Set<String> setters) {
+      MethodVisitor next, HookCalls hooks, int access, String method, SharedByDesign types) {
     super(Opcodes.ASM9, next);
     this.hooks = hooks;
-    this.hasReceiver = (access & Opcodes.ACC_STATIC) == 0 && !method.endsWith("<init>");
-    this.method = method;
+    this.hasReceiver = (access & Opcodes.ACC_STATIC) == 0 && !method.equals("<init>");
+
     this.types = types;
-    this.setters = setters;
   }
 
   @Override
@@ -65,31 +53,5 @@ final class MainCodeHooks extends MethodVisitor {
       hooks.reportTop("singleton");
     }
     super.visitInsn(opcode);
-  }
-
-  @Override
-  public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-    boolean writes = opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC;
-    stores |= writes;
-    computes |= !writes;
-    super.visitFieldInsn(opcode, owner, name, descriptor);
-  }
-
-  @Override
-  public void visitMethodInsn(
-      int opcode, String owner, String name, String descriptor, boolean isInterface) {
-    computes |=
-        !MeetingSites.isOnValue(owner)
-            && !owner.endsWith("Exception")
-            && !name.equals("$jacocoInit");
-    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-  }
-
-  @Override
-  public void visitEnd() {
-    if (stores && !computes) {
-      setters.add(method);
-    }
-    super.visitEnd();
   }
 }

@@ -71,7 +71,7 @@ final class MeetingSites extends MethodVisitor {
   }
 
   /** Returns true for a class whose methods only compute or check values. */
-  static boolean isOnValue(String owner) {
+  private static boolean isOnValue(String owner) {
     return switch (owner) {
       case "java/lang/Object",
           "java/lang/String",

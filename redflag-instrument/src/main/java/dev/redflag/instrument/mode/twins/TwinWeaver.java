@@ -4,7 +4,6 @@ import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.instrument.sharing.SharedByDesign;
-import java.util.Set;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodNode;
@@ -29,11 +28,8 @@ public final class TwinWeaver {
    * Requests the hooks of a class.
    *
    * @param meets whether threads wait for each other before writes and calls
-   * @param setters receives {@code Class.method} for each method that only stores its arguments or
-   *     constants
    */
-  public static void weave(
-      ReceivedClass received, Role role, boolean meets, SharedByDesign types, Set<String> setters) {
+  public static void weave(ReceivedClass received, Role role, boolean meets, SharedByDesign types) {
     String owner = received.reader.getClassName();
     for (MethodCode code : received.methods(MethodHooks.Layer.OUTER)) {
       int access = code.method.access;
@@ -49,9 +45,7 @@ public final class TwinWeaver {
           switch (role) {
             case LIBRARY -> new LibraryHooks(out, hooks, owner, access, name);
             case TEST -> new TestCodeHooks(next, hooks, owner, access, name, descriptor, types);
-            case MAIN ->
-                new MainCodeHooks(
-                    next, hooks, access, owner.replace('/', '.') + '.' + name, types, setters);
+            case MAIN -> new MainCodeHooks(next, hooks, access, name, types);
           },
           out);
     }

@@ -8,7 +8,6 @@ import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,7 +21,6 @@ public final class CodeRoles {
 
   private final NamePattern declared;
   private final Map<String, Role> roles = new ConcurrentHashMap<>();
-  private final Set<String> setters = ConcurrentHashMap.newKeySet();
 
   private final Map<ClassLoader, SharedByDesign> readers =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -65,13 +63,6 @@ public final class CodeRoles {
     Role role = roles.get(className);
     return ((role == null && nested > 0) ? roles.get(className.substring(0, nested)) : role)
         == Role.TEST;
-  }
-
-  /**
-   * Returns the methods that only store their arguments or constants. The weaver adds to the set.
-   */
-  public Set<String> setters() {
-    return setters;
   }
 
   public SharedByDesign readerOf(ClassLoader loader) {

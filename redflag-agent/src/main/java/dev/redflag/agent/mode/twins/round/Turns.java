@@ -19,18 +19,29 @@ final class Turns {
   /** A twin that waits for so many milliseconds may need the other one, and loses its turn. */
   private static final int IDLE_MILLIS = 100;
 
+  /** A twin that spins or waits for input is runnable, but may need the other one too. */
+  private static final int MAX_MILLIS = 15_000;
+
   private @Nullable Thread holder;
 
-  /** Returns true unless a persistence framework has called the current code. */
+  /**
+   * Returns true unless the current code runs inside a persistence framework or a class
+   * initializer.
+   */
   static boolean maySwitch() {
     return StackWalker.getInstance()
-        .walk(frames -> frames.noneMatch(frame -> PERSISTENCE.match(frame.getClassName())));
+        .walk(
+            frames ->
+                frames.noneMatch(
+                    frame ->
+                        PERSISTENCE.match(frame.getClassName())
+                            || frame.getMethodName().equals("<clinit>")));
   }
 
   synchronized void take() {
     int idle = 0;
     try {
-      while (holder != null && idle < IDLE_MILLIS) {
+      for (int waited = 0; holder != null && idle < IDLE_MILLIS && waited < MAX_MILLIS; waited++) {
         idle = holder.getState() == Thread.State.RUNNABLE ? 0 : idle + 1;
         wait(1);
       }
