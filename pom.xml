@@ -45,6 +45,7 @@
     <module>redflag-report</module>
     <module>redflag-trace</module>
     <module>redflag-static</module>
+    <module>redflag-scan</module>
     <module>redflag-fleet</module>
     <module>redflag-agent</module>
     <module>redflag-cli</module>
@@ -454,6 +455,7 @@
                     <includes>
                       <include>dev.redflag:*</include>
                       <include>com.google.code.gson:gson</include>
+                      <include>org.ow2.asm:*</include>
                     </includes>
                   </artifactSet>
                   <filters>
@@ -462,6 +464,7 @@
                       <excludes>
                         <exclude>META-INF/MANIFEST.MF</exclude>
                         <exclude>META-INF/jpms.args</exclude>
+                        <exclude>module-info.class</exclude>
                         <exclude>META-INF/proguard/**</exclude>
                         <exclude>META-INF/versions/**</exclude>
                         <exclude>java/redflag/**</exclude>
@@ -472,6 +475,10 @@
                     <relocation>
                       <pattern>com.google.gson</pattern>
                       <shadedPattern>dev.redflag.shaded.gson</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.objectweb.asm</pattern>
+                      <shadedPattern>dev.redflag.shaded.asm</shadedPattern>
                     </relocation>
                   </relocations>
                   <transformers>

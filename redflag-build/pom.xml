@@ -18,6 +18,11 @@
       <artifactId>redflag-agent</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-scan</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-scan</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-trace</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -175,6 +180,10 @@
                     <include>dev/redflag/instrument/classfile/RecordedMethod*.class</include>
                     <include>dev/redflag/instrument/mode/sampling/ObjectCalls.class</include>
                     <include>dev/redflag/instrument/flow/*.class</include>
+                    <include>dev/redflag/instrument/effects/*.class</include>
+                    <include>dev/redflag/instrument/sharing/*.class</include>
+                    <include>dev/redflag/instrument/classfile/*.class</include>
+                    <include>dev/redflag/instrument/config/NamePattern.class</include>
                     <include>dev/redflag/instrument/optimize/Local*.class</include>
                     <include>dev/redflag/instrument/config/UnsafeModes.class</include>
                   </includes>

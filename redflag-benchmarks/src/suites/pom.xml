@@ -33,6 +33,17 @@
 
   <profiles>
     <profile>
+      <!-- Not a suite: the benchmark of the scan compares with it. -->
+      <id>spotbugs</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.spotbugs</groupId>
+          <artifactId>spotbugs</artifactId>
+          <version>4.9.8</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>collections</id>
       <dependencies>
         <dependency>

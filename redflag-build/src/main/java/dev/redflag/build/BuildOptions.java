@@ -34,6 +34,7 @@ public final class BuildOptions {
 
   private static final String STABLE_RUNS = "stableRuns";
 
+  private static final String FAIL_ON_CANDIDATES = "failOnCandidates";
   private static final List<Option> INPUT_FILES =
       List.of(
           Option.SUPPRESSIONS,
@@ -50,8 +51,10 @@ public final class BuildOptions {
   private final Suppressions suppressions;
   private final Path baseline;
   private final int stableRuns;
+  private final boolean failOnCandidates;
 
-  private BuildOptions(Map<Option, String> texts, Path baseline, int stableRuns)
+  private BuildOptions(
+      Map<Option, String> texts, Path baseline, int stableRuns, boolean failOnCandidates)
       throws OptionException, SuppressionException {
     this.texts = texts;
     this.options = Options.of(texts);
@@ -59,6 +62,7 @@ public final class BuildOptions {
     this.baseline = baseline;
     options.explore().readReplay();
     this.stableRuns = stableRuns;
+    this.failOnCandidates = failOnCandidates;
     if (!options.rules().isEmpty()) {
       RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     }
@@ -77,6 +81,7 @@ public final class BuildOptions {
     try {
       Map<String, String> ofAgent = new LinkedHashMap<>(given);
       int stableRuns = BaselineRuns.stableRuns(ofAgent.remove(STABLE_RUNS));
+      boolean failOnCandidates = isOn(FAIL_ON_CANDIDATES, ofAgent.remove(FAIL_ON_CANDIDATES));
       Map<Option, String> named = byOption(ofAgent);
       named.computeIfPresent(Option.CONFIG, (option, path) -> resolve(path, directories));
       Map<Option, String> texts = OptionReader.read(named, name -> null);
@@ -101,7 +106,8 @@ public final class BuildOptions {
       if (writingBaseline) {
         texts.put(Option.FAIL_TESTS, "false");
       }
-      return new BuildOptions(texts, baseline, writingBaseline ? stableRuns : 0);
+      return new BuildOptions(
+          texts, baseline, writingBaseline ? stableRuns : 0, failOnCandidates && !writingBaseline);
     } catch (OptionException | SuppressionException e) {
       throw new BuildException("Redflag: " + e.getMessage() + ".");
     }
@@ -125,7 +131,9 @@ public final class BuildOptions {
 
   /** Returns true if a name is that of an option. */
   public static boolean isOption(String name) {
-    return OptionNames.find(name) != null || name.equals(STABLE_RUNS);
+    return OptionNames.find(name) != null
+        || name.equals(STABLE_RUNS)
+        || name.equals(FAIL_ON_CANDIDATES);
   }
 
   /** Resolves each path against the first directory that has it, or else against the last. */
@@ -175,6 +183,14 @@ public final class BuildOptions {
     return options.explore().totalMillis() / 1_000;
   }
 
+  boolean failsOnCandidates() {
+    return failOnCandidates;
+  }
+
+  String threadSafe() {
+    return options.twins().threadSafe();
+  }
+
   boolean verbose() {
     return options.verbose();
   }
@@ -212,7 +228,7 @@ public final class BuildOptions {
     all.putIfAbsent(Option.FOR, "3s");
     all.putIfAbsent(Option.TOTAL, "1m");
     try {
-      return new BuildOptions(all, baseline, 0);
+      return new BuildOptions(all, baseline, 0, false);
     } catch (OptionException | SuppressionException e) {
       return null;
     }
@@ -227,12 +243,16 @@ public final class BuildOptions {
 
   /** Reads the value of {@code skip}, which is null if it is not given. */
   public static boolean isSkipped(@Nullable String value) throws BuildException {
+    return isOn("skip", value);
+  }
+
+  private static boolean isOn(String name, @Nullable String value) throws BuildException {
     return switch (value == null ? "false" : value.strip().toLowerCase(Locale.ROOT)) {
       case "true", "on", "yes", "" -> true;
       case "false", "off", "no" -> false;
       default ->
           throw new BuildException(
-              "Redflag: option 'skip' is '" + value + "', but must be true or false.");
+              "Redflag: option '" + name + "' is '" + value + "', but must be true or false.");
     };
   }
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The merged findings of some test runs, and what a build does with them. */
 public final class BuildResult {
@@ -81,6 +82,24 @@ public final class BuildResult {
     String notice =
         "this report is partial: not all tests ran in " + FirstNames.of(unchecked) + ".";
     return new BuildResult(options, run.withNotice(Notice.Kind.PARTIAL, notice), jvms, false);
+  }
+
+  /** Returns this result with the candidates of the build's scan, if it had one. */
+  public BuildResult with(@Nullable BuildScan scan) {
+    return scan == null
+        ? this
+        : new BuildResult(options, Run.merge(List.of(run, scan.run()), run.tool()), jvms, empty);
+  }
+
+  /** Returns the console's line for a build in which no test ran. */
+  public String withoutTests(Object report) {
+    return isBlank()
+        ? "Redflag: no test ran, so nothing was checked."
+        : "Redflag report: " + report;
+  }
+
+  private boolean isBlank() {
+    return empty && run.coverage().scan() == null;
   }
 
   /** Returns this result for a build that is still running. */
@@ -161,9 +180,8 @@ public final class BuildResult {
         + RaceSummary.wrap(text.clusters())
         + ((passes() && !options.verbose()) ? "" : text.dependencies())
         + RaceSummary.wrap(text.noticesWithout(partial))
-        + UseReport.text(
-            options.suppressions().uses(run.findings(), run.failures()), options.verbose())
-        + SharingText.line(run.coverage().sharing())
+        + UseReport.text(options.suppressions().uses(run), options.verbose())
+        + SharingText.line(run.coverage().sharing(), run.coverage().scan())
         + text.summary(Plural.of(jvms, "JVM"))
         + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))
         + partial.stream().map(notice -> "; " + notice.text()).collect(Collectors.joining())
@@ -204,13 +222,13 @@ public final class BuildResult {
     try {
       List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
       Run reported =
-          empty
+          isBlank()
               ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
               : run;
       keepSchedules(run, options);
       ReportFolder.write(reported, options.policy(), SourceRoots.of(roots, project), directory);
       boolean partial =
-          empty || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
+          isBlank() || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
       if (partial && passes()) {
         // Uploading the SARIF file of an unsuccessful execution would fail a job that passed.
         Files.delete(directory.resolve(ReportFolder.SARIF));
@@ -237,7 +255,7 @@ public final class BuildResult {
 
   /** Adds the new findings to the baseline, and returns a sentence that says so. */
   public String extendBaseline() throws BuildException {
-    if (empty) {
+    if (isBlank()) {
       throw new BuildException(
           "Redflag has no results for a baseline. Run the tests in the same build.");
     }
@@ -246,11 +264,15 @@ public final class BuildResult {
     List<Finding> added = run.findings().stream().filter(f -> !f.suppressed()).toList();
     try {
       Baseline.extend(file, added, run.openFailures());
+      Baseline.accept(file, run.openCandidates());
     } catch (IOException e) {
       throw new BuildException("Redflag cannot update the baseline '" + file + "'", e);
     }
     return "Redflag: added "
         + Plural.of(added.size() + run.openFailures().size(), "finding")
+        + (run.coverage().scan() == null
+            ? ""
+            : " and " + Plural.of(run.openCandidates().size(), "candidate"))
         + " to the baseline "
         + file;
   }

@@ -94,6 +94,17 @@ class GradlePluginIT {
   }
 
   @Test
+  void theScanFollowsCallsBetweenProjectsAndATestProvesItsCandidate() throws Exception {
+    Sample shop = ScanIT.withCandidate(withPlugin("shop"));
+    assertThat(run(shop, "redflagScan", "--configuration-cache").passed())
+        .contains("com.acme.app.Till.CART -> com.acme.Cart.total");
+    assertThat(run(shop, "redflagScan", "-Predflag.failOnCandidates").failed())
+        .contains("new candidate");
+    assertThat(run(shop, "redflagScan", ":app:test").failed()).contains("Findings proved 1 of");
+    assertThat(shop.read(REPORT)).contains("\"provedBy\": \"");
+  }
+
+  @Test
   void findingsOfOtherSchedulesFailTheirTests() throws Exception {
     Sample sample = withPlugin("schedules");
     sample.write(

@@ -70,6 +70,9 @@ class ManualIT {
     sample.write("pom.xml", pom);
 
     String log = run(sample, command).failed();
+    assertThat(log)
+        .contains(Manual.block(START, "text", "Candidate 1").lines().toList())
+        .contains("Findings proved 1 of 1 candidate");
     for (String page : List.of("README.md", START)) {
       assertShows(log, Manual.block(page, "text", "DATA RACE"));
     }

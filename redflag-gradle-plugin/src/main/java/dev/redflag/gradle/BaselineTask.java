@@ -2,6 +2,8 @@ package dev.redflag.gradle;
 
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
+import org.gradle.api.provider.Property;
+import org.gradle.api.tasks.Internal;
 import org.gradle.api.tasks.UntrackedTask;
 
 /** Adds the races of this build to the baseline, so that only new races fail later builds. */
@@ -10,8 +12,11 @@ public abstract class BaselineTask extends ResultsTask {
   /** Creates the task. */
   public BaselineTask() {}
 
+  @Internal
+  abstract Property<RunningBuild> getRunning();
+
   @Override
   void run(BuildResult result, ProjectSettings settings) throws BuildException {
-    getLogger().lifecycle("{}", result.extendBaseline());
+    getLogger().lifecycle("{}", result.with(getRunning().get().scan).extendBaseline());
   }
 }

@@ -45,6 +45,7 @@ final class CheckedProjects {
   private final TaskProvider<ReportTask> writeReport;
   private final TaskProvider<Task> report;
   private final TaskProvider<BaselineTask> baseline;
+  private final TaskProvider<ScanTask> scan;
   private final List<Member> members = new ArrayList<>();
 
   CheckedProjects(Project owner) {
@@ -93,7 +94,20 @@ final class CheckedProjects {
     report.configure(task -> task.dependsOn(writeReport));
     baseline = owner.getTasks().register("redflagBaseline", BaselineTask.class);
     describe(baseline, "Runs the tests and adds their data races to the baseline.");
-    baseline.configure(task -> task.mustRunAfter(writeReport));
+    baseline.configure(
+        task -> {
+          task.mustRunAfter(writeReport);
+          task.usesService(running);
+          task.getRunning().set(running);
+        });
+    scan = owner.getTasks().register("redflagScan", ScanTask.class);
+    describe(scan, "Lists the likely data races in the main classes, without running them.");
+    scan.configure(
+        task -> {
+          task.finalizedBy(writeReport);
+          task.usesService(running);
+          task.getRunning().set(running);
+        });
     owner.getGradle().getTaskGraph().whenReady(this::configure);
   }
 
@@ -127,6 +141,7 @@ final class CheckedProjects {
           test.doFirst("redflag", new AgentArguments.Prepare(arguments));
           test.doLast("redflag", new AgentArguments.Repeat(arguments));
           test.finalizedBy(writeReport);
+          test.shouldRunAfter(scan);
         });
     TaskCollection<Test> standard = tests.matching(test -> test.getName().equals("test"));
     TaskProvider<CheckTask> check = project.getTasks().register("redflagCheck", CheckTask.class);
@@ -152,6 +167,7 @@ final class CheckedProjects {
                     .getTasks()
                     .named(LifecycleBasePlugin.CHECK_TASK_NAME)
                     .configure(task -> task.dependsOn(check)));
+    scan.configure(task -> task.add(project, settings));
     members.add(new Member(project, extension, settings, check, verdict));
   }
 

@@ -42,6 +42,7 @@ public record ProjectSettings(
     put(given, "atomicity", extension.getAtomicity());
     put(given, "failOn", extension.getFailOn());
     put(given, "failOnSuspected", extension.getFailOnSuspected());
+    put(given, "failOnCandidates", extension.getFailOnCandidates());
     put(given, "failTests", extension.getFailTests());
     put(given, "baseline", extension.getBaseline().getAsFile());
     putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");

@@ -38,6 +38,12 @@ public interface RedflagExtension {
   /** Returns whether findings fail the build that are only suspected. */
   Property<Boolean> getFailOnSuspected();
 
+  /**
+   * Returns whether {@code redflagScan} fails on a candidate that is not suppressed or in the
+   * baseline.
+   */
+  Property<Boolean> getFailOnCandidates();
+
   /** Returns whether the test that causes a race fails. The default is {@code true}. */
   Property<Boolean> getFailTests();
 

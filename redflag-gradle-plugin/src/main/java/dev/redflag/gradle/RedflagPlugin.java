@@ -42,6 +42,7 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getAtomicity().convention(parent.getAtomicity());
     child.getFailOn().convention(parent.getFailOn());
     child.getFailOnSuspected().convention(parent.getFailOnSuspected());
+    child.getFailOnCandidates().convention(parent.getFailOnCandidates());
     child.getFailTests().convention(parent.getFailTests());
     child.getBaseline().convention(parent.getBaseline());
     child.getDisabledTests().addAll(parent.getDisabledTests());

@@ -50,12 +50,12 @@ public abstract class ReportTask extends ResultsTask {
     getScheduled().get().entrySet().stream()
         .filter(task -> !getReached().get().contains(task.getKey()))
         .forEach(task -> unchecked.add(task.getValue()));
-    BuildResult result = found.without(unchecked);
+    BuildResult result = found.without(unchecked).with(getRunning().get().scan);
     List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();
     Path root = settings.directories().get(settings.directories().size() - 1).toPath();
     Path page = result.writeReport(getOutputDirectory().get().getAsFile().toPath(), roots, root);
     if (result.isEmpty()) {
-      getLogger().lifecycle("Redflag: no test ran, so nothing was checked.");
+      getLogger().lifecycle("{}", result.withoutTests(page.toUri()));
       return;
     }
     String text =

@@ -3,6 +3,7 @@ package dev.redflag.gradle;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
+import dev.redflag.build.BuildScan;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import java.io.IOException;
@@ -34,6 +35,9 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
   private final InterimReports interim = new InterimReports(this::writeInterim);
   private final List<TestRun> runs = new ArrayList<>();
   private @Nullable ProjectSettings settings;
+
+  /** The result of the task {@code redflagScan}, once it has run. */
+  volatile @Nullable BuildScan scan;
 
   /** Creates the service. */
   public RunningBuild() {}

@@ -61,6 +61,11 @@ final class Modules {
     return new BuildLayout(outputs, shared, new BuildLayout.Build(shared, name));
   }
 
+  @SuppressWarnings("ReferenceEquality") // a forked lifecycle works on an equal copy
+  static boolean isFork(MavenSession session, MavenProject module) {
+    return all(session).stream().noneMatch(original -> original == module);
+  }
+
   static boolean hasTests(MavenProject module) {
     return !module.getPackaging().equals("pom")
         && (Files.isDirectory(module.getBasedir().toPath().resolve("src/test"))

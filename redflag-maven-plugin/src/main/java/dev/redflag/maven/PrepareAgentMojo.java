@@ -22,6 +22,10 @@ public final class PrepareAgentMojo extends RedflagMojo {
     reactor.reportWith(checked);
     reactor.executions().watch(project, Runner.SUREFIRE, checked);
     reactor.executions().watch(project, Runner.FAILSAFE, checked);
+    if (project.getProperties().containsKey("redflag.argLine")
+        && Modules.isFork(session, project)) {
+      return; // The goal scan forks the lifecycle, which must not delete the results so far.
+    }
     String flag =
         Reactor.runOf(project, "other")
             .prepare(checked, Modules.layout(session, project), Reactor.outputOf(project));

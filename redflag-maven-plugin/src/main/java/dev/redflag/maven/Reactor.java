@@ -30,6 +30,7 @@ final class Reactor {
   private final Log log;
   private final InterimReports interim = new InterimReports(this::writeInterim);
   private final TestExecutions executions;
+  private final ScannedModules scanned;
 
   /** The build directories whose results of earlier builds were removed. */
   private final Set<String> prepared = new HashSet<>();
@@ -41,6 +42,7 @@ final class Reactor {
   private Reactor(MavenSession session, Log log) {
     this.session = session;
     this.log = log;
+    this.scanned = new ScannedModules(session, log);
     this.executions = new TestExecutions(log, interim);
   }
 
@@ -53,6 +55,10 @@ final class Reactor {
     session.getRepositorySession().getData().set(Reactor.class, reactor);
     BuildEvents.listen(session, reactor.executions, reactor::finish);
     return reactor;
+  }
+
+  ScannedModules scanned() {
+    return scanned;
   }
 
   TestExecutions executions() {
@@ -80,17 +86,17 @@ final class Reactor {
 
   private boolean isLastToCheck(MavenProject module) {
     checked.add(module.getId());
-    boolean fromPom = hasCheckGoal(module);
+    boolean fromPom = hasGoal(module, "check");
     return session.getProjects().stream()
-        .filter(other -> !fromPom || hasCheckGoal(other))
+        .filter(other -> !fromPom || hasGoal(other, "check"))
         .allMatch(other -> checked.contains(other.getId()));
   }
 
-  private static boolean hasCheckGoal(MavenProject module) {
+  static boolean hasGoal(MavenProject module, String goal) {
     Plugin plugin = module.getPlugin(PLUGIN);
     return plugin != null
         && plugin.getExecutions().stream()
-            .anyMatch(execution -> execution.getGoals().contains("check"));
+            .anyMatch(execution -> execution.getGoals().contains(goal));
   }
 
   /** Makes the build end with a report. The options of the first caller apply to the report. */
@@ -176,7 +182,7 @@ final class Reactor {
         runs.addAll(runsOf(module));
       }
     }
-    return BuildResult.of(runs, chosen).without(uncheckedModules());
+    return BuildResult.of(runs, chosen).without(uncheckedModules()).with(scanned.result());
   }
 
   /** Writes the report of all modules into the top-level project, and returns its first page. */
@@ -214,10 +220,11 @@ final class Reactor {
       return;
     }
     try {
+      scanned.finish();
       BuildResult result = result(options);
       Path page = writeReport(result);
       if (result.isEmpty()) {
-        log.info("Redflag: no test ran, so nothing was checked.");
+        log.info(result.withoutTests(page));
         return;
       }
       String findings =

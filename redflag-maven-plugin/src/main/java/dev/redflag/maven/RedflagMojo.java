@@ -66,6 +66,12 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.failOnSuspected")
   @Nullable String failOnSuspected;
 
+  /**
+   * Whether the goal {@code scan} fails on a candidate that is not suppressed or in the baseline.
+   */
+  @Parameter(property = "redflag.failOnCandidates")
+  @Nullable String failOnCandidates;
+
   /** Whether the test that causes a race fails. The default is {@code true}. */
   @Parameter(property = "redflag.failTests")
   @Nullable String failTests;
@@ -132,6 +138,8 @@ public abstract class RedflagMojo extends AbstractMojo {
         project.getProperties().setProperty("redflag.argLine", "");
         if (execution.getGoal().equals("check")) {
           Reactor.of(session, getLog()).moduleDone(project, null);
+        } else if (execution.getGoal().equals("scan")) {
+          Reactor.of(session, getLog()).scanned().add(project, execution, null);
         }
         return;
       }
@@ -163,6 +171,7 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "atomicity", atomicity);
     put(given, "failOn", failOn);
     put(given, "failOnSuspected", failOnSuspected);
+    put(given, "failOnCandidates", failOnCandidates);
     put(given, "failTests", failTests);
     put(given, "baseline", baseline);
     put(given, "disabledTests", joined(disabledTests, ":"));

@@ -152,13 +152,18 @@ public final class Advice {
           + " does not synchronize; give each thread its own instance, or guard every use with"
           + " one lock";
     }
-    if (finding.kind() == Finding.Kind.OBJECT) {
-      for (Rule rule : RULES) {
-        if (rule.type().matcher(finding.variable()).matches()) {
-          return rule.fix();
-        }
+    return finding.kind() == Finding.Kind.OBJECT
+        ? ofObject(finding.variable(), finding.raceClass())
+        : finding.raceClass().repair();
+  }
+
+  /** Returns the fix for a shared object of a class, or else the usual fix of a pattern. */
+  public static String ofObject(String type, RaceClass pattern) {
+    for (Rule rule : RULES) {
+      if (rule.type().matcher(type).matches()) {
+        return rule.fix();
       }
     }
-    return finding.raceClass().repair();
+    return pattern.repair();
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.analysis.run;
 
+import dev.redflag.analysis.scan.Scan;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  * @param fast what fast mode left unchecked; null if every JVM ran in precise mode
  * @param sharing what several threads used; null if the run did not end, or an older release made
  *     it
+ * @param scan what the static scan found; null if there was none
  */
 public record Coverage(
     int classes,
@@ -19,22 +21,39 @@ public record Coverage(
     List<Unmodelled> unmodelled,
     long dropped,
     FastCoverage fast,
-    Sharing sharing) {
+    Sharing sharing,
+    Scan scan) {
+
+  /** The coverage of a run without a scan. */
+  public Coverage(
+      int classes,
+      List<Untouched> untouched,
+      List<Unmodelled> unmodelled,
+      long dropped,
+      FastCoverage fast,
+      Sharing sharing) {
+    this(classes, untouched, unmodelled, dropped, fast, sharing, null);
+  }
 
   /** The coverage of a run in precise mode. */
   public Coverage(
       int classes, List<Untouched> untouched, List<Unmodelled> unmodelled, long dropped) {
-    this(classes, untouched, unmodelled, dropped, null, null);
+    this(classes, untouched, unmodelled, dropped, null, null, null);
   }
 
   /** Returns this coverage for a run in fast mode. */
   public Coverage withFast(FastCoverage retired) {
-    return new Coverage(classes, untouched, unmodelled, dropped, retired, sharing);
+    return new Coverage(classes, untouched, unmodelled, dropped, retired, sharing, scan);
   }
 
   /** Returns this coverage with what several threads used. */
   public Coverage withSharing(Sharing shared) {
-    return new Coverage(classes, untouched, unmodelled, dropped, fast, shared);
+    return new Coverage(classes, untouched, unmodelled, dropped, fast, shared, scan);
+  }
+
+  /** Returns this coverage with the result of a scan. */
+  public Coverage withScan(Scan result) {
+    return new Coverage(classes, untouched, unmodelled, dropped, fast, sharing, result);
   }
 
   /** Nothing looked at, nothing lost. */

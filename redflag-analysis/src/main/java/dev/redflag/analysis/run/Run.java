@@ -6,6 +6,8 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,6 +43,16 @@ public record Run(
   /** Returns this run with other results of exploration, which may be null. */
   public Run withExploration(Exploration other) {
     return new Run(tool, findings, coverage, notices, other);
+  }
+
+  /** Returns this run with another result of the scan. */
+  public Run withScan(Scan scan) {
+    return new Run(tool, findings, coverage.withScan(scan), notices, exploration);
+  }
+
+  /** Returns the candidates of the scan that no suppression covers. */
+  public List<Candidate> openCandidates() {
+    return coverage.scan() == null ? List.of() : coverage.scan().open();
   }
 
   /** Returns all failed schedules. */
@@ -93,6 +105,7 @@ public record Run(
     long dropped = 0;
     FastCoverage fast = null;
     Sharing sharing = null;
+    Scan scan = null;
     Exploration exploration = null;
     for (Run run : runs) {
       exploration = Exploration.merge(exploration, run.exploration);
@@ -101,6 +114,7 @@ public record Run(
       dropped += run.coverage.dropped();
       fast = FastCoverage.merge(fast, run.coverage.fast());
       sharing = Sharing.merge(sharing, run.coverage.sharing());
+      scan = Scan.merge(scan, run.coverage.scan());
       untouched.addAll(run.coverage.untouched());
       for (Unmodelled u : run.coverage.unmodelled()) {
         unmodelled.merge(new Unmodelled(u.method(), u.site(), 0), u.calls(), Long::sum);
@@ -108,10 +122,18 @@ public record Run(
     }
     List<Unmodelled> calls = new ArrayList<>();
     unmodelled.forEach((u, count) -> calls.add(new Unmodelled(u.method(), u.site(), count)));
+    List<Finding> merged = Findings.merge(findings);
     return new Run(
         runs.isEmpty() ? ofNone : runs.get(0).tool,
-        Findings.merge(findings),
-        new Coverage(classes, List.copyOf(untouched), calls, dropped, fast, sharing),
+        merged,
+        new Coverage(
+            classes,
+            List.copyOf(untouched),
+            calls,
+            dropped,
+            fast,
+            sharing,
+            scan == null ? null : scan.withProofs(merged)),
         Notice.merge(runs.stream().map(Run::notices).toList()),
         exploration);
   }

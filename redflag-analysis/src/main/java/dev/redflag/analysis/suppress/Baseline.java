@@ -7,6 +7,9 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppression.Kind;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
@@ -49,6 +52,13 @@ public final class Baseline {
     return HEADER + String.join("", lines(findings, failures));
   }
 
+  /** Returns the text of a baseline that covers everything in a run. */
+  public static String of(Run run) {
+    Scan scan = run.coverage().scan();
+    return withLines(
+        of(run.findings(), run.failures()), lines(scan == null ? List.of() : scan.candidates()));
+  }
+
   /** Returns the text of an existing baseline, with the lines that these findings need besides. */
   public static String extend(String existing, Collection<Finding> findings) {
     return withLines(existing, lines(findings, List.of()));
@@ -69,9 +79,18 @@ public final class Baseline {
    */
   public static void extend(Path file, Collection<Finding> findings, Collection<Failure> failures)
       throws IOException {
+    append(file, lines(findings, failures));
+  }
+
+  /** Adds lines to a baseline that accept these candidates, but no race on their variables. */
+  public static void accept(Path file, List<Candidate> candidates) throws IOException {
+    append(file, lines(candidates));
+  }
+
+  private static void append(Path file, Set<String> lines) throws IOException {
     if (!Files.exists(file)) {
       Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-      WholeFile.write(file, out -> out.write(of(findings, failures)));
+      WholeFile.write(file, out -> out.write(withLines(HEADER, lines)));
       return;
     }
     byte[] bytes = Files.readAllBytes(file);
@@ -80,11 +99,17 @@ public final class Baseline {
       charset = in.charset();
     }
     String existing = new String(bytes, charset);
-    String added = withLines(existing, lines(findings, failures)).substring(existing.length());
+    String added = withLines(existing, lines).substring(existing.length());
     byte[] more =
         (existing.contains("\r\n") ? added.replace("\n", "\r\n") : added).getBytes(charset);
     Charset raw = StandardCharsets.ISO_8859_1; // maps each byte to itself
     WholeFile.write(file, raw, out -> out.write(new String(bytes, raw) + new String(more, raw)));
+  }
+
+  private static Set<String> lines(List<Candidate> candidates) {
+    return candidates.stream()
+        .map(candidate -> line(Kind.CANDIDATE, candidate.variable()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Set<String> lines(Collection<Finding> findings, Collection<Failure> failures) {

@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.analysis.scan.Candidate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,16 +34,24 @@ final class Elements {
     return elements;
   }
 
+  /** Returns the elements whose annotations cover a candidate. */
+  static List<String> of(Candidate candidate) {
+    List<String> elements = new ArrayList<>(candidate.sharedThrough());
+    elements.add(candidate.className());
+    candidate.accesses().forEach(access -> elements.add(method(access.stack().get(0))));
+    return elements;
+  }
+
   private static String className(String method) {
     return method.substring(0, Math.max(0, method.lastIndexOf('.')));
   }
 
   /** The method that makes an access; of a lambda the method that it stands in. */
   private static String method(FindingAccess access) {
-    if (access.stack().isEmpty()) {
-      return "";
-    }
-    String frame = access.stack().get(0);
+    return access.stack().isEmpty() ? "" : method(access.stack().get(0));
+  }
+
+  private static String method(String frame) {
     String qualified = frame.substring(0, frame.indexOf('('));
     int dot = qualified.lastIndexOf('.');
     String name = NormalizedNames.method(qualified.substring(dot + 1));

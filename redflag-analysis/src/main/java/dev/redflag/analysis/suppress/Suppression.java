@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.text.Glob;
 import java.util.List;
 
@@ -40,7 +41,9 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     /** A deadlock, by the methods that request its locks: {@code a.B.m+a.C.n}. */
     DEADLOCK("Deadlock"),
     /** A check-then-act, by the method that acts. */
-    ATOMICITY("Atomicity");
+    ATOMICITY("Atomicity"),
+    /** A candidate of the scan, by its variable. It never covers a finding. */
+    CANDIDATE("Candidate");
 
     private final String word;
 
@@ -89,9 +92,31 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
           finding.kind() == Finding.Kind.DEADLOCK && matches(ScheduleFindings.name(finding));
       case ATOMICITY ->
           finding.kind() == Finding.Kind.ATOMICITY && matches(ScheduleFindings.name(finding));
+      case CANDIDATE -> false;
       case FINDING -> name.equals(finding.id());
       case RACE -> matches(raceName(finding)) || matches(swappedRaceName(finding));
       case ANNOTATION -> stanza.id().equals(finding.suppression()); // seen where the code ran
+    };
+  }
+
+  /** Returns true if this line names a candidate, or would cover the race that it predicts. */
+  boolean covers(Candidate candidate) {
+    String variable = candidate.variable();
+    String write = candidate.write().method();
+    String other = candidate.other().method();
+    return switch (kind) {
+      case CANDIDATE, FIELD -> matches(variable);
+      case OBJECT ->
+          candidate.sharedThrough().stream().anyMatch(this::matches)
+              || (candidate.object() != null && matches(candidate.object() + "@" + write));
+      case CLASS -> matches(candidate.className());
+      case METHOD -> matches(write) || matches(other);
+      case RACE ->
+          matches(variable + " " + write + " " + other)
+              || matches(variable + " " + other + " " + write);
+      case FINDING -> name.equals(candidate.id());
+      case ANNOTATION -> stanza.id().equals(candidate.suppression());
+      case DEPENDENCY, DEADLOCK, ATOMICITY -> false;
     };
   }
 
@@ -100,7 +125,8 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     return switch (kind) {
       case FIELD -> matches(className + "." + field);
       case CLASS -> matches(className);
-      case METHOD, FINDING, RACE, OBJECT, DEPENDENCY, ANNOTATION, DEADLOCK, ATOMICITY -> false;
+      case METHOD, FINDING, RACE, OBJECT, DEPENDENCY, ANNOTATION, DEADLOCK, ATOMICITY, CANDIDATE ->
+          false;
     };
   }
 

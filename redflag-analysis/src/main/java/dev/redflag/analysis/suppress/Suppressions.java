@@ -5,6 +5,8 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppression.Kind;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
@@ -185,6 +187,21 @@ public final class Suppressions {
     return expiredIds().contains(finding.suppression()) ? finding.withSuppression(null) : finding;
   }
 
+  /** Returns a candidate, marked as suppressed if a line or an annotation covers it. */
+  public Candidate apply(Candidate candidate) {
+    for (Suppression line : inForce()) {
+      if (line.covers(candidate)
+          || (line.kind() == Kind.ANNOTATION
+              && Elements.of(candidate).stream()
+                  .anyMatch(e -> annotations.of(e).contains(line.name())))) {
+        return candidate.withStatus(line.stanza().id(), candidate.provedBy());
+      }
+    }
+    return expiredIds().contains(candidate.suppression())
+        ? candidate.withStatus(null, candidate.provedBy())
+        : candidate;
+  }
+
   /** Returns the ids of the sections that have expired. */
   public List<String> expiredIds() {
     List<String> ids = new ArrayList<>();
@@ -206,7 +223,9 @@ public final class Suppressions {
 
   /** Returns a run whose findings and failed schedules are marked with what covers them. */
   public Run applyTo(Run run) {
-    return applyToFailures(run.withFindings(run.findings().stream().map(this::apply).toList()));
+    Scan scan = run.coverage().scan();
+    Run scanned = scan == null ? run : run.withScan(scan.map(this::apply));
+    return applyToFailures(scanned.withFindings(run.findings().stream().map(this::apply).toList()));
   }
 
   /** Returns a run whose failed schedules are marked as suppressed if a line names them. */
@@ -294,11 +313,26 @@ public final class Suppressions {
 
   /** Returns how many findings and failed schedules each line covers. */
   public List<SuppressionUse> uses(Collection<Finding> findings, Collection<Failure> failures) {
+    return uses(findings, failures, null);
+  }
+
+  /** Returns how many findings, failed schedules and candidates of a run each line covers. */
+  public List<SuppressionUse> uses(Run run) {
+    return uses(run.findings(), run.failures(), run.coverage().scan());
+  }
+
+  private List<SuppressionUse> uses(
+      Collection<Finding> findings, Collection<Failure> failures, Scan scan) {
     List<SuppressionUse> uses = new ArrayList<>();
     for (Suppression line : findings.isEmpty() ? lines : inForce()) {
       int matched = (int) findings.stream().filter(line::covers).count();
       for (Failure failure : line.kind() == Kind.FINDING ? failures : List.<Failure>of()) {
         matched += idsOf(failure, subjectOf(failure)).contains(line.name()) ? 1 : 0;
+      }
+      if (scan != null) {
+        matched += (int) scan.candidates().stream().filter(line::covers).count();
+      } else if (line.kind() == Kind.CANDIDATE) {
+        continue; // Only a scan shows whether the line is needed.
       }
       if (!line.unwatched() && (matched > 0 || !isBrought(line))) {
         uses.add(new SuppressionUse(line, matched, false));

@@ -4,6 +4,7 @@ import dev.redflag.benchmarks.Group;
 import dev.redflag.benchmarks.Kernel;
 import dev.redflag.benchmarks.Kernels;
 import dev.redflag.benchmarks.Size;
+import dev.redflag.benchmarks.drive.suites.ScanBench;
 import dev.redflag.benchmarks.drive.suites.SuiteBench;
 import dev.redflag.benchmarks.hooks.HookBench;
 import java.io.IOException;
@@ -65,6 +66,8 @@ public final class Bench {
             BudgetBench.run(without("--budget", words, List.of("datacollider")), root, System.out);
       } else if (words.contains("--explore")) {
         status = ExploreBench.run(root, System.out);
+      } else if (words.contains("--scan")) {
+        status = ScanBench.run(root, System.out);
       } else if (words.contains("--growth")) {
         status = GrowthBench.run(root, System.out);
       } else if (words.contains("--pauses")) {

@@ -95,6 +95,7 @@ public record BenchOptions(
         --prediction [N...] times instead 'redflag replay --predict --deadlocks' in a 4 GB heap, on
                            traces of N million events (default: 10 and 100)
         --explore          measures instead the schedules per second of 'redflag explore'
+        --scan             measures instead 'redflag scan' on 5,000 and 50,000 classes, and SpotBugs
         --growth           compares instead time and memory at one and at ten times the size
                            of a program; fails above 15 times
         --pauses           measures instead how long races hold their threads, and the delays of

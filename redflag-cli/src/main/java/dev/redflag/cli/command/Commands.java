@@ -31,6 +31,7 @@ public final class Commands {
   private static Map<String, Supplier<CommandLine>> subcommands() {
     Map<String, Supplier<CommandLine>> all = new LinkedHashMap<>();
     all.put("run", RunCommand::commandLine);
+    all.put("scan", () -> new CommandLine(new ScanCommand()));
     all.put("explore", ExploreCommand::commandLine);
     all.put("replay", () -> new CommandLine(new ReplayCommand()));
     all.put("confirm", () -> new CommandLine(new ConfirmCommand()));

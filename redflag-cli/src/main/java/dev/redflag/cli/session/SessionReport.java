@@ -16,6 +16,7 @@ import dev.redflag.report.sarif.SarifReport;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.RunText;
+import dev.redflag.report.text.ScanText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
@@ -101,8 +102,9 @@ public final class SessionReport {
     RunText text = new RunText(run, policy);
     if (outputs.isNone()) {
       out.print(Colors.forStandardOutput(verbose ? text.everyFinding() : text.blocks()));
+      out.print(ScanText.of(run.coverage().scan(), verbose));
     }
-    out.print(UseReport.text(known.uses(run.findings(), run.failures()), true));
+    out.print(UseReport.text(known.uses(run), true));
     out.print(text.ending(origin));
     out.flush();
     input.failIfDamaged();

@@ -41,7 +41,7 @@ public record ClassSummary(
         reader.mayBeSharedByDesign
             ? design.intentOf(file) != SharedByDesign.Intent.NONE
             : design.isDeclared(file.getClassName());
-    return reader.summary(isShared ? StateChanges.in(file) : List.of());
+    return reader.summary(isShared ? ChangedFields.in(file) : List.of());
   }
 
   /** Returns true if a test with two threads should use this class. */

@@ -63,6 +63,9 @@ final class SessionFormat {
   /** What several threads used, in the same form. It follows the coverage. */
   static final int SHARING = 18;
 
+  /** The result of a scan, in the same form. It follows the coverage. */
+  static final int SCAN = 19;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

@@ -18,7 +18,9 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.ScanJson;
 import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;
@@ -147,12 +149,21 @@ public final class SessionReader {
           context = context == null ? null : context.withSharedField(field);
         }
         case SessionFormat.SHARING -> coverage = coverage.withSharing(sharing());
+        case SessionFormat.SCAN -> coverage = coverage.withScan(scan());
         case SessionFormat.EXPLORATION -> exploration = exploration();
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);
       }
     }
+  }
+
+  private Scan scan() throws ContainerException {
+    Scan read = ScanJson.ofText(String.join("\n", ContextRecords.list(in, this::text)));
+    if (read == null) {
+      throw in.wrong("the record of the scan is damaged");
+    }
+    return read;
   }
 
   private Sharing sharing() throws ContainerException {

@@ -9,6 +9,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.ScanJson;
 import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.format.BlockWriter;
@@ -100,6 +101,9 @@ public final class SessionWriter {
     }
     if (coverage.sharing() != null) {
       json(SessionFormat.SHARING, SharingJson.toText(coverage.sharing()));
+    }
+    if (coverage.scan() != null) {
+      json(SessionFormat.SCAN, ScanJson.toText(coverage.scan()));
     }
   }
 

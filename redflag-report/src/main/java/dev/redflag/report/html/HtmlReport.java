@@ -65,6 +65,10 @@ public final class HtmlReport {
     }
   }
 
+  private boolean isScanOnly() {
+    return run.coverage().scan() != null && run.coverage().classes() == 0 && groups.isEmpty();
+  }
+
   private int shown() {
     return Math.min(groups.size(), MAX_FINDINGS);
   }
@@ -86,7 +90,9 @@ public final class HtmlReport {
     html.begin(
         "Redflag: "
             + (failed == 0 ? "" : Plural.of(failed, "failed schedule") + ", ")
-            + RaceSummary.count(open));
+            + (isScanOnly()
+                ? Plural.of(run.openCandidates().size(), "candidate")
+                : RaceSummary.count(open)));
     html.markup("<p>")
         .text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
     html.text(", JVM " + run.tool().jdk() + ".").markup("</p>\n");
@@ -121,7 +127,11 @@ public final class HtmlReport {
     }
     html.markup("<h2 id=\"races\">Data races</h2>\n");
     if (groups.isEmpty()) {
-      html.element("p", "No data race was found in the code that ran and was checked.");
+      html.element(
+          "p",
+          isScanOnly()
+              ? "No code ran. Only a run can find a data race."
+              : "No data race was found in the code that ran and was checked.");
     } else {
       html.element("p", Plural.of(run.open(), "finding") + ", grouped by variable or object.");
       if (page == 0) {
@@ -140,7 +150,7 @@ public final class HtmlReport {
       ExploredTestsTable.write(run.exploration().tests(), html);
     }
     if (page == 0) {
-      new SharingSection(sources, html).write(run.coverage().sharing());
+      new SharingSection(sources, html).write(run.coverage().sharing(), run.coverage().scan());
     }
     html.markup("</main>\n").end(!groups.isEmpty() || !run.failures().isEmpty());
   }

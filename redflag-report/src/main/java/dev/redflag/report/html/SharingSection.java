@@ -2,6 +2,7 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
@@ -20,18 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SharingSection {
   private static final int SOURCE_CONTEXT = 3;
 
-  private static final String TEST =
-      """
-      @Test
-      void twoThreadsShareIt() throws Exception {
-        %1$s shared = ...; // one instance for both threads
-        FutureTask<Void> other = new FutureTask<>(() -> shared.%2$s(...), null);
-        new Thread(other).start();
-        shared.%2$s(...);
-        other.get();
-        // Assert that both calls took effect. With @Explore, this holds for many orders.
-      }""";
-
   private final SourceRoots sources;
   private final Html html;
 
@@ -40,21 +29,29 @@ final class SharingSection {
     this.html = html;
   }
 
-  void write(@Nullable Sharing sharing) throws IOException {
+  void write(@Nullable Sharing sharing, @Nullable Scan scan) throws IOException {
     if (sharing != null && sharing.twins() != null) {
       new TwinsSection(html).write(sharing.twins());
     }
     html.markup("<h2 id=\"sharing\">Sharing</h2>\n");
     html.element(
         "p", "A race can be found only in code that two threads ran. " + SharingText.of(sharing));
-    if (sharing == null || sharing.classes().isEmpty()) {
-      return;
-    }
-    if (!sharing.untested().isEmpty()) {
+    List<ProjectClass> untested = new ArrayList<>(sharing == null ? List.of() : sharing.untested());
+    if (scan != null) {
+      html.element("h3", "What was not tested");
+      new CandidateList(sources, html).write(scan);
+      untested.removeIf(
+          type ->
+              scan.open().stream()
+                  .anyMatch(candidate -> candidate.className().equals(type.name())));
+    } else if (!untested.isEmpty()) {
       html.element("h3", "Written for several threads, but never shared");
     }
-    for (ProjectClass type : sharing.untested()) {
+    for (ProjectClass type : untested) {
       writeUntested(type);
+    }
+    if (sharing == null || sharing.classes().isEmpty()) {
+      return;
     }
     html.element("h3", "Classes by package");
     Map<String, List<ProjectClass>> packages = new TreeMap<>();
@@ -85,11 +82,8 @@ final class SharingSection {
     }
     String method = frame.method() == null ? "<init>" : afterLastDot(frame.method());
     html.element("p", "A test with two threads looks like this. Fill in the dots:");
-    html.element(
-        "pre",
-        TEST.formatted(
-            afterLastDot(type.name()).replace('$', '.'),
-            method.startsWith("<") ? "method" : method));
+    String call = "shared." + (method.startsWith("<") ? "method" : method);
+    html.element("pre", TestOutline.of(type.name(), call, call));
     html.markup("</div></details>\n");
   }
 

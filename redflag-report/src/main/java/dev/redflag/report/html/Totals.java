@@ -47,6 +47,14 @@ final class Totals {
           late == 1 ? "test depends on time" : "tests depend on time",
           false);
     }
+    if (run.coverage().scan() != null) {
+      tile(
+          html,
+          "sharing",
+          Integer.toString(run.openCandidates().size()),
+          "candidates of the scan",
+          false);
+    }
     Sharing sharing = run.coverage().sharing();
     if (sharing != null && sharing.tests() > 0) {
       tile(

@@ -61,7 +61,9 @@ public final class JsonInput {
     return new Run(
         new Tool(text(tool, "version"), text(tool, "detector"), text(tool, "jdk")),
         findings,
-        coverage(root.getAsJsonObject("coverage")).withSharing(SharingJson.read(root)),
+        coverage(root.getAsJsonObject("coverage"))
+            .withSharing(SharingJson.read(root))
+            .withScan(ScanJson.read(root)),
         ContextJson.notices(root),
         ExplorationJson.read(root));
   }

@@ -66,6 +66,7 @@ public final class JsonReport {
     ExplorationJson.write(out, run.exploration());
     coverage(out.name("coverage"), run.coverage());
     SharingJson.write(out, run.coverage().sharing());
+    ScanJson.write(out, run.coverage().scan());
     ContextJson.write(out, run.notices());
     out.endObject();
     out.flush();

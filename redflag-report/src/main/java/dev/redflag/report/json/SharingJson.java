@@ -6,14 +6,10 @@ import static dev.redflag.report.json.JsonMembers.optionalStrings;
 import static dev.redflag.report.json.JsonMembers.required;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -28,27 +24,12 @@ public final class SharingJson {
 
   /** Returns a JSON object that has only these keys. */
   public static String toText(Sharing sharing) {
-    StringWriter text = new StringWriter();
-    try (JsonWriter out = new JsonWriter(text)) {
-      out.setIndent(" ");
-      write(out.beginObject(), sharing);
-      out.endObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
+    return EmbeddedJson.toText(out -> write(out, sharing));
   }
 
   /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
   public static @Nullable Sharing ofText(String text) {
-    try {
-      return read(JsonParser.parseString(text).getAsJsonObject());
-    } catch (JsonParseException
-        | IllegalStateException
-        | IllegalArgumentException
-        | UnsupportedOperationException e) {
-      return null;
-    }
+    return EmbeddedJson.ofText(text, SharingJson::read);
   }
 
   static void write(JsonWriter out, @Nullable Sharing sharing) throws IOException {

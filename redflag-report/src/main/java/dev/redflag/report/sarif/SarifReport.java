@@ -8,6 +8,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.source.SourceRoots;
 import java.io.IOException;
 import java.io.Writer;
@@ -90,6 +91,13 @@ public final class SarifReport {
         results.add(result);
       }
     }
+    for (Candidate candidate : SarifCandidate.listed(run)) {
+      String result = SarifCandidate.of(candidate, sources).toString();
+      bytes += result.getBytes(StandardCharsets.UTF_8).length;
+      if (results.size() < MAX_RESULTS && bytes <= MAX_RESULT_BYTES) {
+        results.add(result);
+      }
+    }
     return results;
   }
 
@@ -102,13 +110,14 @@ public final class SarifReport {
   private static void invocation(JsonWriter out, Run run, int written) throws IOException {
     List<Notice> notices =
         new ArrayList<>(run.notices().subList(0, Math.min(run.notices().size(), MAX_NOTICES)));
-    if (written < run.open()) {
+    int all = run.open() + SarifCandidate.listed(run).size();
+    if (written < all) {
       String text =
           String.format(
               Locale.ROOT,
               "The %,d most important of %,d findings are in this file; the JSON report has all.",
               written,
-              run.open());
+              all);
       notices.add(new Notice(Notice.Kind.WARNING, text));
     }
     out.name("invocations").beginArray().beginObject();
@@ -147,6 +156,9 @@ public final class SarifReport {
     }
     if (!run.openFailures().isEmpty()) {
       out.jsonValue(SarifFailure.rule().toString());
+    }
+    if (run.coverage().scan() != null) {
+      out.jsonValue(SarifCandidate.rule().toString());
     }
     out.endArray().endObject().endObject();
   }

@@ -259,7 +259,7 @@ public record RunText(Run run, FailurePolicy policy) {
         + (passes() ? "" : dependencies())
         + unmodelledCalls()
         + notices()
-        + SharingText.line(run.coverage().sharing());
+        + SharingText.line(run.coverage().sharing(), run.coverage().scan());
   }
 
   /** Returns the remarks and the summary line. */

@@ -3,6 +3,7 @@ package dev.redflag.report.text;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Twinning;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ public final class SharingText {
   private SharingText() {}
 
   /** Returns the console's lines for a run with tests, and otherwise nothing. */
-  public static String line(@Nullable Sharing sharing) {
+  public static String line(@Nullable Sharing sharing, @Nullable Scan scan) {
     if (sharing == null) {
       return "";
     }
@@ -39,6 +40,7 @@ public final class SharingText {
                   + (suggests ? " " + suggestTwins(sharing.untested()) : ""))
               .strip());
     }
+    lines.set(0, (lines.get(0) + ScanText.proofs(scan)).strip());
     lines.removeIf(String::isEmpty);
     return lines.stream().map(line -> "Redflag: " + line + "\n").collect(Collectors.joining());
   }

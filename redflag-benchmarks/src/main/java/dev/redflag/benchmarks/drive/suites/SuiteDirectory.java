@@ -30,7 +30,7 @@ record SuiteDirectory(PublicSuite suite, Path path) {
     Path done = path.resolve("prepared");
     if (!Files.exists(done) || Files.mismatch(pom, done) >= 0) {
       delete(path);
-      directory.download(pom);
+      download(pom, suite.label(), path);
       directory.unpack(suite.jar() + ".jar", "target/classes");
       directory.unpack(suite.jar() + "-tests.jar", TEST_CLASSES, "src/test/resources");
       try (Stream<Path> jars = Files.list(path.resolve("lib"))) {
@@ -64,7 +64,9 @@ record SuiteDirectory(PublicSuite suite, Path path) {
         outcomes.toString());
   }
 
-  private void download(Path pom) throws IOException, InterruptedException {
+  /** Copies the jars of a profile to the directory {@code lib} below a path. */
+  static void download(Path pom, String profile, Path path)
+      throws IOException, InterruptedException {
     Path log = Files.createDirectories(path).resolve("maven.log");
     Process maven =
         new ProcessBuilder(
@@ -73,7 +75,7 @@ record SuiteDirectory(PublicSuite suite, Path path) {
                 "-B",
                 "-f",
                 pom.toString(),
-                "-P" + suite.label(),
+                "-P" + profile,
                 "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies",
                 "-DoutputDirectory=" + path.resolve("lib"),
                 "-DincludeScope=runtime")

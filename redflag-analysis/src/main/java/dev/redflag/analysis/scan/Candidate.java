@@ -1,0 +1,126 @@
+package dev.redflag.analysis.scan;
+
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.RaceClass;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A variable that two threads may use without a common lock, judging by the bytecode alone.
+ *
+ * @param variable the field that is accessed, or that holds the accessed object
+ * @param object the class of that object or array; null if the field itself is accessed
+ * @param sharedThrough the fields that lead to the variable, from a static field or a field of the
+ *     shared class
+ * @param undeclaredClass the class that twins share only if the option {@code thread-safe} names it
+ * @param score the likely harm; higher scores rank first
+ * @param other the access that conflicts with the write; it may be the same one in another thread
+ * @param suppression the id of the suppression that covers it
+ * @param provedBy the id of a finding on the same variable
+ */
+public record Candidate(
+    String variable,
+    @Nullable String object,
+    List<String> sharedThrough,
+    @Nullable String undeclaredClass,
+    RaceClass pattern,
+    int score,
+    String reason,
+    String fix,
+    Use write,
+    Use other,
+    @Nullable String suppression,
+    @Nullable String provedBy) {
+
+  /**
+   * One access.
+   *
+   * @param stack the frames from the access to the method that a user calls; never empty
+   * @param isEntryStatic whether the method that a user calls needs no instance
+   * @param operation what is done to the object, as in "calling java.util.Map.put"
+   */
+  public record Use(
+      boolean isWrite,
+      List<String> locks,
+      List<String> stack,
+      boolean isEntryStatic,
+      @Nullable String operation) {
+    public Use {
+      locks = List.copyOf(locks);
+      stack = List.copyOf(stack);
+      if (stack.isEmpty() || !stack.stream().allMatch(frame -> frame.indexOf('(') > 0)) {
+        throw new IllegalArgumentException("an access has no valid stack");
+      }
+    }
+
+    /** Returns the qualified name of the method that makes the access. */
+    public String method() {
+      return Frames.method(stack.get(0));
+    }
+
+    /** Returns the qualified name of the method that a user calls. */
+    public String entry() {
+      return Frames.method(stack.get(stack.size() - 1));
+    }
+  }
+
+  public Candidate {
+    sharedThrough = List.copyOf(sharedThrough);
+  }
+
+  /** Returns an id that depends only on the variable, and that no finding has. */
+  public String id() {
+    return FindingId.hash("candidate", variable, "");
+  }
+
+  /** Returns both accesses, the write first. */
+  public List<Use> accesses() {
+    return List.of(write, other);
+  }
+
+  /** Returns the class that declares the variable. */
+  public String className() {
+    return variable.substring(0, Math.max(0, variable.lastIndexOf('.')));
+  }
+
+  /** Returns true if a suppression, an annotation or the baseline covers it. */
+  public boolean suppressed() {
+    return suppression != null;
+  }
+
+  /** Returns this candidate with another suppression and proof. */
+  public Candidate withStatus(@Nullable String newSuppression, @Nullable String finding) {
+    return new Candidate(
+        variable,
+        object,
+        sharedThrough,
+        undeclaredClass,
+        pattern,
+        score,
+        reason,
+        fix,
+        write,
+        other,
+        newSuppression,
+        finding);
+  }
+
+  /** Returns true if a finding is a proved race on this variable, or on the object in it. */
+  boolean isProvedBy(Finding finding) {
+    if (!finding.kind().isRace() || finding.confidence() != Finding.Confidence.PROVED) {
+      return false;
+    } else if (finding.kind() == Finding.Kind.FIELD || finding.kind() == Finding.Kind.STATIC) {
+      return finding.variable().equals(variable);
+    }
+    List<String> path = finding.context().sharedThrough();
+    String holder = path.isEmpty() ? finding.context().holder() : path.get(path.size() - 1);
+    // A run does not always know which field holds an object.
+    return holder != null
+        ? holder.equals(variable)
+        : (finding.variable().equals(object)
+            && finding.accesses().stream()
+                .anyMatch(access -> access.stack().containsAll(write.stack())));
+  }
+}

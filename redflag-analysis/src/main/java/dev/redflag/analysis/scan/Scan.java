@@ -1,0 +1,74 @@
+package dev.redflag.analysis.scan;
+
+import dev.redflag.analysis.finding.Finding;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a scan.
+ *
+ * @param classes the number of classes that were read
+ * @param candidates in the order of their rank
+ * @param skipped the files and methods that were left out, each with the reason
+ * @param limited the methods for which not all calls were followed
+ */
+public record Scan(
+    int classes, List<Candidate> candidates, List<String> skipped, List<String> limited) {
+  public Scan {
+    candidates =
+        candidates.stream()
+            .sorted(
+                Comparator.comparingInt(Candidate::score)
+                    .reversed()
+                    .thenComparing(Candidate::variable))
+            .toList();
+    skipped = List.copyOf(skipped);
+    limited = List.copyOf(limited);
+  }
+
+  /** Returns the candidates that nothing suppresses. */
+  public List<Candidate> open() {
+    return candidates.stream().filter(candidate -> !candidate.suppressed()).toList();
+  }
+
+  /** Returns this scan with each candidate replaced. */
+  public Scan map(UnaryOperator<Candidate> change) {
+    return new Scan(classes, candidates.stream().map(change).toList(), skipped, limited);
+  }
+
+  /** Marks the candidates that these findings prove. */
+  public Scan withProofs(List<Finding> findings) {
+    return map(
+        candidate ->
+            candidate.withStatus(
+                candidate.suppression(),
+                findings.stream()
+                    .filter(candidate::isProvedBy)
+                    .map(Finding::id)
+                    .findFirst()
+                    .orElse(null)));
+  }
+
+  /** Combines two scans, of which either may be null. */
+  public static @Nullable Scan merge(@Nullable Scan one, @Nullable Scan other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    Map<String, Candidate> byVariable = new LinkedHashMap<>();
+    union(one.candidates, other.candidates).forEach(c -> byVariable.putIfAbsent(c.variable(), c));
+    return new Scan(
+        one.classes + other.classes,
+        List.copyOf(byVariable.values()),
+        union(one.skipped, other.skipped),
+        union(one.limited, other.limited));
+  }
+
+  private static <T> List<T> union(List<T> one, List<T> other) {
+    return Stream.concat(one.stream(), other.stream()).distinct().toList();
+  }
+}

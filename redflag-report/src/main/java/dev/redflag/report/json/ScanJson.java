@@ -1,0 +1,104 @@
+package dev.redflag.report.json;
+
+import static dev.redflag.report.json.JsonMembers.objects;
+import static dev.redflag.report.json.JsonMembers.optional;
+import static dev.redflag.report.json.JsonMembers.required;
+import static dev.redflag.report.json.JsonMembers.strings;
+
+import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
+import dev.redflag.report.text.ScanText;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the keys {@code candidates} and {@code scan}. */
+@NullMarked
+public final class ScanJson {
+  private ScanJson() {}
+
+  /** Returns a JSON object that has only these keys. */
+  public static String toText(Scan scan) {
+    return EmbeddedJson.toText(out -> write(out, scan));
+  }
+
+  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
+  public static @Nullable Scan ofText(String text) {
+    return EmbeddedJson.ofText(text, ScanJson::read);
+  }
+
+  static void write(JsonWriter out, @Nullable Scan scan) throws IOException {
+    if (scan == null) {
+      return;
+    }
+    out.name("scan").beginObject().name("classes").value(scan.classes());
+    JsonReport.strings(out.name("skipped"), scan.skipped());
+    JsonReport.strings(out.name("limited"), scan.limited());
+    out.endObject().name("candidates").beginArray();
+    for (Candidate c : scan.candidates()) {
+      out.beginObject().name("id").value(c.id()).name("variable").value(c.variable());
+      JsonReport.strings(out.name("sharedThrough"), c.sharedThrough());
+      out.name("object").value(c.object()).name("threadSafe").value(c.undeclaredClass());
+      out.name("class").value(c.pattern().key()).name("score").value(c.score());
+      out.name("reason").value(c.reason()).name("fix").value(c.fix());
+      out.name("suppressed").value(c.suppressed()).name("suppression").value(c.suppression());
+      out.name("provedBy").value(c.provedBy());
+      out.name("next").value(c.provedBy() == null ? ScanText.nextStep(c) : null);
+      out.name("accesses").beginArray();
+      for (Candidate.Use access : c.accesses()) {
+        out.beginObject().name("kind").value(access.isWrite() ? "write" : "read");
+        JsonReport.strings(out.name("locks"), access.locks());
+        JsonReport.strings(out.name("stack"), access.stack());
+        out.name("operation").value(access.operation());
+        out.name("staticEntry").value(access.isEntryStatic()).endObject();
+      }
+      out.endArray().endObject();
+    }
+    out.endArray();
+  }
+
+  static @Nullable Scan read(JsonObject root) {
+    if (!root.has("scan")) {
+      return null;
+    }
+    JsonObject scan = root.get("scan").getAsJsonObject();
+    return new Scan(
+        required(scan, "classes").getAsInt(),
+        objects(root, "candidates").stream().map(ScanJson::candidate).toList(),
+        strings(scan, "skipped"),
+        strings(scan, "limited"));
+  }
+
+  private static Candidate candidate(JsonObject o) {
+    List<JsonObject> accesses = objects(o, "accesses");
+    if (accesses.size() != 2) {
+      throw new IllegalArgumentException("a candidate needs two accesses");
+    }
+    return new Candidate(
+        required(o, "variable").getAsString(),
+        optional(o, "object"),
+        strings(o, "sharedThrough"),
+        optional(o, "threadSafe"),
+        RaceClass.ofKey(required(o, "class").getAsString()),
+        required(o, "score").getAsInt(),
+        required(o, "reason").getAsString(),
+        required(o, "fix").getAsString(),
+        access(accesses.get(0)),
+        access(accesses.get(1)),
+        optional(o, "suppression"),
+        optional(o, "provedBy"));
+  }
+
+  private static Candidate.Use access(JsonObject o) {
+    return new Candidate.Use(
+        "write".equals(optional(o, "kind")),
+        strings(o, "locks"),
+        strings(o, "stack"),
+        JsonMembers.isSet(o, "staticEntry"),
+        optional(o, "operation"));
+  }
+}

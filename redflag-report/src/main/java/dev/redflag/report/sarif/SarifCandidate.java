@@ -1,0 +1,60 @@
+package dev.redflag.report.sarif;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.ScanText;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** One candidate of the scan as a SARIF result, with the level "note". */
+@NullMarked
+final class SarifCandidate {
+  private static final String RULE = "redflag/candidate";
+
+  private SarifCandidate() {}
+
+  /** A proved candidate is left out, because its finding has a result. */
+  static List<Candidate> listed(Run run) {
+    return run.openCandidates().stream().filter(candidate -> candidate.provedBy() == null).toList();
+  }
+
+  static JsonObject rule() {
+    JsonObject rule = new JsonObject();
+    rule.addProperty("id", RULE);
+    rule.add("shortDescription", SarifResult.message("Candidate of the scan"));
+    rule.add(
+        "fullDescription",
+        SarifResult.message("Two threads may use this variable without a common lock."));
+    rule.add("help", SarifResult.message("Prove it with a test, fix it, or suppress it."));
+    return rule;
+  }
+
+  static JsonObject of(Candidate candidate, SourceRoots sources) {
+    JsonObject result = new JsonObject();
+    result.addProperty("ruleId", RULE);
+    result.addProperty("level", "note");
+    result.add(
+        "message",
+        SarifResult.message(
+            "Candidate %s: %s. Fix: %s. %s"
+                .formatted(
+                    ScanText.title(candidate),
+                    candidate.reason(),
+                    candidate.fix(),
+                    ScanText.status(candidate))));
+    JsonObject fingerprints = new JsonObject();
+    fingerprints.addProperty("redflagCandidate/v1", candidate.id());
+    result.add("partialFingerprints", fingerprints);
+    result.add("locations", location(candidate.other(), sources));
+    result.add("relatedLocations", location(candidate.write(), sources));
+    return result;
+  }
+
+  private static JsonArray location(Candidate.Use access, SourceRoots sources) {
+    return SarifResult.array(
+        SarifResult.location(access.stack().get(0), ScanText.describe(access), sources));
+  }
+}

@@ -1,0 +1,131 @@
+package dev.redflag.report.text;
+
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
+import dev.redflag.text.FirstNames;
+import dev.redflag.text.Plural;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The text about the candidates of a scan. It never calls one a race. */
+@NullMarked
+public final class ScanText {
+  private static final int SHOWN = 10;
+
+  private ScanText() {}
+
+  /**
+   * Returns the first ten open candidates, or all, and then the remarks; nothing without a scan.
+   */
+  public static String of(@Nullable Scan scan, boolean all) {
+    if (scan == null) {
+      return "";
+    }
+    List<String> lines = new ArrayList<>();
+    List<Candidate> open = scan.open();
+    int most = all ? Integer.MAX_VALUE : SHOWN;
+    for (int i = 0; i < Math.min(most, open.size()); i++) {
+      Candidate candidate = open.get(i);
+      lines.add("Candidate " + (i + 1) + ": " + title(candidate));
+      if (candidate.sharedThrough().size() > 1) {
+        lines.add("  Shared through: " + String.join(" -> ", candidate.sharedThrough()));
+      }
+      lines.add("  Why: " + candidate.reason() + ".");
+      for (Candidate.Use access : candidate.accesses()) {
+        lines.add("  " + describe(access) + ":");
+        access.stack().forEach(frame -> lines.add("      at " + frame));
+      }
+      lines.addAll(List.of("  Fix: " + candidate.fix() + ".", "  " + status(candidate), ""));
+    }
+    remarks(scan, most).forEach(remark -> lines.add("Redflag: " + remark));
+    if (open.size() > most) {
+      lines.add("Redflag: these are the first ten. The reports and the option verbose have all.");
+    }
+    return lines.stream().map(line -> Printable.of(line) + "\n").collect(Collectors.joining());
+  }
+
+  /** Returns sentences that name what was left out, up to a number, and then the totals. */
+  public static List<String> remarks(Scan scan, int most) {
+    List<String> lines = new ArrayList<>();
+    scan.skipped().stream().limit(most).forEach(what -> lines.add("skipped " + what + "."));
+    if (!scan.limited().isEmpty()) {
+      lines.add(
+          "the scan reached its limit of distinct calls for "
+              + Plural.of(scan.limited().size(), "method")
+              + ": "
+              + FirstNames.of(scan.limited()));
+    }
+    int open = scan.open().size();
+    lines.add(
+        Plural.of(open, "candidate")
+            + " ("
+            + (scan.candidates().size() - open)
+            + " suppressed) in "
+            + Plural.of(scan.classes(), "class")
+            + (scan.skipped().isEmpty() ? "." : "; " + scan.skipped().size() + " skipped."));
+    return lines;
+  }
+
+  /** Returns a sentence about the candidates that a run has proved, after a space, or nothing. */
+  static String proofs(@Nullable Scan scan) {
+    if (scan == null || scan.open().isEmpty()) {
+      return "";
+    }
+    long proved = scan.open().stream().filter(candidate -> candidate.provedBy() != null).count();
+    return " Findings proved " + proved + " of " + Plural.of(scan.open().size(), "candidate") + ".";
+  }
+
+  /** Returns the variable, and what it holds. */
+  public static String title(Candidate candidate) {
+    return candidate.variable()
+        + " ("
+        + Objects.requireNonNullElse(candidate.object(), "field")
+        + ")";
+  }
+
+  /** Returns the kind of an access and its locks. */
+  public static String describe(Candidate.Use access) {
+    return (access.isWrite() ? "Write" : "Read")
+        + (access.operation() == null ? "" : " by " + access.operation())
+        + ", holding "
+        + (access.locks().isEmpty() ? "no lock" : String.join(" and ", access.locks()));
+  }
+
+  /** Returns a sentence with the finding that proved a candidate, or with the next step. */
+  public static String status(Candidate candidate) {
+    return candidate.provedBy() != null
+        ? "Proved by finding " + candidate.provedBy() + "."
+        : "Not proved. Next: " + nextStep(candidate) + ".";
+  }
+
+  /** Returns how to prove a candidate, as a clause. */
+  public static String nextStep(Candidate candidate) {
+    String write = shortName(candidate.write().entry());
+    String other = shortName(candidate.other().entry());
+    String twins =
+        "with -Dredflag.twins"
+            + (candidate.undeclaredClass() == null
+                ? ""
+                : " -Dredflag.threadSafe=" + candidate.undeclaredClass().replace('$', '?'));
+    return (write.equals(other) || candidate.write().locks().isEmpty())
+        ? "run a test of " + write + " " + twins
+        : "write a test that calls "
+            + write
+            + " and "
+            + other
+            + " in two threads, or run one that calls both "
+            + twins;
+  }
+
+  /** Returns the name of a method with its class, but without its package. */
+  public static String shortName(String method) {
+    return method
+        .substring(method.lastIndexOf('.', method.lastIndexOf('.') - 1) + 1)
+        .replace('$', '.');
+  }
+}

@@ -1,0 +1,129 @@
+package dev.redflag.scan;
+
+import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.instrument.effects.CodeSymbol;
+import dev.redflag.scan.CodeWalk.Exit;
+import dev.redflag.scan.Referent.Closure;
+import dev.redflag.scan.Referent.Untracked;
+import dev.redflag.scan.code.EntryMethods.Phase;
+import dev.redflag.scan.code.ScannedClass;
+import dev.redflag.scan.code.ScannedMethod;
+import dev.redflag.scan.code.SharedClasses.Sign;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+
+/** Finds the code that a call runs, and the context in which it runs. */
+record CallDispatch(WalkPoint at) {
+  Exit call(CodeStep step, List<Referent> arguments) {
+    Referent receiver =
+        (step.opcode() == Opcodes.INVOKESTATIC || arguments.isEmpty())
+            ? Untracked.NULL
+            : arguments.get(0);
+    if (receiver instanceof Closure lambda && lambda.creation().kind() == CodeStep.Kind.LAMBDA) {
+      return step.opcode() == Opcodes.INVOKEINTERFACE
+          ? run(lambda, arguments.subList(1, arguments.size()))
+          : Exit.UNKNOWN;
+    }
+    List<ScannedMethod> targets = at.walk().code.targets(step.symbol());
+    String exact = classOf(receiver);
+    if (exact != null
+        && step.opcode() != Opcodes.INVOKESPECIAL
+        && (targets.isEmpty() || !targets.get(0).is(Opcodes.ACC_PRIVATE))) {
+      ScannedMethod target = at.walk().code.method(exact, step.symbol());
+      targets = target == null ? List.of() : List.of(target);
+    }
+    if (targets.isEmpty()) {
+      return new LibraryCalls(at).call(step, arguments);
+    } else if (targets.size() == 1) {
+      return enter(targets.get(0), step.symbol(), arguments);
+    }
+    targets.forEach(target -> enter(target, step.symbol(), List.of(Untracked.UNKNOWN)));
+    return Exit.UNKNOWN;
+  }
+
+  /** Runs a lambda, or each public method of an anonymous object. */
+  Exit run(Closure closure, List<Referent> arguments) {
+    CodeSymbol body = closure.creation().symbol();
+    if (closure.creation().kind() == CodeStep.Kind.LAMBDA) {
+      List<Referent> all =
+          new ArrayList<>(
+              body.name().equals("<init>") ? List.of(Untracked.FRESH) : closure.captured());
+      arguments.forEach(value -> all.add(value instanceof Closure ? Untracked.UNKNOWN : value));
+      return call(closure.creation(), all);
+    }
+    for (ScannedMethod method :
+        Objects.requireNonNull(at.walk().code.find(body.owner())).methods.values()) {
+      if (method.is(Opcodes.ACC_PUBLIC)
+          && !method.is(Opcodes.ACC_STATIC)
+          && !method.isInitializer()) {
+        enter(method, method.symbol, List.of(closure));
+      }
+    }
+    return Exit.UNKNOWN;
+  }
+
+  private @Nullable String classOf(Referent receiver) {
+    if (receiver instanceof ObjectPath path) {
+      if (path.isRoot()) {
+        return path.isStatic ? "java/lang/Class" : path.rootClass.name;
+      }
+      Set<String> classes = path.contents(at.walk().contents).classes();
+      return (classes.size() == 1 && !classes.contains("java/lang/Object"))
+          ? classes.iterator().next()
+          : null;
+    }
+    return receiver instanceof Closure anonymous ? anonymous.creation().symbol().owner() : null;
+  }
+
+  private Exit enter(ScannedMethod target, CodeSymbol call, List<Referent> given) {
+    CodeWalk walk = at.walk();
+    List<Referent> arguments = new ArrayList<>(given);
+    boolean crosses = false;
+    if (!target.is(Opcodes.ACC_STATIC) && !target.isInitializer() && !given.isEmpty()) {
+      ScannedClass type =
+          walk.code.ancestors(call.owner()).contains(target.owner)
+              ? walk.code.find(call.owner())
+              : target.owner;
+      crosses = startsNewPath(given.get(0), walk.shared.signOf(type));
+      arguments.set(0, crosses ? walk.instanceOf(type) : given.get(0));
+    }
+    boolean isRelated = !crosses && target.owner.nest.equals(at.trace().method().owner.nest);
+    for (int i = crosses ? 1 : 0; i < arguments.size(); i++) {
+      isRelated |= !(arguments.get(i) instanceof Untracked);
+    }
+    Guards guards =
+        target.annotations.contains("Async")
+            ? Guards.NONE
+            : isRelated ? at.guards() : at.guards().blurred();
+    Exit exit =
+        walk.visit(walk.contextOf(target, arguments, guards, phaseIn(target, crosses)), at.trace());
+    return isRelated ? exit : new Exit(exit.value(), exit.guards().blurred());
+  }
+
+  /**
+   * Code that configures or starts another object has usually just created it, unless it is a bean.
+   */
+  private Phase phaseIn(ScannedMethod target, boolean crosses) {
+    boolean mayConfigure =
+        at.trace().method().is(Opcodes.ACC_BRIDGE)
+            || (crosses && at.walk().shared.signOf(target.owner) != Sign.BEAN);
+    return mayConfigure
+        ? Collections.max(List.of(at.phase(), at.walk().entries.declaredPhase(target)))
+        : at.phase();
+  }
+
+  /** A path ends at an object that is responsible for its own thread safety. */
+  private boolean startsNewPath(Referent receiver, Sign sign) {
+    if (receiver instanceof ObjectPath path && !path.isRoot()) {
+      return sign.isByDesign()
+          || (sign == Sign.LOCKS
+              && (!path.isStatic || path.passesElement || path.fields.size() > 1));
+    }
+    return sign != Sign.NONE && receiver == Untracked.UNKNOWN;
+  }
+}

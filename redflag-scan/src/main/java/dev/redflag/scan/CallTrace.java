@@ -1,0 +1,37 @@
+package dev.redflag.scan;
+
+import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.scan.code.ScannedMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A step, and the calls that lead to it from an entry. */
+record CallTrace(ScannedMethod method, CodeStep step, @Nullable CallTrace caller) {
+  private static final int MAX_FRAMES = 16;
+
+  private Stream<CallTrace> outwards() {
+    return Stream.iterate(this, Objects::nonNull, CallTrace::caller);
+  }
+
+  int depth() {
+    return (int) outwards().count();
+  }
+
+  ScannedMethod entry() {
+    return outwards().reduce(this, (inner, outer) -> outer).method;
+  }
+
+  /** Returns the innermost frames and the entry's. */
+  List<String> frames() {
+    List<String> frames =
+        outwards()
+            .map(at -> at.method.frame(at.step))
+            .collect(Collectors.toCollection(ArrayList::new));
+    frames.subList(Math.min(MAX_FRAMES, frames.size()) - 1, frames.size() - 1).clear();
+    return frames;
+  }
+}

@@ -1,0 +1,167 @@
+package dev.redflag.scan;
+
+import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.scan.Referent.Untracked;
+import dev.redflag.scan.code.EntryMethods;
+import dev.redflag.scan.code.EntryMethods.Phase;
+import dev.redflag.scan.code.FieldContents;
+import dev.redflag.scan.code.ScannedClass;
+import dev.redflag.scan.code.ScannedCode;
+import dev.redflag.scan.code.ScannedMethod;
+import dev.redflag.scan.code.SharedClasses;
+import dev.redflag.scan.code.SharedClasses.Sign;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Follows all calls from the entry methods. Each method is visited once per context, and the number
+ * of its contexts is limited, so the time is linear in the size of the code.
+ */
+final class CodeWalk {
+  private static final int MAX_CONTEXTS = 256;
+
+  /** Deeper calls are visited later, and their callers do not learn their results. */
+  private static final int MAX_NESTING = 64;
+
+  record Context(ScannedMethod method, List<Referent> arguments, Guards guards, Phase phase) {}
+
+  /** What a call returns, which locks it leaves held, and whether it has synchronized. */
+  record Exit(Referent value, Guards guards) {
+    static final Exit UNKNOWN = new Exit(Untracked.UNKNOWN, Guards.NONE);
+  }
+
+  final ScannedCode code;
+  final FieldContents contents;
+  final SharedClasses shared;
+  final EntryMethods entries;
+  final AccessLog log = new AccessLog();
+
+  private final Set<Context> entryContexts = new LinkedHashSet<>();
+  private final Map<ScannedMethod, Map<Context, Exit>> visited = new HashMap<>();
+  private final Map<ScannedClass, ObjectPath> instances = new HashMap<>();
+  private final Map<ScannedClass, ObjectPath> statics = new HashMap<>();
+  private final Deque<Runnable> deferred = new ArrayDeque<>();
+  private final Set<ScannedMethod> limited = new LinkedHashSet<>();
+  private int nesting;
+
+  CodeWalk(ScannedCode code, NamePattern threadSafe) {
+    this.code = code;
+    contents = new FieldContents(code);
+    shared = new SharedClasses(code, contents, threadSafe);
+    entries = new EntryMethods(code, shared);
+  }
+
+  /** Fills the log, and returns the methods that had too many contexts. */
+  List<String> run() {
+    for (ScannedClass type : code.classes()) {
+      for (ScannedMethod method : entries.of(type)) {
+        Referent receiver = method.isInitializer() ? Untracked.FRESH : instanceOf(type);
+        entryContexts.add(
+            contextOf(
+                method,
+                method.is(Opcodes.ACC_STATIC) ? List.of() : List.of(receiver),
+                Guards.NONE,
+                entries.phaseOf(method)));
+      }
+    }
+    entryContexts.stream()
+        .filter(entry -> !entry.method.owner.isCallback())
+        .forEach(this::visitFully);
+    for (Context entry : entryContexts) {
+      if (entry.phase == Phase.TASK || !isCreatedUnderLock(entry.method.owner)) {
+        visitFully(entry);
+      }
+    }
+    // Nothing shows when a stored callback runs, so only what is never a setting counts in it.
+    for (ScannedClass type : code.classes()) {
+      for (ScannedMethod method : type.methods.values()) {
+        if (!visited.containsKey(method)
+            && (type.isAnonymous
+                ? method.is(Opcodes.ACC_PUBLIC)
+                : method.name.startsWith("lambda$static$"))) {
+          visitFully(contextOf(method, List.of(), Guards.NONE, Phase.SETTING));
+        }
+      }
+    }
+    return limited.stream().map(ScannedMethod::toString).distinct().toList();
+  }
+
+  /**
+   * A callback that is created under a lock is assumed to run under it, like a parser's handler.
+   */
+  private boolean isCreatedUnderLock(ScannedClass type) {
+    return type.isCallback()
+        && type.methods.values().stream()
+            .filter(ScannedMethod::isInitializer)
+            .flatMap(constructor -> visited.getOrDefault(constructor, Map.of()).keySet().stream())
+            .anyMatch(creation -> !creation.guards.locks().isEmpty());
+  }
+
+  private void visitFully(Context context) {
+    visit(context, null);
+    while (!deferred.isEmpty()) {
+      deferred.remove().run();
+    }
+  }
+
+  /** Returns the shared instance of a class, if there is a sign that it has one. */
+  Referent instanceOf(@Nullable ScannedClass type) {
+    return (type == null || shared.signOf(type) == Sign.NONE)
+        ? Untracked.UNKNOWN
+        : instances.computeIfAbsent(type, key -> new ObjectPath(key, false));
+  }
+
+  Referent classObject(@Nullable ScannedClass type) {
+    return type == null
+        ? Untracked.UNKNOWN
+        : statics.computeIfAbsent(type, key -> new ObjectPath(key, true));
+  }
+
+  /** Returns a context without the details that make no difference to the method. */
+  Context contextOf(ScannedMethod method, List<Referent> given, Guards guards, Phase phase) {
+    Referent[] arguments = new Referent[method.arity];
+    for (int i = 0; i < arguments.length; i++) {
+      Referent value = i < given.size() ? given.get(i) : Untracked.UNKNOWN;
+      boolean staysFresh =
+          value == Untracked.FRESH
+              && (i == 0 || method.is(Opcodes.ACC_PRIVATE))
+              && shared.signOf(method.owner) != Sign.NONE;
+      boolean isText =
+          value instanceof ObjectPath path
+              && !path.isRoot()
+              && path.last().symbol.valueClass().equals("java/lang/String");
+      arguments[i] =
+          (isText || (value instanceof Untracked && !staysFresh)) ? Untracked.UNKNOWN : value;
+    }
+    return new Context(method, List.of(arguments), guards, phase);
+  }
+
+  Exit visit(Context context, @Nullable CallTrace caller) {
+    Map<Context, Exit> known = visited.computeIfAbsent(context.method, key -> new HashMap<>(2));
+    Exit exit = known.get(context);
+    if (exit != null) {
+      return exit;
+    }
+    boolean isEntry = entryContexts.contains(context);
+    if (known.size() >= MAX_CONTEXTS && !isEntry) {
+      limited.add(context.method);
+      return Exit.UNKNOWN;
+    } else if (nesting == MAX_NESTING) {
+      deferred.add(() -> visit(context, caller));
+      return Exit.UNKNOWN;
+    }
+    known.put(context, Exit.UNKNOWN); // This is what a recursive call gets.
+    nesting++;
+    exit = new MethodWalk(this, context, isEntry ? null : caller).run();
+    nesting--;
+    known.put(context, exit);
+    return exit;
+  }
+}

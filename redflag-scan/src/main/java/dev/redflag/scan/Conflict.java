@@ -1,0 +1,203 @@
+package dev.redflag.scan;
+
+import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.instrument.effects.CodeSymbol;
+import dev.redflag.instrument.effects.JdkEffects;
+import dev.redflag.scan.AccessLog.Manner;
+import dev.redflag.scan.AccessLog.Variable;
+import dev.redflag.scan.code.ScannedField;
+import dev.redflag.scan.code.SharedClasses;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Two accesses that no lock separates, with their pattern and rank.
+ *
+ * @param certainty from 0 to 1, how clearly the code shows that the variable is shared
+ */
+record Conflict(Variable variable, Cause cause, Side write, Side other, double certainty) {
+  /** At worst, these return a stale value. */
+  private static final Set<String> GLANCES = Set.of("size", "isEmpty", "toPattern");
+
+  enum Cause {
+    NO_LOCK("all callers share it, and an operation changes it without a lock"),
+    INSTANCE_LOCK("it is static, but each instance changes it under its own lock"),
+    READ_LOCK("it is changed under a read lock, which several threads can hold at once"),
+    MISSING_LOCK("it is changed under a lock, and used without that lock"),
+    OTHER_LOCK("it is changed under one lock, and used under another");
+
+    final String reason;
+
+    Cause(String reason) {
+      this.reason = reason;
+    }
+  }
+
+  /** One of the two accesses. */
+  record Side(Manner manner, CallTrace trace) {
+    /** Chooses the most telling of several like accesses. */
+    static Side of(Manner manner, List<CallTrace> traces) {
+      return traces.stream()
+          .map(trace -> new Side(manner, trace))
+          .min(
+              Comparator.comparing(Side::isDiagnostic)
+                  .thenComparing(side -> !side.updates())
+                  .thenComparingInt(side -> side.trace.depth()))
+          .orElseThrow();
+    }
+
+    boolean isDiagnostic() {
+      return trace.method().name.equals("toString")
+          || GLANCES.contains(trace.step().symbol().name());
+    }
+
+    boolean updates() {
+      return trace.step().kind() == CodeStep.Kind.WRITE && trace.method().updates(trace.step());
+    }
+
+    boolean handsOut() {
+      return trace.step().kind() == CodeStep.Kind.RETURN;
+    }
+
+    /**
+     * Deprecated methods are rarely called, and a getter without any lock often serves only set-up.
+     */
+    double weight() {
+      boolean isPlainGetter =
+          handsOut()
+              && trace.method().steps.size() == 2
+              && !trace.method().is(Opcodes.ACC_SYNCHRONIZED);
+      return (trace.entry().is(Opcodes.ACC_DEPRECATED) ? 0.5 : 1) * (isPlainGetter ? 0.6 : 1);
+    }
+
+    Candidate.Use describe() {
+      CodeSymbol call = trace.step().symbol();
+      String operation =
+          handsOut()
+              ? "returning the live collection to the caller"
+              : trace.step().kind() == CodeStep.Kind.CALL
+                  ? "calling " + call.owner().replace('/', '.') + "." + call.name()
+                  : null;
+      return new Candidate.Use(
+          manner.isWrite(),
+          manner.guards().locks().stream().map(Object::toString).sorted().toList(),
+          trace.frames(),
+          trace.entry().is(Opcodes.ACC_STATIC) || trace.entry().isInitializer(),
+          operation);
+    }
+  }
+
+  /** Returns true for a formatter, digest or similar object, which nearly every use changes. */
+  static boolean isScratchObject(Variable variable) {
+    return variable.object() != null
+        && JdkEffects.isUnsafe(variable.object())
+        && !JdkEffects.isCollection(variable.object());
+  }
+
+  RaceClass pattern() {
+    if (variable.object() != null) {
+      return variable.object().equals(AccessLog.ARRAY)
+          ? RaceClass.ARRAY_ELEMENT
+          : RaceClass.COLLECTION_MISUSE;
+    }
+    String type = variable.path().last().symbol.descriptor();
+    if (write.updates()) {
+      return cause == Cause.MISSING_LOCK && !other.manner.isWrite()
+          ? RaceClass.UNORDERED
+          : RaceClass.LOST_UPDATE;
+    } else if (type.equals("Z")) {
+      return RaceClass.FLAG;
+    } else if (!write.trace.method().initializes(write.trace.step())) {
+      return RaceClass.UNORDERED;
+    } else if (cause == Cause.MISSING_LOCK) {
+      return other.trace.step().isTested() ? RaceClass.DOUBLE_CHECKED_LOCKING : RaceClass.UNORDERED;
+    }
+    return type.matches("I|Ljava/lang/(String|Integer|Long|Boolean|Class);")
+        ? RaceClass.RACY_SINGLE_CHECK
+        : RaceClass.LAZY_INITIALIZATION;
+  }
+
+  /** Returns the harm of the pattern, reduced by each reason to doubt that the accesses overlap. */
+  int score() {
+    double score =
+        switch (pattern()) {
+          case COLLECTION_MISUSE -> isScratchObject(variable) ? 100 : 90;
+          case LOST_UPDATE -> 80;
+          case DOUBLE_CHECKED_LOCKING -> 65;
+          case LAZY_INITIALIZATION -> 40;
+          case RACY_SINGLE_CHECK -> 15;
+          default -> 55;
+        };
+    score *= 0.4 + 0.6 * certainty;
+    if (!isScratchObject(variable)) {
+      score *=
+          Math.pow(0.75, variable.path().fields.size() - (variable.path().passesElement ? 0 : 1));
+      score *= weightOfPhase() * write.weight() * (write.equals(other) ? 1 : other.weight());
+    }
+    if (cause == Cause.MISSING_LOCK
+        && pattern() != RaceClass.DOUBLE_CHECKED_LOCKING
+        && write.trace.entry().equals(other.trace.entry())) {
+      score *= 0.7; // The only writer may read without the lock.
+    }
+    if (variable.path().rootClass.name.contains("/shaded/")) {
+      score *= 0.2;
+    }
+    return (int) (other.isDiagnostic() ? score * 0.6 : score);
+  }
+
+  private double weightOfPhase() {
+    boolean isGlobal = variable.path().isStatic;
+    return switch (write.manner.phase()) {
+      case REGISTRATION -> cause == Cause.NO_LOCK ? 0.2 : isGlobal ? 0.5 : 1;
+      case SETTING -> isGlobal ? 0.5 : 0.7;
+      default -> 1;
+    };
+  }
+
+  /** Among equally harmful pairs, short traces and two different accesses explain the most. */
+  int clarity() {
+    return (write.equals(other) ? 0 : 1) - write.trace.depth() - other.trace.depth();
+  }
+
+  private String fix(@Nullable String object) {
+    if (cause == Cause.READ_LOCK) {
+      return "take the write lock for this change";
+    } else if (cause == Cause.INSTANCE_LOCK) {
+      return "guard it with a static lock, or give each instance its own";
+    } else if (cause == Cause.NO_LOCK || pattern() == RaceClass.DOUBLE_CHECKED_LOCKING) {
+      return Advice.ofObject(String.valueOf(object), pattern());
+    }
+    return other.handsOut()
+        ? "return a copy that is made under the lock"
+        : "hold the same lock at both accesses"
+            + ((object == null && !other.manner.isWrite()) ? ", or make the field volatile" : "");
+  }
+
+  Candidate describe(SharedClasses shared, double weight) {
+    ObjectPath path = variable.path();
+    String object = variable.object() == null ? null : variable.object().replace('/', '.');
+    String undeclared =
+        (path.isStatic || shared.signOf(path.rootClass).isByDesign())
+            ? null
+            : path.rootClass.toString();
+    return new Candidate(
+        path.last().toString(),
+        object,
+        path.fields.stream().map(ScannedField::toString).toList(),
+        undeclared,
+        pattern(),
+        (int) (score() * weight),
+        cause.reason,
+        fix(object),
+        write.describe(),
+        other.describe(),
+        null,
+        null);
+  }
+}

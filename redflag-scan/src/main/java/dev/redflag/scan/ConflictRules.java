@@ -1,0 +1,198 @@
+package dev.redflag.scan;
+
+import dev.redflag.scan.AccessLog.Manner;
+import dev.redflag.scan.AccessLog.Variable;
+import dev.redflag.scan.Conflict.Cause;
+import dev.redflag.scan.Guards.Held;
+import dev.redflag.scan.code.EntryMethods.Phase;
+import dev.redflag.scan.code.FieldContents;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the accesses of one variable make it a candidate. */
+final class ConflictRules {
+  /** If fewer of a variable's methods hold a lock, that lock is probably meant for other state. */
+  private static final double MIN_LOCKED_SHARE = 0.25;
+
+  private final CodeWalk walk;
+  private final Variable variable;
+  private final ObjectPath path;
+  private final Map<Manner, List<CallTrace>> accesses;
+
+  ConflictRules(CodeWalk walk, Variable variable, Map<Manner, List<CallTrace>> accesses) {
+    this.walk = walk;
+    this.variable = variable;
+    this.path = variable.path();
+    this.accesses = accesses;
+  }
+
+  /** Returns the pair of accesses that is the most likely to do harm. */
+  Optional<Conflict> worstConflict() {
+    if (accesses.keySet().stream().noneMatch(Manner::isWrite) || !isOwned()) {
+      return Optional.empty();
+    }
+    double share = lockedShare();
+    List<Conflict.Side> sides =
+        accesses.entrySet().stream()
+            .map(entry -> Conflict.Side.of(entry.getKey(), entry.getValue()))
+            .toList();
+    List<Conflict> conflicts = new ArrayList<>();
+    for (Conflict.Side write : sides) {
+      if (!write.manner().isWrite() || isLockedByChance(write)) {
+        continue;
+      }
+      for (Conflict.Side other : sides) {
+        Cause cause = causeOf(write.manner(), other.manner(), share);
+        if (cause != null) {
+          conflicts.add(new Conflict(variable, cause, write, other, isKnownShared() ? 1 : share));
+        }
+      }
+    }
+    return conflicts.stream()
+        .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
+  }
+
+  /** A caller's lock means nothing for a write that operations also reach without any. */
+  private boolean isLockedByChance(Conflict.Side write) {
+    boolean isUnrelated =
+        isKnownShared() || !write.trace().method().owner.nest.equals(path.rootClass.nest);
+    return isUnrelated
+        && !write.manner().guards().locks().isEmpty()
+        && accesses.entrySet().stream()
+            .filter(
+                like ->
+                    like.getKey().guards().locks().isEmpty()
+                        && like.getKey().phase() == Phase.OPERATION)
+            .anyMatch(
+                like ->
+                    like.getValue().stream()
+                        .anyMatch(trace -> trace.step().equals(write.trace().step())));
+  }
+
+  private boolean isKnownShared() {
+    return path.isStatic || walk.shared.signOf(path.rootClass).isByDesign();
+  }
+
+  /** A class's lock says nothing about the inside of objects that it was given. */
+  private boolean isOwned() {
+
+    return isKnownShared()
+        || path.fields.size() == 1
+        || (path.fields.size() == 2
+            && !path.passesElement
+            && !walk.contents
+                .of(path.fields.get(0), false)
+                .traits()
+                .contains(FieldContents.Trait.FOREIGN));
+  }
+
+  private @Nullable Cause causeOf(Manner write, Manner other, double share) {
+    if (!overlapsOperations(other)
+        || (write.phase() == Phase.TASK && other.phase() == Phase.TASK)
+        || mayExclude(write, other)) {
+      return null;
+    }
+    List<Held> locks = ownLocks(write);
+    if (locks.isEmpty()) {
+      return (isKnownShared()
+              && overlapsOperations(write)
+              && write.guards().locks().stream().noneMatch(this::canGuard))
+          ? (write.guards().locks().isEmpty() ? Cause.NO_LOCK : Cause.INSTANCE_LOCK)
+          : null;
+    } else if (write.guards().locks().stream().allMatch(Held::isRead)) {
+      return Cause.READ_LOCK;
+    } else if ((write.guards().publishes() && other.guards().hasAcquired() && !other.isWrite())
+        || (!isKnownShared() && share < MIN_LOCKED_SHARE && !isDoubleChecked(write))) {
+      return null;
+    }
+    return other.guards().locks().isEmpty() ? Cause.MISSING_LOCK : Cause.OTHER_LOCK;
+  }
+
+  private boolean isDoubleChecked(Manner write) {
+    return variable.object() == null
+        && accesses.getOrDefault(write, List.of()).stream()
+            .anyMatch(
+                trace ->
+                    !trace.step().locks().isEmpty() && trace.method().initializes(trace.step()));
+  }
+
+  private boolean overlapsOperations(Manner access) {
+    return access.phase() != Phase.SETTING
+        || (Conflict.isScratchObject(variable)
+            && access.isWrite()
+            && accesses.getOrDefault(access, List.of()).stream()
+                .anyMatch(
+                    trace -> trace.step().symbol().name().matches("format|parse|digest|doFinal")));
+  }
+
+  private boolean mayExclude(Manner one, Manner other) {
+    for (Held a : one.guards().locks()) {
+      for (Held b : other.guards().locks()) {
+        if (canGuard(a)
+            && canGuard(b)
+            && !(a.isRead() && b.isRead())
+            && (Objects.equals(a.path(), b.path()) || mayHaveAlias(a) || mayHaveAlias(b))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** The lock of one instance among many cannot guard its class's static state. */
+  private boolean canGuard(Held lock) {
+    ObjectPath held = lock.path();
+    return held == null
+        || !path.isStatic
+        || held.isStatic
+        || mayHaveAlias(lock)
+        || walk.shared.maybeSingleton(held.rootClass);
+  }
+
+  private boolean mayHaveAlias(Held lock) {
+    ObjectPath held = lock.path();
+    return held == null
+        || !held.rootClass.equals(path.rootClass)
+        || (path.isStatic && !held.isStatic && walk.shared.maybeSingleton(held.rootClass))
+        || (!held.isRoot()
+            && (held.passesElement || held.has(FieldContents.Trait.FOREIGN, walk.contents)));
+  }
+
+  /**
+   * Returns the locks that belong to the owner of the variable, and so show what its author meant.
+   */
+  private List<Held> ownLocks(Manner access) {
+    return access.guards().locks().stream()
+        .filter(
+            lock ->
+                lock.path() != null
+                    && canGuard(lock)
+                    && (isKnownShared()
+                        ? lock.path().rootClass.nest.equals(path.rootClass.nest)
+                        : lock.path().root.equals(path.root)))
+        .toList();
+  }
+
+  /** Returns the share of the accessing methods that do so under one of the owner's locks. */
+  private double lockedShare() {
+    Set<String> locked = new HashSet<>();
+    Set<String> unlocked = new HashSet<>();
+    accesses.forEach(
+        (manner, traces) -> {
+          if (manner.guards().locks().isEmpty() || !ownLocks(manner).isEmpty()) {
+            traces.forEach(
+                trace ->
+                    (manner.guards().locks().isEmpty() ? unlocked : locked)
+                        .add(trace.method().name));
+          }
+        });
+    return (double) locked.size() / Math.max(1, locked.size() + unlocked.size());
+  }
+}

@@ -1,0 +1,98 @@
+package dev.redflag.scan;
+
+import dev.redflag.scan.code.FieldContents;
+import dev.redflag.scan.code.ScannedClass;
+import dev.redflag.scan.code.ScannedField;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * A shared object, named by the fields that lead to it from a class or from its shared instance.
+ * Equal paths are the same object.
+ */
+final class ObjectPath implements Referent {
+  private static final int MAX_LENGTH = 4;
+
+  final ScannedClass rootClass;
+  final boolean isStatic;
+  final ObjectPath root;
+  final List<ScannedField> fields;
+
+  /** Whether this is an element of the array or collection in the last field. */
+  final boolean isElement;
+
+  /** Whether this is an element, or lies behind one. It then stands for many objects. */
+  final boolean passesElement;
+
+  private final Map<@Nullable ScannedField, ObjectPath> children = new HashMap<>();
+
+  /** Creates the path of a class object, or of the shared instance of a class. */
+  ObjectPath(ScannedClass rootClass, boolean isStatic) {
+    this.rootClass = rootClass;
+    this.isStatic = isStatic;
+    root = this;
+    fields = List.of();
+    isElement = false;
+    passesElement = false;
+  }
+
+  private ObjectPath(ObjectPath parent, @Nullable ScannedField field) {
+    rootClass = parent.rootClass;
+    isStatic = parent.isStatic;
+    root = parent.root;
+    fields = Stream.concat(parent.fields.stream(), Stream.ofNullable(field)).toList();
+    isElement = field == null;
+    passesElement = isElement || parent.passesElement;
+  }
+
+  Referent field(ScannedField field) {
+    return (fields.size() == MAX_LENGTH || fields.contains(field))
+        ? Untracked.UNKNOWN
+        : children.computeIfAbsent(field, key -> new ObjectPath(this, key));
+  }
+
+  Referent element() {
+    return (passesElement || isRoot())
+        ? Untracked.UNKNOWN
+        : children.computeIfAbsent(null, key -> new ObjectPath(this, null));
+  }
+
+  boolean isRoot() {
+    return fields.isEmpty();
+  }
+
+  ScannedField last() {
+    return fields.get(fields.size() - 1);
+  }
+
+  /**
+   * Returns true if the last field holds an array that the code creates for it, and that is not
+   * empty.
+   */
+  boolean isOwnArray(FieldContents all) {
+    return !isRoot()
+        && last().symbol.descriptor().startsWith("[")
+        && !all.of(last(), false).classes().isEmpty();
+  }
+
+  boolean isReplaceable() {
+    return isElement || (!isRoot() && !last().is(Opcodes.ACC_FINAL));
+  }
+
+  FieldContents.Contents contents(FieldContents all) {
+    return isRoot() ? FieldContents.Contents.UNKNOWN : all.of(last(), isElement);
+  }
+
+  boolean has(FieldContents.Trait trait, FieldContents all) {
+    return contents(all).traits().contains(trait);
+  }
+
+  @Override
+  public String toString() {
+    return isRoot() ? rootClass + (isStatic ? ".class" : ".this") : last().toString();
+  }
+}

@@ -1,0 +1,114 @@
+package dev.redflag.scan;
+
+import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.happensbefore.HiddenState;
+import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.scan.code.ClassInputs;
+import dev.redflag.scan.code.ScannedClass;
+import dev.redflag.scan.code.ScannedCode;
+import dev.redflag.scan.code.ScannedField;
+import dev.redflag.text.FirstNames;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.objectweb.asm.Opcodes;
+
+/** Lists the candidates in compiled code. It loads and runs none of that code. */
+public final class StaticScan {
+  /** Each further candidate of one class ranks lower, so that no class fills the first ten. */
+  private static final double REPETITION = 0.7;
+
+  private StaticScan() {}
+
+  /**
+   * Scans class directories and jars as one program.
+   *
+   * @param threadSafe patterns of more classes that are meant to be shared, separated by colons
+   * @return a run without findings, whose coverage has the scan
+   * @throws IOException if nothing could be scanned; its message is a clause for the user
+   */
+  public static Run run(
+      List<Path> paths, String threadSafe, Suppressions suppressions, String version)
+      throws IOException {
+    NamePattern declared = NamePattern.of(threadSafe);
+    Tool tool = new Tool(version, "scan", System.getProperty("java.vm.version"));
+    Run run;
+    try {
+      run = new Run(tool, List.of(), Coverage.NONE.withScan(scan(paths, declared, suppressions)));
+    } catch (OutOfMemoryError e) {
+      throw new IOException(
+          "the scan ran out of memory; raise the JVM's -Xmx, or scan fewer classes at once", e);
+    }
+    for (String pattern : declared.unmatched()) {
+      run =
+          run.withNotice(
+              Notice.Kind.WARNING,
+              "the thread-safe pattern '" + pattern + "' matches no scanned class.");
+    }
+    return run;
+  }
+
+  private static Scan scan(List<Path> paths, NamePattern declared, Suppressions suppressions)
+      throws IOException {
+    ScannedCode code = ClassInputs.read(paths);
+    if (code.classes().isEmpty()) {
+      throw new IOException(
+          "the scan read no class; "
+              + (code.skipped().isEmpty()
+                  ? "it needs compiled classes, in directories or jars"
+                  : "it skipped " + FirstNames.of(code.skipped())));
+    }
+    CodeWalk walk = new CodeWalk(code, declared);
+    List<String> limited = walk.run();
+    return new Scan(code.classes().size(), candidates(walk), code.skipped(), limited)
+        .map(suppressions.knowing(code::annotationsOf)::apply);
+  }
+
+  /** Keeps the worst conflict of each field, and of all that lies behind the same two fields. */
+  private static List<Candidate> candidates(CodeWalk walk) {
+    List<Conflict> conflicts = new ArrayList<>();
+    walk.log.accesses.forEach(
+        (variable, accesses) ->
+            new ConflictRules(walk, variable, accesses).worstConflict().ifPresent(conflicts::add));
+    conflicts.sort(
+        Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity).reversed());
+    HiddenState ofCompilers = HiddenState.ofTools();
+    Set<List<ScannedField>> starts = new HashSet<>();
+    Map<ScannedField, Candidate> candidates = new LinkedHashMap<>();
+    Map<ScannedClass, Integer> perClass = new HashMap<>();
+    for (Conflict conflict : conflicts) {
+      ObjectPath path = conflict.variable().path();
+      boolean isFirst = starts.add(path.fields.subList(0, Math.min(2, path.fields.size())));
+      if (isFirst
+          && path.fields.stream()
+              .noneMatch(
+                  field ->
+                      field.is(Opcodes.ACC_SYNTHETIC)
+                          || ofCompilers.hidesField(field.owner.toString(), field.name))) {
+        candidates.computeIfAbsent(
+            path.last(),
+            key ->
+                conflict.describe(
+                    walk.shared,
+                    0.5
+                        + 0.5
+                            * Math.pow(
+                                REPETITION, perClass.merge(path.rootClass, 1, Integer::sum) - 1)));
+      }
+    }
+    return List.copyOf(candidates.values());
+  }
+}

@@ -1,0 +1,16 @@
+package dev.redflag.scan;
+
+import dev.redflag.scan.code.EntryMethods.Phase;
+import org.jspecify.annotations.Nullable;
+
+/** The state of the walk at one step. */
+record WalkPoint(CodeWalk walk, CallTrace trace, Guards guards, Phase phase) {
+  WalkPoint under(Guards other) {
+    return new WalkPoint(walk, trace, other, phase);
+  }
+
+  void record(ObjectPath path, @Nullable String object, boolean isWrite) {
+    walk.log.record(
+        new AccessLog.Variable(path, object), new AccessLog.Manner(isWrite, guards, phase), trace);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.redflag.scan.code;
+
+import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.instrument.effects.StepReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+
+/** A class with the steps of its methods. Its name is the internal one. */
+public final class ScannedClass extends Declaration {
+  public final Map<String, ScannedField> fields = new LinkedHashMap<>();
+  public final Map<String, ScannedMethod> methods = new LinkedHashMap<>();
+  public final boolean isAnonymous;
+
+  /** The name of the top-level class that contains it. */
+  public final String nest;
+
+  final byte[] bytes;
+  final String sourceFile;
+
+  /** The superclass, and then the interfaces. */
+  final List<String> supertypes = new ArrayList<>();
+
+  ScannedClass(byte[] bytes, List<String> skipped) {
+    this(parse(bytes), bytes, skipped);
+  }
+
+  private ScannedClass(ClassNode node, byte[] bytes, List<String> skipped) {
+    super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
+    this.bytes = bytes;
+    nest = name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
+    sourceFile = Objects.requireNonNullElse(node.sourceFile, "Unknown Source");
+    isAnonymous =
+        !is(Opcodes.ACC_ENUM)
+            && node.innerClasses.stream()
+                .anyMatch(inner -> inner.innerName == null && inner.name.equals(node.name));
+    supertypes.add(Objects.requireNonNullElse(node.superName, ""));
+    supertypes.addAll(List.copyOf(node.interfaces));
+    for (FieldNode field : node.fields) {
+      fields.put(field.name, new ScannedField(this, field));
+    }
+    for (MethodNode method : node.methods) {
+      List<CodeStep> steps = List.of();
+      try {
+        steps = StepReader.read(name, method);
+      } catch (AnalyzerException e) {
+        skipped.add(this + "." + method.name + ": " + e.getMessage());
+      }
+      methods.put(method.name + method.desc, new ScannedMethod(this, method, steps));
+    }
+  }
+
+  private static ClassNode parse(byte[] bytes) {
+    ClassNode node = new ClassNode();
+    new ClassReader(bytes).accept(node, ClassReader.SKIP_FRAMES);
+    return node;
+  }
+
+  /** Returns true for a hidden inner class that is neither a task nor the view of a collection. */
+  public boolean isCallback() {
+    return !is(Opcodes.ACC_PUBLIC)
+        && fields.containsKey("this$0")
+        && supertypes.stream()
+            .noneMatch(above -> above.matches("java/util/(?!Comparator|function).*"));
+  }
+
+  @Override
+  public String toString() {
+    return name.replace('/', '.');
+  }
+}

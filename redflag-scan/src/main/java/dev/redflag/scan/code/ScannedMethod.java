@@ -1,0 +1,69 @@
+package dev.redflag.scan.code;
+
+import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.instrument.effects.CodeSymbol;
+import dev.redflag.instrument.effects.Sources;
+import java.util.List;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodNode;
+
+/** A method of the scanned code. */
+public final class ScannedMethod extends Declaration {
+  public final ScannedClass owner;
+  public final CodeSymbol symbol;
+  public final List<CodeStep> steps;
+
+  /** The number of parameters, including the receiver. */
+  public final int arity;
+
+  ScannedMethod(ScannedClass owner, MethodNode node, List<CodeStep> steps) {
+    super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
+    this.owner = owner;
+    this.symbol = new CodeSymbol(owner.name, name, node.desc);
+    this.steps = steps;
+    this.arity = Type.getArgumentCount(node.desc) + (is(Opcodes.ACC_STATIC) ? 0 : 1);
+  }
+
+  /** Returns true for a constructor or a static initializer. */
+  public boolean isInitializer() {
+    return name.startsWith("<");
+  }
+
+  /** Returns the steps that may produce a value. */
+  public List<CodeStep> producers(Sources value) {
+    return value.ids().stream().filter(id -> id >= 0).map(steps::get).toList();
+  }
+
+  /** Returns true if a write stores a value that is computed from the field's previous one. */
+  public boolean updates(CodeStep write) {
+    return producers(write.stored()).stream()
+        .anyMatch(
+            step ->
+                step.symbol().equals(write.symbol())
+                    || (step.kind() == CodeStep.Kind.CALL
+                        && step.operands().stream()
+                            .flatMap(operand -> producers(operand).stream())
+                            .anyMatch(read -> read.symbol().equals(write.symbol()))));
+  }
+
+  /**
+   * Returns true if a write sets a field that the method has tested, as lazy initialization does.
+   */
+  public boolean initializes(CodeStep write) {
+    return steps.subList(0, steps.indexOf(write)).stream()
+            .anyMatch(step -> step.isTested() && step.symbol().equals(write.symbol()))
+        && !write.stored().ids().equals(List.of(Sources.NULL))
+        && !updates(write);
+  }
+
+  /** Returns the stack frame of a step. */
+  public String frame(CodeStep step) {
+    return this + "(" + owner.sourceFile + (step.line() > 0 ? ":" + step.line() : "") + ")";
+  }
+
+  @Override
+  public String toString() {
+    return owner + "." + name;
+  }
+}

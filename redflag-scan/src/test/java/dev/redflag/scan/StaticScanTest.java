@@ -1,0 +1,192 @@
+package dev.redflag.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Scan;
+import dev.redflag.analysis.suppress.Suppressions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+
+/** The rules and the limits of the scan. In a program, a comment marks each expected candidate. */
+class StaticScanTest {
+  private static final Path PROGRAMS = Path.of("src/test/resources/programs");
+  private static final Pattern MARK = Pattern.compile("(\\w+)(?: = .*)?; // candidate: (\\S+)");
+
+  @TempDir Path classes;
+
+  private void compile(Path source) {
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
+        .isZero();
+  }
+
+  private void compile(String members) throws IOException {
+    compile(Files.writeString(classes.resolve("A.java"), "public class A { " + members + " }"));
+  }
+
+  private static Scan scan(Path path) throws Exception {
+    return StaticScan.run(List.of(path), "", Suppressions.read(List.of()), "1").coverage().scan();
+  }
+
+  private static String repeat(int count, String text) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> text.replace("#", "" + i).replace("@", "" + (i + 1)))
+        .collect(Collectors.joining());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Post", "Statics", "Locks", "Beans"})
+  void findsExactlyTheMarkedVariables(String name) throws Exception {
+    Path source = PROGRAMS.resolve(name + ".java");
+    compile(source);
+    assertThat(scan(classes).open())
+        .extracting(
+            c -> c.variable().substring(c.className().length() + 1) + " " + c.pattern().key())
+        .containsExactlyInAnyOrderElementsOf(
+            MARK.matcher(Files.readString(source))
+                .results()
+                .map(mark -> mark.group(1) + " " + mark.group(2))
+                .toList());
+  }
+
+  @Test
+  void showsTheWayFromThePublicMethodAndFromTheStaticField() throws Exception {
+    compile(PROGRAMS.resolve("Statics.java"));
+    Candidate candidate =
+        scan(classes).open().stream()
+            .filter(c -> c.variable().endsWith(".matcher"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(candidate.sharedThrough())
+        .containsExactly("Statics$Page.CLEANER", "Statics$Blanks.matcher");
+    assertThat(candidate.write().stack())
+        .containsExactly(
+            "Statics$Blanks.clean(Statics.java:37)", "Statics$Page.title(Statics.java:57)");
+  }
+
+  @Test
+  void ranksRegistriesAndCachedValuesLast() throws Exception {
+    compile(
+        """
+        static java.util.List<String> drivers = new java.util.ArrayList<>(); static String home; static int id;
+        public static void register(String name) { drivers.add(name); }
+        public static String home() { if (home == null) home = System.getenv("HOME"); return home; }
+        public static int next() { return id++; }
+        """);
+    assertThat(scan(classes).open())
+        .extracting(Candidate::variable)
+        .containsExactly("A.id", "A.drivers", "A.home");
+  }
+
+  @Test
+  void followsLongAndRecursiveCallChains() throws Exception {
+    compile(
+        "static int n; public void go() { m0(); } private void m3000() { n++; go(); }"
+            + repeat(3000, "private void m#() { m@(); m#(); }"));
+    assertThat(scan(classes).open()).extracting(c -> c.write().entry()).containsExactly("A.go");
+  }
+
+  @Test
+  void namesAMethodWithTooManyContexts() throws Exception {
+    compile(
+        "private static void use(int[] a) { a[0]++; }"
+            + repeat(300, "static int[] f# = {1}; public void m#() { use(f#); }"));
+    assertThat(scan(classes).limited()).containsExactly("A.use");
+  }
+
+  @Test
+  void skipsAHugeMethodAndScansTheOthers() throws Exception {
+    compile(
+        "static int n; public void go() { n++; } void huge() {"
+            + repeat(3000, "int v# = 0;")
+            + "}");
+    Scan scan = scan(classes);
+    assertThat(scan.skipped()).singleElement().asString().startsWith("A.huge").contains("limit");
+    assertThat(scan.open()).hasSize(1);
+  }
+
+  @Test
+  void namesEachUnusableFileAndScansTheRest() throws Exception {
+    compile("static int n; public void go() { n++; }");
+    byte[] good = Files.readAllBytes(classes.resolve("A.class"));
+    byte[] future = good.clone();
+    future[7] = 124;
+    ClassWriter cyclic = new ClassWriter(0);
+    cyclic.visit(Opcodes.V17, 0, "Loop", null, "Loop", null);
+    Path jar = classes.resolve("a.jar");
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      for (var file :
+          new TreeMap<>(
+                  Map.of(
+                      "A",
+                      good,
+                      "Big",
+                      new byte[17 << 20],
+                      "Cut",
+                      Arrays.copyOf(good, 40),
+                      "Future",
+                      future,
+                      "Loop",
+                      cyclic.toByteArray()))
+              .entrySet()) {
+        out.putNextEntry(new ZipEntry(file.getKey() + ".class"));
+        out.write(file.getValue());
+      }
+    }
+    Scan scan = scan(jar);
+    assertThat(scan.open()).hasSize(1);
+    assertThat(scan.skipped())
+        .hasSize(4)
+        .asString()
+        .contains(
+            "Big.class: it exceeds the limit of 16 MB",
+            "Cut.class: it is damaged",
+            "Future.class: it is for Java 80",
+            "Loop: its supertypes form a cycle");
+  }
+
+  @Test
+  void aChangedByteInOneClassNeverHidesTheCandidatesOfAnother() throws Exception {
+    compile(PROGRAMS.resolve("Locks.java"));
+    Random random = new Random(1);
+    for (String name : List.of("Indirect", "Getters", "ReadWrite")) {
+      Path file = classes.resolve("Locks$" + name + ".class");
+      byte[] good = Files.readAllBytes(file);
+      for (int i = 0; i < 30; i++) {
+        byte[] bad = good.clone();
+        bad[random.nextInt(bad.length)] = (byte) random.nextInt(i % 2 == 0 ? 256 : 32);
+        Files.write(file, bad);
+        assertThat(scan(classes).open())
+            .extracting(Candidate::variable)
+            .contains("Locks$Base.closed");
+      }
+      Files.write(file, good);
+    }
+  }
+
+  @Test
+  void failsWithoutAClass() {
+    assertThatThrownBy(() -> scan(classes)).hasMessageContaining("the scan read no class");
+  }
+}
