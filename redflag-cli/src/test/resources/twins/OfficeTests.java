@@ -119,6 +119,7 @@ class LazyMockTest {
   @BeforeEach
   void open() {
     post = post == null ? mockStatic(Office.Post.class) : post;
+    Office.Post.send();
   }
 
   @AfterAll

@@ -34,8 +34,7 @@ class AdoptionIT {
     String log = Maven.run(sample, "verify").failed();
     assertThat(log)
         .containsOnlyOnce("WARNING: DATA RACE")
-        .contains(
-            "Failures: 20", "Redflag found 1 data race, 1 test:", "mvn verify redflag:baseline");
+        .contains("Failures: 20", "Redflag found 1 data race:", "mvn verify redflag:baseline");
     assertThat(log.lines().count() - passing.lines().count()).isLessThan(150);
   }
 

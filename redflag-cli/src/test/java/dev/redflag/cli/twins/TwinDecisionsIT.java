@@ -38,7 +38,7 @@ class TwinDecisionsIT {
     assertThat(result.problems(true))
         .containsExactlyInAnyOrder("Office$Spool.queue", "Office$Functions.ALIASES");
     assertThat(result.stderr())
-        .contains("Redflag found 6 data races,", "; 6 data races to look at;");
+        .contains("Redflag found 6 data races:", "; 6 data races to look at;");
     assertThat(RaceGroup.of(result.run().findings()).stream().map(RaceGroup::lead))
         .filteredOn(lead -> lead.variable().endsWith(".row"))
         .singleElement()

@@ -17,17 +17,9 @@ public final class RaceSummary {
 
   private RaceSummary() {}
 
-  /** Returns a count such as "4 races, 24 tests". A race is one variable or shared object. */
+  /** Returns a count such as "4 data races". A race is one variable or shared object. */
   public static String count(List<RaceGroup> groups) {
-    List<Finding> leads = groups.stream().map(RaceGroup::lead).toList();
-    long tests =
-        groups.stream()
-            .flatMap(g -> g.findings().stream())
-            .flatMap(f -> f.context().tests().stream())
-            .distinct()
-            .count();
-
-    return ScheduleFindings.count(leads) + (tests == 0 ? "" : ", " + Plural.of(tests, "test"));
+    return ScheduleFindings.count(groups.stream().map(RaceGroup::lead).toList());
   }
 
   /** Returns the count, and two lines for each race that is not folded into a cluster. */

@@ -16,6 +16,9 @@ final class EarlyPaths {
   private static final int SEARCHES_PER_SITE = 2;
   private static final int SEARCHES_PER_TEST = 32;
 
+  /** By site, the tests that have raced there. Most such objects are fixtures, without a path. */
+  private static final Map<Integer, Integer> TESTS = new ConcurrentHashMap<>();
+
   private final MainCode code;
   private final Supplier<Roots> roots;
   private final IdentityHashMap<Object, RootSearch.@Nullable Step> steps = new IdentityHashMap<>();
@@ -42,7 +45,11 @@ final class EarlyPaths {
         || searchesBySite.getOrDefault(site, 0) >= SEARCHES_PER_SITE) {
       return false;
     }
+    int tests = TESTS.merge(site, searchesBySite.containsKey(site) ? 0 : 1, Integer::sum);
     searchesBySite.merge(site, 1, Integer::sum);
+    if (tests > 3 && Integer.bitCount(tests) > 1) {
+      return false;
+    }
     steps.put(object, null);
     return true;
   }

@@ -50,8 +50,8 @@ record LocatedRace(
   }
 
   /**
-   * Returns the roots whose object is unsafe as a whole, because several of its parts race. The
-   * elements of a collection are no parts, so a registry is never among them.
+   * Returns the roots whose object is unsafe as a whole, because it races itself, or several of its
+   * parts do. The elements of a collection are no parts.
    */
   static Set<String> rootsOfUnsafeObjects(List<LocatedRace> races) {
     Map<String, Set<String>> parts = new HashMap<>();
@@ -60,7 +60,9 @@ record LocatedRace(
         parts.computeIfAbsent(race.path.root(), root -> new HashSet<>()).add(race.path.narrowest());
       }
     }
-    parts.values().removeIf(fields -> fields.size() < 2);
+    parts
+        .entrySet()
+        .removeIf(root -> root.getValue().size() < 2 && !root.getValue().contains(root.getKey()));
     return parts.keySet();
   }
 }

@@ -43,6 +43,19 @@ public final class MainCode {
         .toList();
   }
 
+  /** Returns the objects in the static fields of the tests. */
+  public List<Object> staticsOfTests() {
+    return staticsOfTests(projectClasses());
+  }
+
+  List<Object> staticsOfTests(List<Class<?>> loaded) {
+    return loaded.stream()
+        .filter(type -> roles.isTest(type.getName()))
+        .flatMap(type -> RootSearch.staticsOf(type).map(field -> field.valueIn(type)))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
   /** Returns true if an application gives each request its own instance of a class. */
   boolean hasScopedProxy(Class<?> type) {
     return roles.isMain(type.getName())

@@ -140,14 +140,7 @@ final class RootSearch {
     this.roles = code.roles;
     fixtures.addAll(roots.fixtures());
     List<Class<?>> classes = code.projectClasses();
-    for (Class<?> type : classes) {
-      if (roles.isTest(type.getName())) {
-        staticsOf(type)
-            .map(field -> field.valueIn(type))
-            .filter(Objects::nonNull)
-            .forEach(constants::add);
-      }
-    }
+    constants.addAll(code.staticsOfTests(classes));
     roots.mocks().forEach(this::excludeMock);
     roots.instances().stream()
         .sorted(Comparator.comparing(instance -> instance.getClass().getName()))
@@ -184,7 +177,7 @@ final class RootSearch {
     forEachField(mock, field -> reached.put(field.valueIn(mock), null));
   }
 
-  private static Stream<ReferenceFields.Member> staticsOf(Class<?> type) {
+  static Stream<ReferenceFields.Member> staticsOf(Class<?> type) {
     return FIELDS.get(type).stream().filter(ReferenceFields.Member::isStatic);
   }
 

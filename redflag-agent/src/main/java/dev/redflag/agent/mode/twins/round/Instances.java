@@ -130,8 +130,9 @@ final class Instances {
   }
 
   private void link(int twin, Mock foreign, Mock own) {
+    commonMocks.exclude(own.settings);
     if (foreign.interceptor != null && own.interceptor != null) {
-      commonMocks.exclude(own.settings);
+
       counterparts.get(twin).put(foreign.mock, own.mock);
       counterparts.get(twin).put(foreign.interceptor, own.interceptor);
     }

@@ -92,6 +92,11 @@ public final class Round {
       Threads.current().history.workFor(new Work(twin.part, Work.Source.TEST, null));
       if (twin.index == 1) {
         twin.await(secondMayStart);
+        // A second set-up would replace such a mock, or would take it as open and run the real
+        // code.
+        if (twin.stage == Twin.Stage.SET_UP && Hidden.get(this::keepsMockInStaticField, true)) {
+          return;
+        }
       }
       twin.stepStart = Threads.current().useEpoch();
       script.run();
@@ -106,6 +111,11 @@ public final class Round {
       }
       twin.openGates();
     }
+  }
+
+  private boolean keepsMockInStaticField() {
+    return !first.mocksOfSetUp.isEmpty()
+        && rounds.code.staticsOfTests().stream().anyMatch(ThreadMocks::isOpenHandle);
   }
 
   private List<Twin> pair() {
@@ -232,6 +242,7 @@ public final class Round {
       twin.stage = Twin.Stage.TEAR_DOWN;
       twin.setUpDone.complete(true);
       twin.await(replacedMayEnd); // Its tear-down may remove the first twin's fixture.
+      Hidden.run(() -> first.mocksOfSetUp.snapshot().applyInCurrentThread());
     } else if (twin.stage == Twin.Stage.SET_UP) {
       twins().forEach(each -> each.leftBody.countDown());
     }

@@ -153,6 +153,7 @@ final class Supervision {
     if (active.stream().anyMatch(twin -> computes(twin.worker))) {
       return Activity.COMPUTING;
     }
+    Activity seen = Activity.STUCK;
     for (ThreadState state : Threads.all()) {
       Work work = state.history.work;
       Thread.State doing = state.thread.getState();
@@ -160,10 +161,14 @@ final class Supervision {
       if (canAct
           && work != null
           && twins.stream().anyMatch(twin -> twin.part.equals(work.test()))) {
-        return Activity.WAITING;
+        if (active.stream().anyMatch(twin -> twin.part.equals(work.test()))
+            && computes(state.thread)) {
+          return Activity.COMPUTING;
+        }
+        seen = Activity.WAITING;
       }
     }
-    return Activity.STUCK;
+    return seen;
   }
 
   private static boolean computes(Thread thread) {

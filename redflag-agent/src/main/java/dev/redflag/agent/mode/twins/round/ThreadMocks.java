@@ -39,6 +39,15 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
     return new ThreadMocks(open);
   }
 
+  /**
+   * Returns true for the {@code MockedStatic} or {@code MockedConstruction} of a mock that is open.
+   */
+  static boolean isOpenHandle(Object object) {
+    return object.getClass().getName().startsWith("org.mockito.internal.Mocked")
+        && (Reflective.declared(object.getClass(), "isClosed", 0) == null
+            || Reflective.get(object, "isClosed").equals(false));
+  }
+
   public boolean isEmpty() {
     return open.isEmpty();
   }

@@ -115,7 +115,9 @@ final class Waits {
 
   /** A thread that waits for input is runnable, but in a native method of the I/O packages. */
   static boolean awaitsInput(StackTraceElement top) {
-    return top.isNativeMethod() && top.getClassName().startsWith("sun.nio.ch.");
+    return top.isNativeMethod()
+        && (top.getClassName().startsWith("sun.nio.ch.")
+            || top.getClassName().startsWith("io.netty."));
   }
 
   /** A thread that is at a meeting, or elsewhere in the agent, does not wait for the program. */
