@@ -9,6 +9,7 @@ import static dev.redflag.runtime.site.AccessShape.NEW;
 import static dev.redflag.runtime.site.AccessShape.UPDATE;
 
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Findings;
@@ -21,15 +22,27 @@ import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Recognizes causes of a race that the usual fix of its pattern would not repair. A volatile field
  * removes such a race, but the code still does things in the wrong order.
  */
 record Causes(ProgramClasses classes) {
+  private static final String KEEP_LOCAL =
+      "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call";
+
   /** Returns the finding with a fix for its cause, or unchanged if no cause is recognized. */
   Finding explain(RaceRecord race, Finding finding) {
-    if (!finding.kind().isRace() || finding.context().origin() != Origin.PROJECT) {
+    if (finding.kind() == Finding.Kind.ATOMICITY && isResetByEachCall(race)) {
+      Evidence seen = Evidence.of(finding);
+      return finding.withContext(
+          finding
+              .context()
+              .withEvidence(
+                  new Evidence(
+                      seen.witness(), seen.steps(), KEEP_LOCAL, seen.note(), seen.harm())));
+    } else if (!finding.kind().isRace() || finding.context().origin() != Origin.PROJECT) {
       return finding;
     }
     String wait = missingWait(race);
@@ -50,10 +63,8 @@ record Causes(ProgramClasses classes) {
           "write the field before you send or hand over the object, and leave the object to the"
               + " receiver afterwards");
     }
-    if (isResetByCall(race.current()) || isResetByCall(race.earlier())) {
-      return withFix(
-          finding,
-          "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call");
+    if (isResetByEachCall(race)) {
+      return withFix(finding, KEEP_LOCAL);
     }
     if (finding.raceClass() != RaceClass.LAZY_INITIALIZATION && storesOwnObjects(race)) {
       String owner = finding.variable().substring(0, finding.variable().lastIndexOf('.'));
@@ -122,19 +133,29 @@ record Causes(ProgramClasses classes) {
     return code != null && code.initializesAfterHandOver(site.field());
   }
 
-  /** An atomic counter would remove the race, but one call would still reset another's count. */
+  /**
+   * An atomic counter would remove the race, but one call would still reset another's count. Both
+   * threads must be in such a call, unlike a thread that resets a counter and then starts its
+   * workers.
+   */
+  private boolean isResetByEachCall(RaceRecord race) {
+    return isResetByCall(race.current())
+        && (race.earlier().stack().length <= 1 || isResetByCall(race.earlier()));
+  }
+
   private boolean isResetByCall(AccessRecord access) {
     Site site = access.site();
-    if (site == null || site.field() == null || !has(access, UPDATE | AccessShape.UPDATES)) {
-      return false;
-    }
-    return Stream.of(access.stack())
-        .filter(
-            frame ->
-                frame.getClassName().equals(site.className())
-                    && !frame.getMethodName().matches("main|<.*"))
-        .map(this::codeOf)
-        .anyMatch(code -> code != null && code.resets(site.field()));
+    ClassNode type =
+        (site == null || !String.valueOf(site.descriptor()).matches("[IJSFD]"))
+            ? null
+            : classes.classFile(site.className());
+    return type != null
+        && Stream.of(access.stack())
+            .filter(
+                frame ->
+                    frame.getClassName().equals(site.className())
+                        && !frame.getMethodName().matches("main|<.*"))
+            .anyMatch(frame -> CallCounters.isResetBy(type, frame.getMethodName(), site.field()));
   }
 
   /** Returns true if both threads store an object that they have just made, whatever was there. */

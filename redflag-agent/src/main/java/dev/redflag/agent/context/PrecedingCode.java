@@ -77,23 +77,6 @@ final class PrecedingCode {
     }
   }
 
-  /**
-   * Returns true if the method stores a constant in a field before the line, without reading it
-   * first.
-   */
-  boolean resets(String field) {
-    for (AbstractInsnNode at : method.instructions) {
-      if (at instanceof FieldInsnNode access && access.name.equals(field)) {
-        int source = at.getPrevious() == null ? Opcodes.NOP : at.getPrevious().getOpcode();
-        return (at.getOpcode() == Opcodes.PUTFIELD || at.getOpcode() == Opcodes.PUTSTATIC)
-            && source >= Opcodes.ICONST_M1
-            && source <= Opcodes.LDC
-            && indexOf(at) < indexOf(onLine.get(onLine.size() - 1));
-      }
-    }
-    return false;
-  }
-
   private boolean isLate(AbstractInsnNode store, ValueSources sources) {
     AbstractInsnNode creation = sources.onlyProducer(store, 1);
     if (creation == null || creation.getOpcode() != Opcodes.NEW || isInLoop(store, creation)) {

@@ -105,7 +105,10 @@ public final class Advice {
     boolean isLazy =
         finding.raceClass() == RaceClass.LAZY_INITIALIZATION
             || finding.raceClass() == RaceClass.DOUBLE_CHECKED_LOCKING;
-    if (holdsJdkObject || finding.raceClass().benign() || (isVariable && isLazy)) {
+    if (!finding.kind().isRace()
+        || holdsJdkObject
+        || finding.raceClass().benign()
+        || (isVariable && isLazy)) {
       return null;
     }
     String remedy =
