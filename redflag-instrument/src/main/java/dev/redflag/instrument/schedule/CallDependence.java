@@ -5,8 +5,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +32,9 @@ final class CallDependence {
   private final AbstractInsnNode[] code;
   private final List<Set<Integer>> successors = new ArrayList<>();
   private final Frame<SourceValue>[] frames;
+
+  /** By check. A long method can pair each check with hundreds of acts. */
+  private final Map<Integer, List<List<BitSet>>> branches = new HashMap<>();
 
   /**
    * Analyzes a method .
@@ -143,27 +148,42 @@ final class CallDependence {
    * @param inLoops whether a check counts that is the condition of a loop
    */
   @Nullable BitSet guardedCode(int check, int act, boolean inLoops) {
-    for (int branch = 0; branch < code.length; branch++) {
-      int opcode = code[branch].getOpcode();
-      int operands = (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE) ? 2 : 1;
-      if (!(code[branch] instanceof JumpInsnNode)
-          || successors.get(branch).size() != 2
-          || !usesResult(branch, operands, check)) {
-        continue;
-      }
-      List<BitSet> sides =
-          successors.get(branch).stream().map(start -> reachable(start, i -> i == check)).toList();
+    for (List<BitSet> sides : branches.computeIfAbsent(check, this::branchesOn)) {
       BitSet taken = sides.get(sides.get(0).get(act) ? 0 : 1);
       BitSet other = sides.get(sides.get(0).get(act) ? 1 : 0);
+      if (!taken.get(act) || other.get(act)) {
+        continue;
+      }
       boolean waits =
           other.get(check) && other.stream().noneMatch(i -> successors.get(i).isEmpty());
       boolean repeats = taken.get(check) && !other.get(check);
-      if (taken.get(act) && !other.get(act) && (inLoops || !(waits || repeats))) {
-        taken.andNot(other);
-        return taken;
+      if (inLoops || !(waits || repeats)) {
+        BitSet guarded = (BitSet) taken.clone();
+        guarded.andNot(other);
+        return guarded;
       }
     }
     return null;
+  }
+
+  /**
+   * Returns, for each branch on the result of a check, the instructions that its two sides reach.
+   */
+  private List<List<BitSet>> branchesOn(int check) {
+    List<List<BitSet>> found = new ArrayList<>();
+    for (int branch = 0; branch < code.length; branch++) {
+      int opcode = code[branch].getOpcode();
+      int operands = (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE) ? 2 : 1;
+      if (code[branch] instanceof JumpInsnNode
+          && successors.get(branch).size() == 2
+          && usesResult(branch, operands, check)) {
+        found.add(
+            successors.get(branch).stream()
+                .map(start -> reachable(start, i -> i == check))
+                .toList());
+      }
+    }
+    return found;
   }
 
   /**
