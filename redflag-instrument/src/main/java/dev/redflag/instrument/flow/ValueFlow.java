@@ -361,12 +361,7 @@ final class ValueFlow {
   }
 
   private void call(MethodInsnNode insn, int op) {
-    if (insn.owner.startsWith("java/redflag/Explore") && insn.desc.endsWith(")V")) {
-      for (int i = Type.getArgumentCount(insn.desc); i > 0; i--) {
-        pop(); // Exploration only observes the values, which is no use by the program.
-      }
-      return;
-    }
+    
     boolean box = BOXES.contains(insn.owner);
     if (box && op == Opcodes.INVOKESTATIC && insn.name.equals("valueOf") && isOfOne(insn.desc)) {
       push(pop().resized(false));
