@@ -10,32 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** What instrumented code calls so that tests can run as twins. */
 @NullMarked
 public final class TwinHook {
-  /** The result of {@link #intercept} that lets the framework's own code run. */
-  public static final Object PROCEED = new Object();
 
-  private static volatile TwinEvents.@Nullable Source events;
+
+  private static volatile @Nullable TwinEvents events;
 
   private TwinHook() {}
 
   /**
-   * Sets the source of the receiver of all calls. Until then, only {@link #intercept} is called.
+   * Sets the receiver of all calls. 
    */
-  public static void install(TwinEvents.Source source) {
-    events = source;
+  public static void install(TwinEvents receiver) {events = receiver;
   }
 
-  /** See {@link TwinEvents#intercept}. */
-  public static @Nullable Object intercept(
-      String point, Object receiver, @Nullable Object[] arguments) throws Throwable {
-    return events == null ? PROCEED : installed().intercept(point, receiver, arguments);
-  }
 
-  /**
-   * Returns the result of {@link #intercept}, or the framework's own if that is {@link #PROCEED}.
-   */
-  public static Object either(Object own, Object intercepted) {
-    return intercepted == PROCEED ? own : intercepted;
-  }
+
+
 
   /** See {@link TwinEvents#onMeetingSite}. */
   @ForceInline
@@ -122,10 +111,9 @@ public final class TwinHook {
   }
 
   private static TwinEvents installed() {
-    TwinEvents.Source source = events;
-    if (source == null) {
+    TwinEvents receiver = events; if (receiver == null) {
       throw new IllegalStateException("twins are not set up");
     }
-    return source.get();
+    return receiver;
   }
 }

@@ -1,5 +1,11 @@
 package dev.redflag.structure;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -63,4 +69,22 @@ class ArchitectureTest {
         .dependOnClassesThat(resideInAnyPackage("dev.redflag..mode.."))
         .check(PRODUCT);
   }
+
+@Test
+void onlyTheRouterUsesTheAdapterOfAFramework() {
+noClasses().that().resideOutsideOfPackage("dev.redflag.agent.mode.frameworks..").should().dependOnClassesThat(resideInAnyPackage("dev.redflag.agent.mode.frameworks.*..")).check(PRODUCT);
+}
+
+/** Adapters use reflection, so a framework shows in names and strings. Prose may mention one. */
+@Test
+void noFeatureNamesATestFramework() throws IOException {
+Pattern framework = Pattern.compile("(?<!redflag.)junit|Junit|JUNIT|jupiter|Jupiter[A-Z(]|JUPITER|[tT]est[nN]g|TESTNG");
+for (String root : List.of("agent/src/main/java/dev/redflag/agent/tests", "agent/src/main/java/dev/redflag/agent/mode/explore", "agent/src/main/java/dev/redflag/agent/mode/twins", "instrument/src/main/java/dev/redflag/instrument/mode/explore", "runtime/src/main/java/dev/redflag/runtime/mode")) {
+try (Stream<Path> files = Files.walk(Path.of("../redflag-" + root))) {
+for (Path file : files.filter(Files::isRegularFile).toList()) {
+assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(framework.asPredicate());
+}
+}
+}
+}
 }

@@ -7,8 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to what happens around each test. The arguments are a {@code TestDescriptor} of the JUnit
- * Platform, a {@code Description} of JUnit 4, or an {@code ITestResult} of TestNG. Callers have the
+ * Adds to what happens around each test. Callers have the
  * detector's hooks off.
  */
 public interface TestExtension {
@@ -25,28 +24,28 @@ public interface TestExtension {
     public static final Addition NONE = new Addition(null, List.of());
   }
 
-  /** How a test has ended by itself. The names are those of the JUnit Platform. */
+  /** How a test has ended by itself.  */
   enum Result {
     SUCCESSFUL,
     ABORTED,
     FAILED;
 
-    static Result of(boolean passed) {
+    public static Result of(boolean passed) {
       return passed ? SUCCESSFUL : FAILED;
     }
   }
 
-  /** Thrown in place of a test of the JUnit Platform whose result an extension has decided. */
+  /** Thrown in place of a test whose result an extension has decided. */
   final class NotRun extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    NotRun() {
+    public NotRun() {
       super("Redflag has run this test in another JVM", null, false, false);
     }
   }
 
-  /** Returns true if a node of the JUnit Platform is skipped. */
-  default boolean skipsNode(Object descriptor) {
+  /** Returns true if a node is skipped. */
+  default boolean skipsNode(TestNode node) {
     return false;
   }
 
@@ -56,9 +55,9 @@ public interface TestExtension {
   }
 
   /**
-   * Returns true if a node of the JUnit Platform passes without running, unless an error is added.
+   * Returns true if a test passes without running, unless an error is added. The extension may run it itself, which throws its failure.
    */
-  default boolean replaces(Object descriptor, Object context) {
+  default boolean replaces(TestNode node, Runnable ordinaryRun) {
     return false;
   }
 
@@ -68,24 +67,23 @@ public interface TestExtension {
   }
 
   /**
-   * Returns true while TestNG runs one test many times. All of those runs count as one test, whose
+   * Returns true while a framework runs one test many times. All of those runs count as one test, whose
    * end is reported after them.
    */
   default boolean isRepeating() {
     return false;
   }
 
-  /** Reports an invocation or a dynamic test of the JUnit Platform, in the order of creation. */
-  default void onRegister(Object descriptor) {}
+/** Returns the ids that must learn of each invocation that a framework creates, if any are needed. */
+default @Nullable TestIds ids() {return null;}
 
-  /** Reports that a runner of JUnit 4 is about to run its children. */
-  default void onJunit4Runner(Object runner) {}
+
 
   /** Reports that a test, or a container of tests, starts in the current thread. */
-  default void onStart(Object test, TestCase execution) {}
+  default void onStart(TestNode test, TestCase execution) {}
 
   /** Reports the end of what {@link #onStart} has reported. */
-  default Addition onFinish(Object test, TestCase execution, Result result) {
+  default Addition onFinish(TestNode test, TestCase execution, Result result) {
     return Addition.NONE;
   }
 }

@@ -59,16 +59,16 @@ public final class TestFailures {
     extension = only;
   }
 
-  TestExtension extension() {
+  public TestExtension extension() {
     return extension;
   }
 
-  TestControls controls() {
+  public TestControls controls() {
     return new TestControls(
         options.reporting().disabledTests(), notices, extension, !options.twins().all());
   }
 
-  void enable() {
+  public void enable() {
     enabled = !options.reporting().spareTests();
   }
 

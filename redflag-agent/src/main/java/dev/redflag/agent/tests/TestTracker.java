@@ -8,144 +8,63 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.RunningTests;
-import dev.redflag.runtime.work.TestListener;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns the events of test frameworks into starts and ends of tests. The JUnit Platform also
- * reports the JUnit 4 and TestNG tests that it runs, so their own events are ignored under it.
- */
-final class TestTracker implements TestListener {
-  /** The source is the framework's object for the test. */
-  private record Running(TestCase test, Object source, @Nullable Work before) {}
+/** Follows the starts and ends of tests. Callers have the hooks off. */
+public final class TestTracker {
+private record Running(TestCase test, TestNode node, @Nullable Work before) {}
 
-  interface Step<T> {
+  /** Work that uses the objects of a framework. */
+public interface Step<T> {
     @Nullable T run(ThreadState t) throws ReflectiveOperationException;
   }
 
   private final TestFailures failures;
-  private final TestControls controls;
+
   private final Runnable atTestStart;
   private final TestCounts counts;
 
-  /** By descriptor on the JUnit Platform, and by thread in the other frameworks. */
+  /** By the key that an adapter chooses: the test's own object, or its thread. */
   private final Map<Object, Running> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
-  private volatile boolean onPlatform;
 
-  TestTracker(
-      TestFailures failures, TestControls controls, TestCounts counts, Runnable atTestStart) {
+
+  public TestTracker(TestFailures failures, TestCounts counts, Runnable atTestStart) {
     this.counts = counts;
-    this.controls = controls;
+    
     this.atTestStart = atTestStart;
     this.failures = failures;
   }
 
-  @Override
-  public void failRacingTests() {
-    failures.enable();
-  }
 
-  @Override
-  public void platformRegistered(Object descriptor) {
-    unobserved(
-        t -> {
-          failures.extension().onRegister(descriptor);
-          return null;
-        });
-  }
 
-  @Override
-  public void platformStarted(Object descriptor) {
-    onPlatform = true;
-    // A suite has a launcher of its own, so each of its events arrives once per launcher.
-    unobserved(
-        t ->
-            !running.containsKey(descriptor)
-                && start(
-                    t,
-                    descriptor,
-                    descriptor,
-                    FrameworkObjects.platformName(descriptor),
-                    !FrameworkObjects.isTest(descriptor)));
-  }
 
-  @Override
-  public Object platformFinished(Object descriptor, Object result) {
-    Object failed =
-        unobserved(
-            t -> {
-              Object own = FrameworkObjects.withoutNotRun(result);
-              AssertionError error = finish(t, descriptor, FrameworkObjects.resultOf(own));
-              return error == null ? own : FrameworkObjects.platformFailure(own, error);
-            });
-    return failed == null ? result : failed;
-  }
 
-  @Override
-  public void junit4Started(Object description) {
-    controls.takeJunit4Failure(); // It belongs to an earlier test, or to its class.
-    if (!onPlatform) {
-      unobserved(t -> start(t, t, description, FrameworkObjects.junit4Name(description), false));
-    }
-  }
 
-  @Override
-  public void junit4Finished(Object notifier, Object description) {
-    boolean passed = !controls.takeJunit4Failure();
-    AssertionError error =
-        onPlatform ? null : unobserved(t -> finish(t, t, TestExtension.Result.of(passed)));
-    if (error != null) {
-      try { // the framework's listeners run with their synchronization tracked
-        FrameworkObjects.reportJunit4Failure(notifier, description, error);
-      } catch (Throwable e) {
-        Faults.caught("the failure of a test", e);
-      }
-    }
-  }
 
-  @Override
-  public void testNgSwitched(@Nullable Object result) {
-    if (!onPlatform) {
-      unobserved(
-          t -> {
-            if (failures.extension().isRepeating() && !isFirstRun(result)) {
-              return false;
-            }
-            finish(t, t, null);
-            return result != null
-                && !TestNgInvocation.isDryRun()
-                && start(t, t, result, FrameworkObjects.testNgName(result), false);
-          });
-    }
-  }
 
-  private boolean isFirstRun(@Nullable Object result) throws ReflectiveOperationException {
-    return running.isEmpty() && result != null && TestControls.isTestNgTest(result);
-  }
 
-  @Override
-  public @Nullable AssertionError testNgFinishing() {
-    return (onPlatform || failures.extension().isRepeating())
-        ? null
-        : unobserved(
-            t -> {
-              Running test = running.get(t);
-              boolean isTest = test != null && TestControls.isTestNgTest(test.source());
-              return finish(
-                  t,
-                  t,
-                  (test != null && isTest)
-                      ? TestExtension.Result.of(FrameworkObjects.testNgPassed(test.source()))
-                      : null);
-            });
-  }
 
-  private boolean start(
-      ThreadState t, Object key, Object source, @Nullable String name, boolean container) {
+
+
+
+
+
+
+
+
+
+  /** Returns the test that is running under a key, if there is one. */
+public @Nullable TestNode running(Object key) {Running test = running.get(key); return test == null ? null : test.node;}
+
+public boolean isIdle() {return running.isEmpty();}
+
+/** Starts a test or a container, and returns false if it has no name. */
+public boolean start(
+      ThreadState t, Object key, TestNode node, @Nullable String name, boolean container) {
     if (name == null) {
       return false;
     }
@@ -157,8 +76,8 @@ final class TestTracker implements TestListener {
       LoneThread.onTestStart(t);
     }
     counts.onStart(name);
-    running.put(key, new Running(test, source, before));
-    failures.extension().onStart(source, test);
+    running.put(key, new Running(test, node, before));
+    failures.extension().onStart(node, test);
     return true;
   }
 
@@ -167,7 +86,7 @@ final class TestTracker implements TestListener {
    *
    * @param result how it has ended by itself; null if it is not a test with a result
    */
-  private @Nullable AssertionError finish(
+  public @Nullable AssertionError finish(
       ThreadState t, Object key, TestExtension.@Nullable Result result) {
     Running finished = running.remove(key);
     if (finished == null) {
@@ -181,13 +100,13 @@ final class TestTracker implements TestListener {
     TestExtension.Addition added =
         result == null
             ? TestExtension.Addition.NONE
-            : failures.extension().onFinish(finished.source(), finished.test(), result);
+            : failures.extension().onFinish(finished.node(), finished.test(), result);
     AssertionError ofRaces = failures.finish(finished.test(), added.findings());
     return added.error() == null ? ofRaces : added.error();
   }
 
   /** Runs a step with the hooks off, so that its locks do not order the program's threads. */
-  static <T> @Nullable T unobserved(Step<T> step) {
+  public static <T> @Nullable T unobserved(Step<T> step) {
     ThreadState t = Threads.current();
     boolean before = t.enterRuntime();
     try {

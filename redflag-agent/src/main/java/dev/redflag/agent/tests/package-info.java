@@ -1,4 +1,4 @@
-/** Follows the tests of JUnit and TestNG, and fails those that cause a race. */
+/** Follows the running tests, and fails those that cause a race. It knows no framework. */
 @NullMarked
 package dev.redflag.agent.tests;
 

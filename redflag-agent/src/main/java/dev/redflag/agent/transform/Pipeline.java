@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The order in which features add their hooks to a class. Around one instruction, they run so:
  *
  * <pre>
- * exploration, stale reads, twins, DETECTOR, sharing, schedule analyses, allocation sites
+ * exploration, stale reads, twins, DETECTOR, sharing, schedule analyses, allocation sites, test frameworks
  *   the instruction
- * allocation sites, schedule analyses, sharing, DETECTOR, twins, stale reads, exploration
+ * test frameworks, allocation sites, schedule analyses, sharing, DETECTOR, twins, stale reads, exploration
  * </pre>
  */
 @NullMarked
@@ -36,9 +36,9 @@ public final class Pipeline {
       Feature twins,
       @Nullable Feature sharing,
       @Nullable Feature scheduleAnalyses,
-      @Nullable Feature allocationSites) {
+      @Nullable Feature allocationSites, Feature testFrameworks) {
     for (Feature feature :
-        Arrays.asList(exploration, twins, sharing, scheduleAnalyses, allocationSites)) {
+        Arrays.asList(exploration, twins, sharing, scheduleAnalyses, allocationSites, testFrameworks)) {
       if (feature != null) {
         features.add(feature);
       }

@@ -1,176 +1,138 @@
 package dev.redflag.instrument.tests;
 
-import dev.redflag.instrument.classfile.WovenClassWriter;
-import java.util.function.Consumer;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
+import java.util.List;
+import dev.redflag.runtime.thread.Prefixes;
+import org.objectweb.asm.Label;
+import dev.redflag.instrument.pipeline.MethodHooks;
+import dev.redflag.instrument.pipeline.MethodCode;
+import java.util.Arrays;
+import java.util.ArrayList;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import dev.redflag.instrument.pipeline.ReceivedClass;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import dev.redflag.instrument.tests.InterceptionPoint.Kind;
 
-/**
- * Adds calls of {@code java.redflag.TestHook} at the start of the methods through which test
- * frameworks report their tests. Nothing has to be on the tests' class path for this.
- */
+/** Requests the hooks of the {@link InterceptionPoint}s. Nothing has to be on the tests' class path. */
 public final class TestFrameworkWeaver {
-  static final String PLATFORM = "org/junit/platform/launcher/core/ExecutionListenerAdapter";
-  static final String JUNIT4 = "org/junit/runner/notification/RunNotifier";
-  private static final String TESTNG = "org/testng/Reporter";
+private static final String HOOK = "java/redflag/TestHook";
+private static final String OBJECT = "Ljava/lang/Object;";
 
-  private static final String DESCRIPTOR = "Lorg/junit/platform/engine/TestDescriptor;";
-  private static final String RESULT = "org/junit/platform/engine/TestExecutionResult";
-  private static final String DESCRIPTION = "Lorg/junit/runner/Description;";
-  private static final String HOOK = "java/redflag/TestHook";
-  private static final String NODE = "org/junit/platform/engine/support/hierarchical/Node";
-  private static final String OBJECT = "Ljava/lang/Object;";
+private static final Prefixes PACKAGES = Prefixes.of("org.junit.", "org.testng.", "junit.framework.", "junit.extensions.", "org.springframework.test.context.");
 
-  private TestFrameworkWeaver() {}
+private record Place(InterceptionPoint point, List<String> classes, Prefixes methods, List<String> calls) {}
 
-  /** Returns true if the class with this internal name needs hooks. */
-  public static boolean concerns(String className) {
-    return switch (className) {
-      case PLATFORM,
-          JUNIT4,
-          TESTNG,
-          "org/junit/platform/engine/support/hierarchical/NodeTestTask",
-          "org/junit/runners/BlockJUnit4ClassRunner",
-          "org/junit/runners/ParentRunner",
-          "org/junit/internal/runners/JUnit38ClassRunner",
-          "org/testng/internal/invokers/BaseInvoker",
-          "org/testng/internal/BaseInvoker",
-          "org/testng/internal/Invoker" ->
-          true;
-      default -> Interceptions.concerns(className);
-    };
-  }
+private final List<Place> places = new ArrayList<>();
 
-  /** Returns the class with its hooks. */
-  public static byte[] weave(byte[] bytes) {
-    ClassReader reader = new ClassReader(bytes);
-    WovenClassWriter writer = new WovenClassWriter(reader);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9, new Interceptions(writer, reader.getClassName())) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor out = super.visitMethod(access, name, descriptor, signature, exceptions);
-            return withHook(name + descriptor, out);
-          }
-        },
-        0);
-    return writer.toByteArray();
-  }
+/** Creates the weaver, given whether the JVM runs schedules. */
+public TestFrameworkWeaver(boolean scheduled) {
+for (InterceptionPoint point : InterceptionPoint.values()) {
+for (String place : (scheduled || !point.needsScheduler()) ? point.places : List.<String>of()) {
+String[] parts = (place.replace("*", "") + " ").split(" ", -1);
+places.add(new Place(point, List.of(parts[0].split("\\|")), Prefixes.of(parts[1].split("\\|")), List.of(parts[2].split("\\|"))));
+}
+}
+}
 
-  private static MethodVisitor withHook(String method, MethodVisitor out) {
-    return switch (method) {
-      case "dynamicTestRegistered(" + DESCRIPTOR + ")V" ->
-          atStart(out, code -> call(code, "platformRegistered", "V", 1));
-      case "executionStarted(" + DESCRIPTOR + ")V" ->
-          atStart(out, code -> call(code, "platformStarted", "V", 1));
-      case "executionFinished(" + DESCRIPTOR + "L" + RESULT + ";)V" ->
-          atStart(
-              out,
-              code -> {
-                call(code, "platformFinished", OBJECT, 1, 2); // the result to report
-                code.visitTypeInsn(Opcodes.CHECKCAST, RESULT);
-                code.visitVarInsn(Opcodes.ASTORE, 2);
-              });
-      case "fireTestStarted(" + DESCRIPTION + ")V" ->
-          atStart(out, code -> call(code, "junit4Started", "V", 1));
-      case "fireTestFinished(" + DESCRIPTION + ")V" ->
-          atStart(out, code -> call(code, "junit4Finished", "V", 0, 1));
-      case "setCurrentTestResult(Lorg/testng/ITestResult;)V" ->
-          atStart(out, code -> call(code, "testNgSwitched", "V", 0));
-      case "fireTestFailure(Lorg/junit/runner/notification/Failure;)V" ->
-          atStart(out, code -> call(code, "junit4Failed", "V", 1));
-      case "isIgnored(Lorg/junit/runners/model/FrameworkMethod;)Z" -> withIgnoreHook(out);
-      case "runChildren(L" + JUNIT4 + ";)V", "run(L" + JUNIT4 + ";)V" -> withChildrenHook(out);
-      case "runInvokedMethodListeners(Lorg/testng/internal/invokers/InvokedMethodListenerMethod;Lorg/testng/IInvokedMethod;Lorg/testng/ITestResult;)V" ->
-          atStart(out, code -> call(code, "testNgInvocation", "V", 1, 3));
-      default -> withSkipHook(out);
-    };
-  }
+/** Returns true if a class, given by its binary name, lies in a package that has points. */
+public static boolean concerns(String className) {
+return PACKAGES.match(className);
+}
 
-  private static MethodVisitor withIgnoreHook(MethodVisitor out) {
-    return new MethodVisitor(Opcodes.ASM9, out) {
-      @Override
-      public void visitInsn(int opcode) {
-        if (opcode == Opcodes.IRETURN) {
-          out.visitVarInsn(Opcodes.ALOAD, 0);
-          out.visitVarInsn(Opcodes.ALOAD, 1); // ignored, runner, method
-          out.visitMethodInsn(
-              Opcodes.INVOKESTATIC, HOOK, "junit4Ignores", "(Z" + OBJECT + OBJECT + ")Z", false);
-        }
-        super.visitInsn(opcode);
-      }
-    };
-  }
+public void weave(ReceivedClass received) {
+String name = simpleName(received.reader.getClassName());
+for (Place place : places) {
+if (place.classes.contains(name) || place.classes.contains("")) {
+for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {
+if ((code.method.access & Opcodes.ACC_BRIDGE) == 0 && place.methods.match(code.method.name.concat(code.method.desc))) {weave(code, place);}
+}
+}
+}
+}
 
-  /** Covers the runners that never ask {@code isIgnored}. Local variable 1 is the notifier. */
-  private static MethodVisitor withChildrenHook(MethodVisitor out) {
-    return new MethodVisitor(Opcodes.ASM9, out) {
-      @Override
-      public void visitMethodInsn(
-          int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-        if (name.equals("getFilteredChildren")) {
-          out.visitVarInsn(Opcodes.ALOAD, 0);
-          out.visitVarInsn(Opcodes.ALOAD, 1); // children, runner, notifier
-          out.visitMethodInsn(
-              Opcodes.INVOKESTATIC,
-              HOOK,
-              "junit4Children",
-              "(" + OBJECT.repeat(3) + ")" + OBJECT,
-              false);
-          out.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
-        } else if (name.equals("getTest")) {
-          out.visitInsn(Opcodes.DUP);
-          out.visitVarInsn(Opcodes.ALOAD, 1); // test, test, notifier
-          out.visitMethodInsn(
-              Opcodes.INVOKESTATIC, HOOK, "junit3Starting", "(" + OBJECT.repeat(2) + ")V", false);
-        }
-      }
-    };
-  }
+private static void weave(MethodCode code, Place place) {
+InterceptionPoint point = place.point;
+if (point.kind == Kind.ENTRY || point.kind == Kind.LAST_ARGUMENT) {
+code.atEntry(new Snippet(code, point).atEntry());
+return;
+}
+for (AbstractInsnNode insn : code.original) {
+if (point.kind == Kind.RESULT && insn.getOpcode() >= Opcodes.IRETURN && insn.getOpcode() <= Opcodes.ARETURN) {
+code.before(insn, new Snippet(code, point).filter(Type.getReturnType(code.method.desc)));
+} else if (insn instanceof MethodInsnNode call && (point.kind == Kind.LISTENER ? notifies(call, place) : place.calls.contains(call.name))) {
+weaveCall(code, call, point);
+}
+}
+}
 
-  private static MethodVisitor withSkipHook(MethodVisitor out) {
-    return new MethodVisitor(Opcodes.ASM9, out) {
-      @Override
-      public void visitMethodInsn(
-          int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        boolean asks = owner.equals(NODE) && name.equals("shouldBeSkipped");
-        if (asks) {
-          out.visitInsn(Opcodes.DUP2);
-        }
-        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-        if (asks) { // node, context, result
-          out.visitMethodInsn(
-              Opcodes.INVOKESTATIC,
-              HOOK,
-              "platformSkip",
-              "(" + OBJECT.repeat(3) + ")" + OBJECT,
-              false);
-          out.visitTypeInsn(Opcodes.CHECKCAST, NODE + "$SkipResult");
-        }
-      }
-    };
-  }
+private static boolean notifies(MethodInsnNode call, Place place) {
+return call.getOpcode() == Opcodes.INVOKEINTERFACE && call.desc.endsWith(")V") && Type.getArgumentCount(call.desc) <= 2 && place.calls.contains(simpleName(call.owner));
+}
 
-  private static MethodVisitor atStart(MethodVisitor out, Consumer<MethodVisitor> hook) {
-    return new MethodVisitor(Opcodes.ASM9, out) {
-      @Override
-      public void visitCode() {
-        super.visitCode();
-        hook.accept(out);
-      }
-    };
-  }
+private static void weaveCall(MethodCode code, MethodInsnNode call, InterceptionPoint point) {
+Type[] arguments = Type.getArgumentTypes(call.desc);
+Snippet snippet = new Snippet(code, point);
+switch (point.kind) {
+case CALL_RESULT -> code.after(call, snippet.filter(Type.getReturnType(call.desc)));
+case CALL_ARGUMENT -> code.below(call, Arrays.copyOfRange(arguments, 1, arguments.length), snippet.filter(arguments[0]));
+case INSTEAD_OF_CALL -> code.replace(call, snippet.consume());
+default -> code.below(call, arguments, snippet.filter(Type.getObjectType(call.owner)));
+}
+}
 
-  private static void call(MethodVisitor code, String hook, String returnType, int... locals) {
-    for (int local : locals) {
-      code.visitVarInsn(Opcodes.ALOAD, local);
-    }
-    String descriptor = "(" + OBJECT.repeat(locals.length) + ")" + returnType;
-    code.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, hook, descriptor, false);
-  }
+private static String simpleName(String internalName) {return internalName.substring(internalName.lastIndexOf('/') + 1);}
+
+/** The code of one point. */
+private static final class Snippet extends GeneratorAdapter {
+private final InterceptionPoint point;
+
+Snippet(MethodCode code, InterceptionPoint point) {
+super(Opcodes.ASM9, new MethodNode(), code.method.access, code.method.name, code.method.desc);
+this.point = point;
+}
+
+AbstractInsnNode[] atEntry() {
+if (point.kind == Kind.LAST_ARGUMENT) {
+int last = getArgumentTypes().length - 1;
+loadArg(last);
+filter(getArgumentTypes()[last]);
+storeArg(last);
+return code();
+}
+Label proceed = new Label();
+mv.visitFieldInsn(Opcodes.GETSTATIC, HOOK, "PROCEED", OBJECT);
+dup();
+filter(Type.getType(OBJECT));
+dupX1(); // result, PROCEED, result
+mv.visitJumpInsn(Opcodes.IF_ACMPEQ, proceed);
+unbox(getReturnType());
+returnValue();
+mark(proceed);
+mv.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {"java/lang/Object"});
+pop();
+return code();
+}
+
+AbstractInsnNode[] consume() {
+filter(Type.getType(OBJECT));
+pop();
+return code();
+}
+
+/** Passes the top of the stack through the hook. */
+AbstractInsnNode[] filter(Type type) {
+valueOf(type);
+push(point.name());
+if (point.kind == Kind.LISTENER) {push(type);} else if ((getAccess() & Opcodes.ACC_STATIC) == 0) {loadThis();} else {push("");}
+loadArgArray();
+mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "intercept", "(" + OBJECT + "Ljava/lang/String;" + OBJECT + "[" + OBJECT + ")" + OBJECT, false);
+unbox(type);
+return code();
+}
+
+private AbstractInsnNode[] code() {return ((MethodNode) mv).instructions.toArray();}
+}
 }

@@ -1,5 +1,10 @@
 package dev.redflag.agent.mode.full;
 
+import java.redflag.TestHook;
+import dev.redflag.agent.tests.TestTracker;
+import java.util.List;
+import dev.redflag.agent.mode.frameworks.TestFrameworks;
+import java.util.ArrayList;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
@@ -14,7 +19,6 @@ import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.sharing.LoadedProjectClasses;
 import dev.redflag.agent.sharing.SharingReport;
 import dev.redflag.agent.tests.TestCounts;
-import dev.redflag.agent.tests.TestFrameworks;
 import dev.redflag.agent.transform.ClassCaches;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.agent.transform.HookTransformer;
@@ -118,7 +122,11 @@ record Weaving(
     TwinMode twins = new TwinMode(options, roles, threadSafe, instrumentation, exploration != null);
     CoverageReport.includeSharing(
         new SharingReport(counts, project, noSharing, options.launch(), twins::summary));
-    HookTransformer transformer =
+    List<Runnable> atTestStart = new ArrayList<>(List.of(beforeTest));
+TestTracker tracker = new TestTracker(context.tests(), counts, () -> atTestStart.forEach(Runnable::run));
+TestFrameworks frameworks = new TestFrameworks(context.tests(), tracker, twins);
+TestHook.install(frameworks);
+HookTransformer transformer =
         new HookTransformer(
             instrumenter,
             jdkWeaver,
@@ -136,7 +144,7 @@ record Weaving(
                 analyses == null
                     ? null
                     : analyses.feature(scope, suppressions::watches, context.coverage()),
-                allocationSites));
+                allocationSites, frameworks));
     if (startsAlone()) {
       LoneThread.begin(!needsLaterAccesses());
     }
@@ -146,16 +154,7 @@ record Weaving(
     if (analyses != null) {
       analyses.start();
     }
-    Runnable rearm =
-        options.fast() == null ? () -> {} : FastMode.start(options.fast(), instrumentation);
-    TestFrameworks.follow(
-        instrumentation,
-        context.tests(),
-        counts,
-        () -> {
-          beforeTest.run();
-          rearm.run();
-        });
+    if (options.fast() != null) {atTestStart.add(FastMode.start(options.fast(), instrumentation));}
     HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
     new LoadedClasses(instrumentation, jdkWeaver, libraries, context.coverage()).weave();
     if (libraries != null) {

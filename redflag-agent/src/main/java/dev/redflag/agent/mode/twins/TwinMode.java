@@ -1,10 +1,9 @@
 package dev.redflag.agent.mode.twins;
 
+import dev.redflag.agent.mode.twins.round.CodeEvents;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.mode.twins.frameworks.FrameworkEvents;
-import dev.redflag.agent.mode.twins.frameworks.TwinSelection;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
@@ -18,8 +17,6 @@ import dev.redflag.analysis.run.Twinning;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
-import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
@@ -40,7 +37,7 @@ import org.objectweb.asm.Type;
  * Sets up twins. Without the option, it only waits for the annotation {@code @Twins} to be loaded,
  * and instruments the project before the first test that has it.
  */
-public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents.Source {
+public final class TwinMode implements ClassFileTransformer, Feature {
   private static final String MARK = "dev/redflag/junit/Twins";
 
   private final Options options;
@@ -50,8 +47,9 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
   private final boolean scheduled;
   private volatile @Nullable Parts parts;
   private volatile @Nullable TwinPass pass;
+private volatile boolean hasSeenMark;
 
-  private record Parts(CodeRoles roles, TwinLog log, Rounds rounds, TwinEvents events) {}
+  private record Parts(CodeRoles roles, TwinLog log, Rounds rounds, TwinSelection selection) {}
 
   /** Creates the mode, given whether this JVM runs the schedules of an exploration. */
   public TwinMode(
@@ -90,11 +88,11 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
     return (known == null || scheduled) ? null : known.log.summary();
   }
 
-  @Override
-  public TwinEvents get() {
-    Parts known = parts;
-    return (known == null ? assemble() : known).events;
-  }
+/** Returns what runs tests as twins, or null while no test can ask for that. */
+public @Nullable TwinSelection selection() {
+Parts known = (parts == null && hasSeenMark) ? assemble() : parts;
+return known == null ? null : known.selection;
+}
 
   private synchronized Parts assemble() {
     ThreadState t = Threads.current();
@@ -116,8 +114,7 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
                 roles,
                 log,
                 rounds,
-                new FrameworkEvents(
-                    selection, rounds, () -> scheduled && Schedules.isInSetUp(), this::open));
+                selection);
         parts = known;
       }
       return known;
@@ -140,7 +137,7 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
         .canRead(Type.getInternalName(Memory.class));
 
     Races.screen(known.rounds);
-    TwinHook.install(this);
+    TwinHook.install(new CodeEvents(known.rounds));
     TwinPass created = new TwinPass(known.roles, classes, threadSafe, !scheduled);
     pass = created;
     if (!options.twins().all()) {
@@ -148,7 +145,8 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
     }
   }
 
-  private void open(Module module) {
+  /** Opens a framework's module to the agent. */
+public void open(Module module) {
     Module agent = TwinMode.class.getModule();
     if (module.isNamed()
         && module.getClassLoader() != null
@@ -192,7 +190,7 @@ public final class TwinMode implements ClassFileTransformer, Feature, TwinEvents
       known.rounds.onClassLoad();
     }
     if (pass == null && MARK.equals(name)) {
-      TwinHook.install(this);
+      hasSeenMark = true;
     }
     return null;
   }

@@ -2,18 +2,11 @@ package dev.redflag.runtime.mode.twins;
 
 import org.jspecify.annotations.Nullable;
 
-/** Receives the calls of instrumented code. Only {@link #intercept} may throw. */
+/** Receives the calls of instrumented code. No method may throw. */
 public interface TwinEvents {
-  /** Creates the receiver when it is first needed. */
-  interface Source {
-    TwinEvents get();
-  }
 
-  /**
-   * Returns the result of a framework's method, or {@code TwinHook.PROCEED} to let the method run.
-   */
-  @Nullable Object intercept(String point, Object receiver, @Nullable Object[] arguments)
-      throws Throwable;
+
+
 
   /** The project's code is about to write or to call. */
   void onMeetingSite(int site);

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestAnnotations;
 import java.lang.reflect.Modifier;
 import java.util.Set;
@@ -18,11 +17,7 @@ final class CachedApplications {
           "org.springframework.test.context.BootstrapWith",
           "org.springframework.test.context.ContextConfiguration",
           "org.springframework.test.context.ContextHierarchy");
-  private static final Set<String> TEAR_DOWNS =
-      Set.of(
-          "org.junit.jupiter.api.AfterAll",
-          "org.junit.AfterClass",
-          "org.springframework.test.annotation.DirtiesContext");
+private static final String DIRTIES = "org.springframework.test.annotation.DirtiesContext";
 
   private CachedApplications() {}
 
@@ -30,20 +25,22 @@ final class CachedApplications {
   static boolean areUsedBy(FoundTest test) {
     Class<?> type = test.type();
     return type != null
-        && test.id().framework() != TestId.Framework.TESTNG
+        && test.node().classTearDown() != null
         && TestAnnotations.nearest(CONFIGURATIONS, type, null) != null;
   }
 
   /** Returns true if later classes may depend on the tear-down of a class, which no worker runs. */
-  static boolean needTearDownOf(@Nullable Class<?> type) {
+  static boolean needTearDownOf(FoundTest test) {String tearDown = test.node().classTearDown(); return tearDown == null || hasAny(Set.of(tearDown, DIRTIES), test.type());}
+
+private static boolean hasAny(Set<String> marks, @Nullable Class<?> type) {
     if (type == null || type.getClassLoader() == null) {
       return false;
     }
-    return TestAnnotations.nearest(TEAR_DOWNS, type, null) != null
+    return TestAnnotations.nearest(marks, type, null) != null
         || Stream.of(type.getDeclaredMethods())
-            .anyMatch(method -> TestAnnotations.nearest(TEAR_DOWNS, Object.class, method) != null)
-        || Stream.of(type.getInterfaces()).anyMatch(CachedApplications::needTearDownOf)
-        || needTearDownOf(type.getSuperclass())
-        || (!Modifier.isStatic(type.getModifiers()) && needTearDownOf(type.getEnclosingClass()));
+            .anyMatch(method -> TestAnnotations.nearest(marks, Object.class, method) != null)
+        || Stream.of(type.getInterfaces()).anyMatch(each -> hasAny(marks, each))
+        || hasAny(marks, type.getSuperclass())
+        || (!Modifier.isStatic(type.getModifiers()) && hasAny(marks, type.getEnclosingClass()));
   }
 }

@@ -1,8 +1,7 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
-import dev.redflag.agent.mode.explore.frameworks.TestSettings;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,7 +30,7 @@ final class ClassContext {
   /** Notes a test that has passed. If its class declares an order, later tests may need it. */
   synchronized void onPassed(FoundTest test) {
     if (ordered == null || (!ordered && test.id().name().contains("$"))) {
-      ordered = TestSettings.isOrdered(test); // Each nested class may declare its own.
+      ordered = test.type() != null && test.node().isOrdered(test.type()); // Each nested class may declare its own.
     }
     if (ordered) {
       earlier.add(test.id());

@@ -1,9 +1,8 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
-import dev.redflag.agent.mode.explore.frameworks.TestSettings;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
@@ -91,7 +90,7 @@ final class ClassWorkers {
       return new Target(
           known(test.id()),
           context.earlier().stream().map(id -> known(id).path()).toList(),
-          TestSettings.parametersOf(test));
+          test.node().parameters());
     }
 
     @Override
@@ -216,7 +215,7 @@ final class ClassWorkers {
     shareable =
         shareable
             && served.size() < MAX_CLASSES
-            && !CachedApplications.needTearDownOf(job.test.type());
+            && !CachedApplications.needTearDownOf(job.test);
     Reply reply = current.search(job.target(), limits);
     if (reply.search().damaged()) {
       close();

@@ -1,9 +1,8 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.TestFinder;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.total.Share;
 import dev.redflag.agent.mode.explore.total.TotalTime;
@@ -110,7 +109,7 @@ final class Explorations {
       FoundTest test, ClassContext context, boolean hasPassed, Set<String> stillAlive) {
     String unsupported =
         options.supported()
-            ? TestFinder.whyUnsupported(test)
+            ? test.node().whyUnsupported()
             : "exploration needs the default detector in precise mode";
     if (unsupported != null) {
       String who =

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
+import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Investigation;
 import dev.redflag.analysis.explore.Exploration;

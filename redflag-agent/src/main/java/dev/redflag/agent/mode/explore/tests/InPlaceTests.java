@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.TestFinder;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
-import dev.redflag.agent.mode.explore.frameworks.TestIds;
+import dev.redflag.agent.tests.TestNode;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.search.SearchListener;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  * Explores tests in the test JVM itself, for classes that a worker cannot set up. The schedules
  * take the place of a test's ordinary run, and no new JVM confirms a failure.
  */
-public final class InPlaceTests extends LocalTests {
+public final class InPlaceTests extends ControlledTests {
   private final ControlledJvm jvm;
   private final ExploreOptions options;
 
-  /** It has ids of its own, because creating an id counts an invocation. */
-  private final TestFinder finder = new TestFinder(new TestIds());
+  /** These are separate, because creating an id counts an invocation. */
+  private final TestIds startedIds = new TestIds();
 
   private final Explorations explorations;
 
@@ -52,7 +52,7 @@ public final class InPlaceTests extends LocalTests {
     this.jvm = jvm;
     this.options = jvm.results().options();
     this.explorations = new Explorations(jvm.results(), "");
-    System.setProperty("junit.jupiter.execution.parallel.enabled", "false");
+    
   }
 
   @Override
@@ -64,15 +64,15 @@ public final class InPlaceTests extends LocalTests {
   }
 
   @Override
-  public void onStart(Object source, TestCase execution) {
-    if (!TestFinder.isTest(source) || isRepeating()) {
+  public void onStart(TestNode node, TestCase execution) {
+    if (!node.isTest() || isRepeating()) {
       return;
     }
-    offer(finder.find(source, execution.name()));
+    offer(node.find(startedIds));
   }
 
   @Override
-  public void onTestNg(FoundTest test) {
+  public void onReached(FoundTest test) {
     ControlledJvm.unobserved(
         () -> {
           offer(test);
@@ -86,7 +86,7 @@ public final class InPlaceTests extends LocalTests {
   }
 
   @Override
-  public Addition onFinish(Object source, TestCase execution, Result result) {
+  public Addition onFinish(TestNode node, TestCase execution, Result result) {
     FoundTest missed = pending.remove(Thread.currentThread());
     if (missed == null) {
       return Addition.NONE;
@@ -159,7 +159,7 @@ public final class InPlaceTests extends LocalTests {
                 null);
     return explorations
         .explore(
-            new FoundTest(id, found.source(), found.type(), found.displayName(), found.mark()),
+            new FoundTest(id, found.node(), found.type(), found.displayName(), found.mark()),
             investigation,
             Set.of())
         .exploration();

@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.TestFinder;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.tests.TestNode;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Forcing;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Runs tests under the scheduler in the test JVM itself, where a debugger can stop them. It does so
  * for a replay, which skips all other tests, and for {@code redflag confirm}.
  */
-public final class ReplayedTests extends LocalTests {
+public final class ReplayedTests extends ControlledTests {
   private final ControlledJvm jvm;
   private final @Nullable String replayed;
 
@@ -55,9 +55,7 @@ public final class ReplayedTests extends LocalTests {
   public boolean skipsMethod(Class<?> type, @Nullable Method method) {
     if (replayed == null || !replayed.contains("#")) {
       return false;
-    } else if (repeaters().skipsTestNgMethod()) {
-      return true;
-    }
+    } 
     Stream<String> methods =
         Stream.concat(
             paths.stream().map(TestPath::method), Stream.of(ExploredTest.methodOf(replayed)));
@@ -71,10 +69,10 @@ public final class ReplayedTests extends LocalTests {
   }
 
   @Override
-  public boolean skipsNode(Object descriptor) {
+  public boolean skipsNode(TestNode node) {
     return Schedules.isInSetUp()
-        && TestFinder.isJupiterTest(descriptor)
-        && admit(repeaters().ids().ofJupiter(descriptor)) == Admission.SKIP;
+        && node.isKnownEarly()
+        && admit(node.find(ids()).id()) == Admission.SKIP;
   }
 
   private static boolean isSuite(Class<?> type) {

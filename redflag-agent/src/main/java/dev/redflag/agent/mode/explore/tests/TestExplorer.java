@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.TestFinder;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
-import dev.redflag.agent.mode.explore.frameworks.TestIds;
+import dev.redflag.agent.tests.TestNode;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.options.ExploreOptions;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Has worker JVMs explore the tests of this one, which itself has no scheduling points. A marked
- * Jupiter test is explored before its ordinary run, which is left out if it might fail or hang. Any
+ * test that is known early is explored before its ordinary run, which is left out if it might fail or hang. Any
  * other test is explored after its ordinary run.
  */
 public final class TestExplorer implements TestExtension {
@@ -33,7 +33,7 @@ public final class TestExplorer implements TestExtension {
   /** Read when the agent starts, because Surefire later replaces the property. */
   private final String classPath = System.getProperty("java.class.path", "");
 
-  private final TestFinder finder = new TestFinder(new TestIds());
+  private final TestIds ids = new TestIds();
   private final Map<Object, ThreadUse> running =
       Collections.synchronizedMap(new IdentityHashMap<>());
   private final Map<Object, Explored> exploredEarly =
@@ -46,7 +46,7 @@ public final class TestExplorer implements TestExtension {
   private final Map<String, ClassContext> contexts = Collections.synchronizedMap(new HashMap<>());
 
   /**
-   * By name, the running tests of a suite. JUnit 4 reports a failure before the end of its test.
+   * By name, the running tests of a suite. A framework may report a failure before the end of its test.
    */
   private final Map<String, TestCase> executions = Collections.synchronizedMap(new HashMap<>());
 
@@ -83,26 +83,16 @@ public final class TestExplorer implements TestExtension {
     return type.indexOf('$') < 0 ? type : type.substring(0, type.indexOf('$'));
   }
 
-  @Override
-  public void onRegister(Object descriptor) {
-    if (!isIdle()) {
-      finder.ids().onRegister(descriptor);
-    }
-  }
+@Override public @Nullable TestIds ids() {return isIdle() ? null : ids;}
+
+
 
   @Override
-  public void onJunit4Runner(Object runner) {
-    if (!isIdle()) {
-      finder.ids().onJunit4Runner(runner);
-    }
-  }
-
-  @Override
-  public boolean replaces(Object descriptor, Object context) {
-    if (isIdle() || !TestFinder.isJupiterTest(descriptor)) {
+  public boolean replaces(TestNode node, Runnable ordinaryRun) {
+    if (isIdle() || !node.isKnownEarly()) {
       return false;
     }
-    FoundTest test = finder.find(descriptor, "");
+    FoundTest test = node.find(ids);
     if (!test.isMarked() || isExcluded(test)) {
       return false;
     }
@@ -111,42 +101,42 @@ public final class TestExplorer implements TestExtension {
     if (watched) {
       explored =
           explorations()
-              .decide(explored, WatchedRun.of(descriptor, context, explorations().supervisor()));
+              .decide(explored, WatchedRun.of(ordinaryRun, explorations().supervisor()));
     }
-    exploredEarly.put(descriptor, explored);
+    exploredEarly.put(node.source(), explored);
     return watched
         || explored.exploration().failures().stream().anyMatch(failure -> !failure.suspected());
   }
 
   @Override
-  public void onStart(Object test, TestCase execution) {
+  public void onStart(TestNode test, TestCase execution) {
     if (isIdle()) {
       return;
     }
     explorations().onTestOf(TestId.classOf(execution.name()));
     contextOf(execution.name());
     if (options.all()) {
-      running.put(test, new ThreadUse());
+      running.put(test.source(), new ThreadUse());
       executions.put(execution.name(), execution);
     }
   }
 
   @Override
-  public Addition onFinish(Object source, TestCase execution, Result result) {
+  public Addition onFinish(TestNode node, TestCase execution, Result result) {
     if (isIdle()) {
       return Addition.NONE;
     }
-    ThreadUse use = running.remove(source);
+    ThreadUse use = running.remove(node.source());
     executions.remove(execution.name());
-    if (!TestFinder.isTest(source)) {
-      if (TestFinder.isOutermostClass(source)) {
+    if (!node.isTest()) {
+      if (node.isOutermostClass()) {
         contexts.remove(outermostClassOf(execution.name()));
         explorations().onClassEnd();
       }
       return Addition.NONE;
     }
-    Explored early = exploredEarly.remove(source);
-    FoundTest test = early == null ? finder.find(source, execution.name()) : early.test();
+    Explored early = exploredEarly.remove(node.source());
+    FoundTest test = early == null ? node.find(ids) : early.test();
     if (result == Result.FAILED && !contextOf(test.id().name()).earlier().isEmpty()) {
       explained.add(execution.name());
       RunNotices.add(

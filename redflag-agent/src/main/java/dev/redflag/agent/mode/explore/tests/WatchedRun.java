@@ -2,7 +2,6 @@ package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.worker.Supervisor;
-import dev.redflag.agent.tests.JupiterTests;
 import dev.redflag.agent.tests.TestExtension.Result;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
@@ -10,7 +9,7 @@ import dev.redflag.runtime.thread.Threads;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The ordinary run of a Jupiter test that hangs in every schedule. It gets a thread of its own,
+ * The ordinary run of a test that hangs in every schedule. It gets a thread of its own,
  * because nothing can end a deadlock, and the build must go on.
  */
 final class WatchedRun implements Runnable {
@@ -20,18 +19,16 @@ final class WatchedRun implements Runnable {
   private static final long LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.SCHEDULE_MILLIS);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final Object descriptor;
-  private final Object context;
+  private final Runnable test;
   private volatile Result result = Result.FAILED;
 
-  private WatchedRun(Object descriptor, Object context) {
-    this.descriptor = descriptor;
-    this.context = context;
+  private WatchedRun(Runnable test) {
+    this.test = test;
   }
 
   /** Runs a test. One that hangs has failed. The caller has the detector's hooks off. */
-  static Result of(Object descriptor, Object context, Supervisor supervisor) {
-    WatchedRun run = new WatchedRun(descriptor, context);
+  static Result of(Runnable test, Supervisor supervisor) {
+    WatchedRun run = new WatchedRun(test);
     ThreadUse use = new ThreadUse();
     Thread thread = new Thread(run, Thread.currentThread().getName());
     thread.setDaemon(true);
@@ -80,7 +77,7 @@ final class WatchedRun implements Runnable {
   @Override
   public void run() {
     try {
-      JupiterTests.runPrepared(descriptor, context, null);
+      test.run();
       result = Result.SUCCESSFUL;
     } catch (Throwable thrown) {
       result = TestSubject.isSkip(thrown) ? Result.ABORTED : Result.FAILED;

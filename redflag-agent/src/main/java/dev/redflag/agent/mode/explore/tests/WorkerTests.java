@@ -1,9 +1,12 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.frameworks.FoundTest;
-import dev.redflag.agent.mode.explore.frameworks.Launchers;
-import dev.redflag.agent.mode.explore.frameworks.Repeaters;
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestLauncher;
+import java.util.function.Function;
+import dev.redflag.agent.tests.TestNode;
+import java.util.function.Supplier;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.Reply;
@@ -17,7 +20,6 @@ import dev.redflag.runtime.race.Races;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -26,29 +28,25 @@ import org.jspecify.annotations.Nullable;
  * requested one, and waits there for the next request. The class's set-up thus runs only once, and
  * its tear-down never. A request for another class starts that class in place of the tear-down.
  */
-public final class WorkerTests implements ControlledTests {
+public final class WorkerTests extends ControlledTests {
   private final ControlledJvm jvm;
   private final WorkerChannel channel;
-  private final Repeaters repeaters = new Repeaters(this);
+  private final Function<String, TestLauncher> launchers;
   private final CapturedOutput output = new CapturedOutput();
   private @Nullable Request request;
   private boolean hasSeenTest;
 
-  private Launchers launchers = new Launchers();
+  private Supplier<@Nullable Throwable> firstFailure = () -> null;
   private String runningClass = "";
 
-  public WorkerTests(ControlledJvm jvm, WorkerChannel channel) {
+  public WorkerTests(ControlledJvm jvm, WorkerChannel channel, Function<String, TestLauncher> launchers) {this.launchers = launchers;
     this.jvm = jvm;
     this.channel = channel;
   }
 
-  @Override
-  public Repeaters repeaters() {
-    return repeaters;
-  }
 
-  @Override
-  public void onTestsBegin() {}
+
+
 
   /** Serves requests until the JVM is killed. */
   public void run() {
@@ -62,10 +60,11 @@ public final class WorkerTests implements ControlledTests {
   private @Nullable Throwable runClass() {
     runningClass = wanted().className();
     hasSeenTest = false;
-    launchers = new Launchers();
+    TestLauncher launcher = launchers.apply(wanted().framework());
+firstFailure = launcher::firstFailure;
     jvm.project().setSubject(wanted().name());
     try {
-      launchers.runClassOf(wanted(), target().parameters());
+      launcher.run(Reflective.load(runningClass), target().parameters());
       return null;
     } catch (InvocationTargetException e) {
       return e.getCause();
@@ -85,7 +84,7 @@ public final class WorkerTests implements ControlledTests {
 
   /** Refuses all requests until one names another class. */
   private void refuseRequests(@Nullable Throwable ofSetUp) {
-    Throwable failure = ofSetUp == null ? launchers.firstFailure() : ofSetUp;
+    Throwable failure = ofSetUp == null ? firstFailure.get() : ofSetUp;
     // A later failure may be that of another test, or of one method's arguments.
     Reply.State state =
         (failure != null && !hasSeenTest) ? Reply.State.SET_UP_FAILED : Reply.State.NOT_REACHED;
@@ -114,20 +113,17 @@ public final class WorkerTests implements ControlledTests {
   }
 
   @Override
-  public boolean skipsNode(Object descriptor) {
-    return Schedules.isInSetUp() && !repeaters.ids().leadsTo(descriptor, target().paths());
+  public boolean skipsNode(TestNode node) {boolean skips = Schedules.isInSetUp() && !node.leadsTo(target().paths(), ids());
+hasSeenTest |= !skips && node.isMethod();
+return skips;
   }
 
-  @Override
-  public boolean skipsMethod(Class<?> type, @Nullable Method method) {
-    hasSeenTest |= method != null && wanted().framework() == TestId.Framework.JUPITER;
-    return repeaters.skipsTestNgMethod();
-  }
 
-  /** After a failed set-up, TestNG still goes through the tests in order to skip them. */
+
+  /** After a failed set-up, a framework may still go through the tests in order to skip them. */
   @Override
-  public void onTestNg(FoundTest test) {
-    if (!hasSeenTest && launchers.firstFailure() != null) {
+  public void onReached(FoundTest test) {
+    if (!hasSeenTest && firstFailure.get() != null) {
       onClassEnd(null);
     }
   }

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import dev.redflag.agent.mode.explore.frameworks.TestId;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.TestPath;
 import java.util.List;
 import java.util.Map;

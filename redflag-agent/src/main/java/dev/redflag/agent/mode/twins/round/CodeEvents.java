@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the calls of the project's code, of Mockito and of containers to the running test. */
-public abstract class CodeEvents implements TwinEvents {
+public final class CodeEvents implements TwinEvents {
   /** The objects of a test, and the twin that the current thread works for. */
   private record Caller(Instances instances, int twin) {}
 
   private final Rounds rounds;
 
-  protected CodeEvents(Rounds rounds) {
+  public CodeEvents(Rounds rounds) {
     this.rounds = rounds;
   }
 

@@ -1,0 +1,119 @@
+package dev.redflag.agent.mode.frameworks.junit4;
+
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestControls;
+import static dev.redflag.agent.tests.Reflective.callAs;
+import static dev.redflag.agent.tests.TestTracker.unobserved;
+
+import dev.redflag.runtime.race.Faults;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Takes disabled tests away from the runners of JUnit 4, and reports them as ignored. */
+record Junit4Skips(TestControls controls) {
+  private static final String PARENT_RUNNER = "org.junit.runners.ParentRunner";
+  private static final String METHOD = "org.junit.runners.model.FrameworkMethod";
+  private static final String DESCRIPTION = "org.junit.runner.Description";
+  private static final String CASE = "junit.framework.TestCase";
+
+  /** Returns true if a child of a {@code ParentRunner} is a disabled test, and counts it. */
+  boolean trySkip(Object runner, Object child) throws ReflectiveOperationException {
+    Method getTestClass = Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("getTestClass");
+    getTestClass.setAccessible(true); // It is protected in early versions.
+    Object testClass = Objects.requireNonNull(getTestClass.invoke(runner));
+    return Reflective.type(runner, METHOD).isInstance(child)
+        && controls.trySkip(
+            callAs(testClass, "org.junit.runners.model.TestClass", "getJavaClass"),
+            callAs(child, METHOD, "getMethod"));
+  }
+
+  /** Returns the children that a {@code ParentRunner} is to run. */
+  Object enabledChildren(Object children, Object runner, Object notifier) {
+    List<Object> ignored = new ArrayList<>();
+    List<Object> enabled =
+        unobserved(
+            t -> {
+              List<Object> kept = new ArrayList<>();
+              for (Object child : (Collection<?>) children) {
+                if (trySkip(runner, child)) {
+                  ignored.add(describe(runner, child));
+                } else {
+                  kept.add(child);
+                }
+              }
+              return kept;
+            });
+    if (enabled == null || ignored.isEmpty()) {
+      return children;
+    }
+    report(ignored, notifier);
+    return enabled;
+  }
+
+  private static Object describe(Object runner, Object child) throws ReflectiveOperationException {
+    Method describe = Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("describeChild", Object.class);
+    describe.setAccessible(true);
+    return describe.invoke(runner, child);
+  }
+
+  /** Removes the disabled tests from a suite in the style of JUnit 3. */
+  void removeDisabled(Object suite, Object notifier) {
+    List<Object> ignored = new ArrayList<>();
+    unobserved(
+        t -> {
+          remove(suite, notifier, ignored);
+          return null;
+        });
+    report(ignored, notifier);
+  }
+
+  private void remove(Object suite, Object notifier, List<Object> ignored)
+      throws ReflectiveOperationException {
+    Class<?> suites = Reflective.type(notifier, "junit.framework.TestSuite");
+    if (!suites.isInstance(suite)) {
+      return;
+    }
+    Field tests = suites.getDeclaredField("fTests");
+    tests.setAccessible(true);
+    for (Iterator<?> all = ((Collection<?>) tests.get(suite)).iterator(); all.hasNext(); ) {
+      Object test = all.next();
+      Method method = Reflective.type(notifier, CASE).isInstance(test) ? methodOf(test) : null;
+      if (method != null && controls.trySkip(test.getClass(), method)) {
+        all.remove();
+        ignored.add(
+            Reflective.type(notifier, DESCRIPTION)
+                .getMethod("createTestDescription", Class.class, String.class)
+                .invoke(null, test.getClass(), method.getName()));
+      } else {
+        remove(test, notifier, ignored);
+      }
+    }
+  }
+
+  private static @Nullable Method methodOf(Object testCase) throws ReflectiveOperationException {
+    try {
+      return testCase.getClass().getMethod(String.valueOf(callAs(testCase, CASE, "getName")));
+    } catch (NoSuchMethodException e) {
+      return null; // The test overrides runTest.
+    }
+  }
+
+  /** The framework's listeners run with their synchronization tracked. */
+  private static void report(List<Object> descriptions, Object notifier) {
+    try {
+      for (Object description : descriptions) {
+        Reflective.type(notifier, "org.junit.runner.notification.RunNotifier")
+            .getMethod("fireTestIgnored", Reflective.type(notifier, DESCRIPTION))
+            .invoke(notifier, description);
+      }
+    } catch (ReflectiveOperationException e) {
+      Faults.caught("the report of a skipped test", e);
+    }
+  }
+}

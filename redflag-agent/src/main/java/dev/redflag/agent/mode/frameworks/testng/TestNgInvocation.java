@@ -1,0 +1,38 @@
+package dev.redflag.agent.mode.frameworks.testng;
+
+import dev.redflag.agent.tests.Reflective;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The test that TestNG's invoker is about to run.
+ *
+ * @param method its {@code ITestNGMethod}
+ * @param values the array of its arguments
+ */
+public record TestNgInvocation(Object method, @Nullable Object values) {
+  /** Decodes the arguments of {@code invokeMethod}, which TestNG 7 bundles in one object. */
+  public static TestNgInvocation of(@Nullable Object[] arguments) {
+    Object first = Objects.requireNonNull(arguments[0]);
+    return first.getClass().getName().endsWith(".TestMethodArguments")
+        ? new TestNgInvocation(
+            Reflective.get(first, "getTestMethod"), Reflective.call(first, "getParameterValues"))
+        : new TestNgInvocation(Objects.requireNonNull(arguments[1]), arguments[2]);
+  }
+
+  /**
+   * Returns true while TestNG goes through its tests without running them. Its engine for the JUnit
+   * Platform discovers tests in this way.
+   */
+  public static boolean isDryRun() {
+    return Boolean.getBoolean("testng.mode.dryrun");
+  }
+
+  public Class<?> testClass() {
+    return (Class<?>) Reflective.get(Reflective.get(method, "getTestClass"), "getRealClass");
+  }
+
+  public String methodName() {
+    return (String) Reflective.get(method, "getMethodName");
+  }
+}

@@ -1,0 +1,115 @@
+package dev.redflag.agent.mode.frameworks.testng;
+
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestAnnotations;
+import org.jspecify.annotations.Nullable;
+import dev.redflag.agent.tests.TestNode;
+import dev.redflag.agent.tests.Marks;
+import dev.redflag.agent.tests.TestIds;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.Labels;
+import dev.redflag.agent.tests.FoundTest;
+import java.util.stream.Stream;
+import java.util.Set;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Map;
+import java.lang.annotation.Annotation;
+import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
+import java.util.List;
+import java.util.HashMap;
+import static dev.redflag.agent.tests.Reflective.callAs;
+/** A test of TestNG. Its source is an {@code ITestResult}, unless the test was found without one. */
+public record TestNgNode(Object source) implements TestNode {
+// The statuses of a result.
+  static final int SUCCESS = 1;
+  static final int FAILURE = 2;
+  static final int SKIP = 3;
+  static final int STARTED = 16;
+  static final String RESULT = "org.testng.ITestResult";
+  static final String METHOD = "org.testng.ITestNGMethod";
+  private static final String TEST = "org.testng.annotations.Test";
+
+  /** Returns the name of the method of a TestNG result, or null if it has none yet. */
+  static @Nullable String nameOf(Object result) throws ReflectiveOperationException {
+    Object method = callAs(result, RESULT, "getMethod");
+    if (method == null || !(callAs(method, METHOD, "getRealClass") instanceof Class<?> c)) {
+      return null;
+    }
+    return c.getName() + "#" + callAs(method, METHOD, "getMethodName");
+  }
+
+  /** Returns the Java method of an {@code ITestNGMethod}, or null if it is a constructor. */
+  static @Nullable Method javaMethodOf(Object method) throws ReflectiveOperationException {
+    Object member = Objects.requireNonNull(callAs(method, METHOD, "getConstructorOrMethod"));
+    return (Method) member.getClass().getMethod("getMethod").invoke(member);
+  }
+
+  static boolean hasPassed(Object result) throws ReflectiveOperationException {
+    return Boolean.TRUE.equals(callAs(result, RESULT, "isSuccess"))
+        || threwAsExpected(result);
+  }
+
+  /**
+   * Returns true if a TestNG test has thrown one of its {@code expectedExceptions}. TestNG calls
+   * its listeners while such a result still counts as a failure.
+   */
+  private static boolean threwAsExpected(Object result) throws ReflectiveOperationException {
+    Object thrown = callAs(result, RESULT, "getThrowable");
+    Object method = callAs(result, RESULT, "getMethod");
+    Method declared = (thrown == null || method == null) ? null : javaMethodOf(method);
+    return declared != null
+        && expectedExceptions(declared).stream().anyMatch(type -> type.isInstance(thrown));
+  }
+
+  /** Returns the exceptions of which a TestNG method must throw one. */
+  static List<Class<?>> expectedExceptions(Method method) {
+    Annotation test =
+        TestAnnotations.nearest(Set.of(TEST), method.getDeclaringClass(), method);
+    return test == null
+        ? List.of()
+        : List.of((Class<?>[]) Reflective.get(test, "expectedExceptions"));
+  }
+
+/** Returns true if a result belongs to a test, and not to a configuration method. */
+static boolean isOfTest(Object result) throws ReflectiveOperationException {
+Object method = callAs(result, RESULT, "getMethod");
+return method != null && Boolean.TRUE.equals(callAs(method, METHOD, "isTest"));
+}
+
+@Override public FoundTest find(TestIds ids) {
+return find(ids, (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass"), (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName"), Reflective.call(source, "getParameters"));
+}
+
+/** Counts and describes an invocation, given the array of its arguments if they are known. */
+public FoundTest find(TestIds ids, Class<?> type, String method, @Nullable Object arguments) {
+String name = type.getName() + "#" + method;
+String position = "#" + ids.count(name);
+String shown = Labels.ofArguments(arguments);
+String label = Labels.of("", shown);
+String key = arguments == null ? position : label + "." + ids.numberOf(name + ' ' + label, position);
+TestId id = new TestId(TestNgLauncher.NAME, type.getName(), name, key, position);
+return new FoundTest(id, this, type, shown.isEmpty() ? null : shown, Marks.byName(type, id));
+}
+
+@Override public Map<String, String> parameters() {
+Map<String, String> found = new HashMap<>();
+if (Reflective.declared(source.getClass(), "getTestContext", 0) != null) {
+// Reflection on the test's context would need Guice, which is optional.
+Object xml = Reflective.get(Reflective.get(source, "getTestClass"), "getXmlTest");
+((Map<?, ?>) Reflective.get(xml, "getAllParameters")).forEach((key, value) -> found.put(String.valueOf(key), String.valueOf(value)));
+}
+return found;
+}
+
+@Override public boolean isOrdered(Class<?> type) {return Stream.of(type.getMethods()).flatMap(method -> Stream.of(method.getAnnotations())).anyMatch(TestNgNode::orders);}
+
+  private static boolean orders(Annotation test) {
+    return test.annotationType().getName().equals("org.testng.annotations.Test")
+        && (!Reflective.get(test, "priority").equals(0)
+            || ((Object[]) Reflective.get(test, "dependsOnMethods")).length > 0
+            || ((Object[]) Reflective.get(test, "dependsOnGroups")).length > 0);
+  }
+
+@Override public @Nullable String classTearDown() {return null;}
+}
