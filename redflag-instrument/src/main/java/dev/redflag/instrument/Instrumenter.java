@@ -1,5 +1,6 @@
 package dev.redflag.instrument;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.cache.WovenClass;
 import dev.redflag.instrument.classfile.ClassContext;
@@ -175,7 +176,7 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       boolean dependency,
-      LateFinals.ClassFiles files,
+      ClassFiles files,
       byte[] bytes,
       Features features) {
     String className = internalName.replace('/', '.');
@@ -271,7 +272,7 @@ public final class Instrumenter {
       byte[] bytes,
       boolean checked,
       boolean dependency,
-      LateFinals.ClassFiles files,
+      ClassFiles files,
       Features features) {
     RecordedMethod.Reader reader;
     ClassShape shape;
@@ -363,7 +364,7 @@ public final class Instrumenter {
       Class<?> redefined,
       boolean addMembers,
       boolean checked,
-      LateFinals.ClassFiles files) {
+      ClassFiles files) {
     ClassRecord known = ClassRecords.classRecord(shape.className(), loader);
     if (known != null) {
       return known;

@@ -1,12 +1,11 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.Frames;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -129,30 +128,14 @@ final class ProgramClasses {
     return CodeLocation.among(c.getProtectionDomain(), projectCode);
   }
 
-  private @Nullable ClassNode parse(String className) {
-    try {
-      byte[] bytes = read(className);
-      if (bytes == null) {
-        return null;
-      }
-      ClassNode node = new ClassNode();
-      new ClassReader(bytes).accept(node, ClassReader.SKIP_FRAMES);
-      return node;
-    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-      return null; // the file has changed or is gone; the finding does without it
-    }
-  }
 
-  private byte @Nullable [] read(String className) throws IOException {
-    String name = className.replace('.', '/') + ".class";
-    Class<?> c = find(className);
-    if (c != null && c.getClassLoader().getClass().getName().startsWith(SOURCE_LAUNCHER)) {
-      try (InputStream in = c.getClassLoader().getResourceAsStream(name)) {
-        return in == null ? null : in.readAllBytes();
-      }
-    }
-    CodeLocation location = locationOf(className);
-    Path path = location == null ? null : location.path();
-    return path == null ? null : new ClassRoot(path.toFile()).read(name);
-  }
+
+private @Nullable ClassNode parse(String className) {
+String name = className.replace('.', '/');
+Class<?> c = find(className);
+if (c != null && c.getClassLoader().getClass().getName().startsWith(SOURCE_LAUNCHER)) {return new ClassFiles.OfLoader(c.getClassLoader()).parse(name, ClassReader.SKIP_FRAMES);}
+CodeLocation location = locationOf(className);
+Path path = location == null ? null : location.path();
+return path == null ? null : new ClassFiles.OfRoot(path.toFile()).parse(name, ClassReader.SKIP_FRAMES);
+}
 }

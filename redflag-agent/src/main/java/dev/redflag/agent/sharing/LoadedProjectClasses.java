@@ -1,8 +1,8 @@
 package dev.redflag.agent.sharing;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.ClassRoles.ClassRole;
-import dev.redflag.agent.context.ClassRoot;
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.Feature;
@@ -90,7 +90,7 @@ public final class LoadedProjectClasses implements Feature {
   synchronized SharedByDesign designOf(Path root) {
     SharedByDesign design = designs.get(root);
     if (design == null) {
-      design = new SharedByDesign(new ClassRoot(root.toFile()), threadSafe);
+      design = new SharedByDesign(new ClassFiles.OfRoot(root.toFile()), threadSafe);
       designs.put(root, design);
     }
     return design;

@@ -1,16 +1,12 @@
 package dev.redflag.agent.transform;
 
-import dev.redflag.instrument.classfile.LateFinals;
+import dev.redflag.instrument.classfile.ClassFiles;
 import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record NearbyClassFiles(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain)
-    implements LateFinals.ClassFiles {
+    implements ClassFiles {
   private static final String APPLICATION_LOADER =
       "jdk.internal.loader.ClassLoaders$AppClassLoader";
 
   @Override
-  public byte @Nullable [] read(String name) {
-    String file = name + ".class";
+  public byte @Nullable [] read(String file) {
     CodeSource source = domain == null ? null : domain.getCodeSource();
     URL own = source == null ? null : source.getLocation();
     try {
@@ -37,7 +32,7 @@ record NearbyClassFiles(@Nullable ClassLoader loader, @Nullable ProtectionDomain
       if (bytes != null
           || loader == null
           || !loader.getClass().getName().equals(APPLICATION_LOADER)
-          || isOfJdk(name)) {
+          || isOfJdk(file)) {
         return bytes;
       }
       URL found = loader.getResource(file);
@@ -47,7 +42,7 @@ record NearbyClassFiles(@Nullable ClassLoader loader, @Nullable ProtectionDomain
       String path = found.getPath();
       return found.getProtocol().equals("jar")
           ? read(path.substring(0, path.indexOf("!/")), file)
-          : readFile(new File(URI.create(found.toString())));
+          : read(URI.create(found.toString()).resolve(".").toString(), new File(file).getName());
     } catch (IOException | IllegalArgumentException | SecurityException e) {
       return null;
     }
@@ -64,22 +59,8 @@ record NearbyClassFiles(@Nullable ClassLoader loader, @Nullable ProtectionDomain
   }
 
   private static byte @Nullable [] read(String location, String name) throws IOException {
-    File root = new File(URI.create(location));
-    if (root.isDirectory()) {
-      return readFile(new File(root, name));
-    }
-    try (ZipFile jar = new ZipFile(root)) {
-      ZipEntry entry = jar.getEntry(name);
-      return entry == null ? null : jar.getInputStream(entry).readAllBytes();
-    }
+    return new ClassFiles.OfRoot(new File(URI.create(location))).read(name);
   }
 
-  private static byte @Nullable [] readFile(File file) throws IOException {
-    if (!file.isFile()) {
-      return null;
-    }
-    try (InputStream in = new FileInputStream(file)) {
-      return in.readAllBytes();
-    }
-  }
+
 }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.classfile;
 
+import java.io.IOException;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
 import java.util.HashSet;
@@ -23,11 +24,7 @@ public record LateFinals(Set<String> fields, boolean leaksThis) {
   /** Ends the search in damaged class files that extend each other. */
   private static final int MAX_DEPTH = 64;
 
-  /** Finds superclasses, which the JVM loads only after it has transformed their subclass. */
-  public interface ClassFiles {
-    /** Returns a class file by its internal name, or null if it cannot be read. */
-    byte @Nullable [] read(String name);
-  }
+
 
   /** Examines a class that is being loaded. */
   public static LateFinals of(
@@ -64,17 +61,13 @@ public record LateFinals(Set<String> fields, boolean leaksThis) {
         name = known.superName;
         continue;
       }
-      byte[] bytes = files.read(name);
-      if (bytes == null) {
-        return false;
-      }
-      try {
+      try {byte[] bytes = files.read(name + ".class"); if (bytes == null) {return false;}
         ClassReader reader = new ClassReader(bytes);
         if (Constructors.of(reader).leak) {
           return true;
         }
         name = reader.getSuperName();
-      } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+      } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException unreadable) {
         return false; // Its class loader may decode the file first.
       }
     }

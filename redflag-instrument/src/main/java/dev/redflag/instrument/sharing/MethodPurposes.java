@@ -1,6 +1,6 @@
 package dev.redflag.instrument.sharing;
 
-import java.io.IOException;
+import dev.redflag.instrument.classfile.ClassFiles;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,12 +87,12 @@ public final class MethodPurposes {
       Pattern.compile(
           "(set|configure|(un|de)?register|(un)?install|use)([A-Z_$].*)?|enable|disable|reset|clear");
 
-  private final SharedByDesign.ClassFiles files;
+  private final ClassFiles files;
   private final Map<String, ClassNode> classes = Collections.synchronizedMap(new HashMap<>());
   private final PlainSetters setters =
       new PlainSetters(call -> find(call.owner, call.name, call.desc));
 
-  public MethodPurposes(SharedByDesign.ClassFiles files) {
+  public MethodPurposes(ClassFiles files) {
     this.files = files;
   }
 
@@ -271,15 +271,8 @@ public final class MethodPurposes {
   private ClassNode classOf(String name) {
     ClassNode type = classes.get(name);
     if (type == null) {
-      type = new ClassNode();
-      try {
-        byte[] bytes = files.read(name + ".class");
-        if (bytes != null) {
-          new ClassReader(bytes).accept(type, ClassReader.SKIP_FRAMES);
-        }
-      } catch (IOException | RuntimeException e) {
-        type = new ClassNode();
-      }
+      type = files.parse(name, ClassReader.SKIP_FRAMES);
+type = type == null ? new ClassNode() : type;
       classes.put(name, type);
     }
     return type;

@@ -1,26 +1,19 @@
 package dev.redflag.instrument.sharing;
 
+import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.classfile.ClassOutlines;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.runtime.thread.Prefixes;
-import java.io.IOException;
-import java.io.InputStream;
-import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AnnotationNode;
-import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Decides whether the instances of a class are meant to be shared. It reads class files, because
@@ -77,35 +70,21 @@ public final class SharedByDesign {
   private static final Prefixes SERVLET_PACKAGES =
       Prefixes.of("jakarta/servlet/", "javax/servlet/", "org/springframework/web/filter/");
 
-  /** A source of class files. */
-  public interface ClassFiles {
-    /** Returns the file with this relative path, or null if there is none. */
-    byte @Nullable [] read(String path) throws IOException;
-  }
 
-  /** The files that a loader finds. It does not keep the loader alive. */
-  public record OfLoader(WeakReference<ClassLoader> loader) implements ClassFiles {
-    @Override
-    public byte @Nullable [] read(String path) throws IOException {
-      ClassLoader source = loader.get();
-      try (InputStream in = source == null ? null : source.getResourceAsStream(path)) {
-        return in == null ? null : in.readAllBytes();
-      }
-    }
-  }
 
-  private record Header(
-      boolean isPublic, List<String> supertypes, List<AnnotationNode> annotations) {}
 
-  private static final Header MISSING = new Header(false, List.of(), List.of());
 
-  private final ClassFiles files;
+
+
+
+
+  private final ClassOutlines outlines;
   private final NamePattern declared;
-  private final Map<String, Header> headers = Collections.synchronizedMap(new HashMap<>());
+
 
   /** Creates the reader, given the user's own patterns. */
   public SharedByDesign(ClassFiles files, NamePattern declared) {
-    this.files = files;
+    this.outlines = new ClassOutlines(files);
     this.declared = declared;
   }
 
@@ -116,13 +95,13 @@ public final class SharedByDesign {
             && SERVLETS.contains(type.substring(type.lastIndexOf('/') + 1)))) {
       return Intent.SHARED;
     }
-    Set<String> marks = marksOf(header(type).annotations);
+    Set<String> marks = marksOf(outlines.outsideJdk(type).annotations());
     if (forbidsSharing(marks)) {
       return Intent.NONE;
     } else if (!Collections.disjoint(marks, ANNOTATIONS)) {
       return marks.contains(IMMUTABLE) ? Intent.IMMUTABLE : Intent.SHARED;
     }
-    for (String supertype : header(type).supertypes) {
+    for (String supertype : outlines.outsideJdk(type).supertypes()) {
       Intent inherited = intentOf(supertype);
       if (inherited != Intent.NONE) {
         return inherited;
@@ -132,7 +111,7 @@ public final class SharedByDesign {
   }
 
   Intent intentOf(ClassReader file) {
-    headers.put(file.getClassName(), headerOf(file));
+    outlines.add(file);
     return intentOf(file.getClassName());
   }
 
@@ -155,7 +134,7 @@ public final class SharedByDesign {
    * instance.
    */
   public boolean hasScopedProxy(String type) {
-    return !Collections.disjoint(marksOf(header(type).annotations), PROXIED_SCOPES);
+    return !Collections.disjoint(marksOf(outlines.outsideJdk(type).annotations()), PROXIED_SCOPES);
   }
 
   private static boolean forbidsSharing(Set<String> marks) {
@@ -164,12 +143,12 @@ public final class SharedByDesign {
 
   /** Returns true if there is a file for a class. */
   public boolean canRead(String type) {
-    return !header(type).supertypes.isEmpty();
+    return !outlines.outsideJdk(type).supertypes().isEmpty();
   }
 
   /** Returns true if a class is known to be public. */
   public boolean isPublic(String type) {
-    return header(type).isPublic;
+    return (outlines.outsideJdk(type).access() & Opcodes.ACC_PUBLIC) != 0;
   }
 
   /** Returns the simple names of some annotations, and of the annotations on those. */
@@ -182,7 +161,7 @@ public final class SharedByDesign {
       String type = Type.getType(annotation.desc).getInternalName();
       marks.add(markOf(type, annotation));
       if (seen.add(type)) {
-        left.addAll(header(type).annotations);
+        left.addAll(outlines.outsideJdk(type).annotations());
       }
     }
     return marks;
@@ -214,32 +193,9 @@ public final class SharedByDesign {
     return "";
   }
 
-  private Header header(String type) {
-    Header known = headers.get(type);
-    if (known == null) {
-      known = read(type);
-      headers.put(type, known);
-    }
-    return known;
-  }
 
-  private Header read(String type) {
-    try {
-      byte[] bytes = type.startsWith("java/") ? null : files.read(type + ".class");
-      return bytes == null ? MISSING : headerOf(new ClassReader(bytes));
-    } catch (IOException | RuntimeException e) {
-      return MISSING; // The loader is closed, or no JVM could load this file.
-    }
-  }
 
-  private static Header headerOf(ClassReader file) {
-    ClassNode node = new ClassNode();
-    file.accept(node, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-    List<String> supertypes = new ArrayList<>(node.interfaces);
-    supertypes.add(0, node.superName);
-    List<AnnotationNode> annotations =
-        new ArrayList<>(Objects.requireNonNullElse(node.visibleAnnotations, List.of()));
-    annotations.addAll(Objects.requireNonNullElse(node.invisibleAnnotations, List.of()));
-    return new Header((node.access & Opcodes.ACC_PUBLIC) != 0, supertypes, annotations);
-  }
+
+
+
 }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.sharing;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.ref.WeakReference;
@@ -105,7 +106,7 @@ class MethodPurposesTest {
     "register, MAYBE_START_UP"
   })
   void annotationsAndCodeCountBeforeNames(String method, MethodPurposes.Purpose expected) {
-    var files = new SharedByDesign.OfLoader(new WeakReference<>(Bean.class.getClassLoader()));
+    var files = new ClassFiles.OfLoader(new WeakReference<>(Bean.class.getClassLoader()));
 
     assertThat(
             new MethodPurposes(files)

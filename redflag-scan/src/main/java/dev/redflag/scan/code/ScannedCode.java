@@ -1,7 +1,7 @@
 package dev.redflag.scan.code;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.effects.CodeSymbol;
-import dev.redflag.instrument.sharing.SharedByDesign;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
 /** All scanned classes. It resolves symbols; those of missing classes resolve to nothing. */
-public final class ScannedCode implements SharedByDesign.ClassFiles {
+public final class ScannedCode implements ClassFiles {
   private static final int MAX_INHERITANCE = 200;
 
   /** A call with more possible targets says too little about any of them. */

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.roots;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.mode.twins.TwinWeaver.Role;
 import dev.redflag.instrument.sharing.SharedByDesign;
@@ -70,7 +71,7 @@ public final class CodeRoles {
       SharedByDesign reader = readers.get(loader);
       if (reader == null) {
         reader =
-            new SharedByDesign(new SharedByDesign.OfLoader(new WeakReference<>(loader)), declared);
+            new SharedByDesign(new ClassFiles.OfLoader(loader), declared);
         readers.put(loader, reader);
       }
       return reader;

@@ -1,9 +1,10 @@
 package dev.redflag.agent.mode.twins.roots;
 
+import java.util.Objects;
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.sharing.MethodPurposes;
 import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
 import dev.redflag.instrument.sharing.SharedByDesign;
-import java.lang.ref.WeakReference;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ public final class MainCode {
       ClassLoader loader = type.getClassLoader();
       if (loader != null && type.getName().equals(frame.getClassName())) {
         MethodPurposes methods =
-            new MethodPurposes(new SharedByDesign.OfLoader(new WeakReference<>(loader)));
+            new MethodPurposes(new ClassFiles.OfLoader(loader));
         int access = methods.accessOf(frame);
         boolean isShared =
             roles.readerOf(loader).intentOf(Type.getInternalName(type))
