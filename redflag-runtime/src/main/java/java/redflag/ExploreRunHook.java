@@ -31,5 +31,4 @@ public final class ExploreRunHook {
         ? ExploreMain.class
         : Class.forName(name, initialize, loader);
   }
-
-  }
+}

@@ -11,20 +11,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class TwinHook {
 
-
   private static volatile @Nullable TwinEvents events;
 
   private TwinHook() {}
 
-  /**
-   * Sets the receiver of all calls. 
-   */
-  public static void install(TwinEvents receiver) {events = receiver;
+  /** Sets the receiver of all calls. */
+  public static void install(TwinEvents receiver) {
+    events = receiver;
   }
-
-
-
-
 
   /** See {@link TwinEvents#onMeetingSite}. */
   @ForceInline
@@ -111,7 +105,8 @@ public final class TwinHook {
   }
 
   private static TwinEvents installed() {
-    TwinEvents receiver = events; if (receiver == null) {
+    TwinEvents receiver = events;
+    if (receiver == null) {
       throw new IllegalStateException("twins are not set up");
     }
     return receiver;

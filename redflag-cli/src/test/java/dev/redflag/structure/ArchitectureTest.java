@@ -1,11 +1,5 @@
 package dev.redflag.structure;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -15,6 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The package structure of all modules that make up the agent and the command. */
@@ -70,21 +70,34 @@ class ArchitectureTest {
         .check(PRODUCT);
   }
 
-@Test
-void onlyTheRouterUsesTheAdapterOfAFramework() {
-noClasses().that().resideOutsideOfPackage("dev.redflag.agent.mode.frameworks..").should().dependOnClassesThat(resideInAnyPackage("dev.redflag.agent.mode.frameworks.*..")).check(PRODUCT);
-}
+  @Test
+  void onlyTheRouterUsesTheAdapterOfAFramework() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.redflag.agent.mode.frameworks..")
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("dev.redflag.agent.mode.frameworks.*.."))
+        .check(PRODUCT);
+  }
 
-/** Adapters use reflection, so a framework shows in names and strings. Prose may mention one. */
-@Test
-void noFeatureNamesATestFramework() throws IOException {
-Pattern framework = Pattern.compile("(?<!redflag.)junit|Junit|JUNIT|jupiter|Jupiter[A-Z(]|JUPITER|[tT]est[nN]g|TESTNG");
-for (String root : List.of("agent/src/main/java/dev/redflag/agent/tests", "agent/src/main/java/dev/redflag/agent/mode/explore", "agent/src/main/java/dev/redflag/agent/mode/twins", "instrument/src/main/java/dev/redflag/instrument/mode/explore", "runtime/src/main/java/dev/redflag/runtime/mode")) {
-try (Stream<Path> files = Files.walk(Path.of("../redflag-" + root))) {
-for (Path file : files.filter(Files::isRegularFile).toList()) {
-assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(framework.asPredicate());
-}
-}
-}
-}
+  /** Adapters use reflection, so a framework shows in names and strings. Prose may mention one. */
+  @Test
+  void noFeatureNamesATestFramework() throws IOException {
+    Pattern framework =
+        Pattern.compile(
+            "(?<!redflag.)junit|Junit|JUNIT|jupiter|Jupiter[A-Z(]|JUPITER|[tT]est[nN]g|TESTNG");
+    for (String root :
+        List.of(
+            "agent/src/main/java/dev/redflag/agent/tests",
+            "agent/src/main/java/dev/redflag/agent/mode/explore",
+            "agent/src/main/java/dev/redflag/agent/mode/twins",
+            "instrument/src/main/java/dev/redflag/instrument/mode/explore",
+            "runtime/src/main/java/dev/redflag/runtime/mode")) {
+      try (Stream<Path> files = Files.walk(Path.of("../redflag-" + root))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(framework.asPredicate());
+        }
+      }
+    }
+  }
 }

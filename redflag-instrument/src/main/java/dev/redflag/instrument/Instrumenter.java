@@ -1,9 +1,9 @@
 package dev.redflag.instrument;
 
-import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.cache.WovenClass;
 import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.LateFinals;
 import dev.redflag.instrument.classfile.Members;

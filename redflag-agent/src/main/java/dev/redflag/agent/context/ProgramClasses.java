@@ -1,10 +1,10 @@
 package dev.redflag.agent.context;
 
-import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.Frames;
+import dev.redflag.instrument.classfile.ClassFiles;
 import java.io.File;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
@@ -128,14 +128,16 @@ final class ProgramClasses {
     return CodeLocation.among(c.getProtectionDomain(), projectCode);
   }
 
-
-
-private @Nullable ClassNode parse(String className) {
-String name = className.replace('.', '/');
-Class<?> c = find(className);
-if (c != null && c.getClassLoader().getClass().getName().startsWith(SOURCE_LAUNCHER)) {return new ClassFiles.OfLoader(c.getClassLoader()).parse(name, ClassReader.SKIP_FRAMES);}
-CodeLocation location = locationOf(className);
-Path path = location == null ? null : location.path();
-return path == null ? null : new ClassFiles.OfRoot(path.toFile()).parse(name, ClassReader.SKIP_FRAMES);
-}
+  private @Nullable ClassNode parse(String className) {
+    String name = className.replace('.', '/');
+    Class<?> c = find(className);
+    if (c != null && c.getClassLoader().getClass().getName().startsWith(SOURCE_LAUNCHER)) {
+      return new ClassFiles.OfLoader(c.getClassLoader()).parse(name, ClassReader.SKIP_FRAMES);
+    }
+    CodeLocation location = locationOf(className);
+    Path path = location == null ? null : location.path();
+    return path == null
+        ? null
+        : new ClassFiles.OfRoot(path.toFile()).parse(name, ClassReader.SKIP_FRAMES);
+  }
 }

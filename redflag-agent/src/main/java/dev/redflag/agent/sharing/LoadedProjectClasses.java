@@ -1,11 +1,11 @@
 package dev.redflag.agent.sharing;
 
-import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.Feature;
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.pipeline.ReceivedClass;

@@ -1,10 +1,10 @@
 package dev.redflag.agent.tests;
 
-import java.util.stream.Stream;
 import dev.redflag.agent.tests.FoundTest.Mark;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the annotations that include a test in exploration, or leave it out. */
@@ -32,7 +32,7 @@ public final class Marks {
         && (Boolean) Reflective.get(mark, "weakMemory");
   }
 
-/** Returns the mark of a test whose method is known only by its name. */
+  /** Returns the mark of a test whose method is known only by its name. */
   public static Mark byName(@Nullable Class<?> type, TestId test) {
     if (type == null) {
       return Mark.NONE;
@@ -45,5 +45,4 @@ public final class Marks {
             .orElse(null);
     return of(type, method);
   }
-
 }

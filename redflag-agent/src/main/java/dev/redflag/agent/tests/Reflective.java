@@ -107,19 +107,19 @@ public final class Reflective {
     return optional instanceof Optional<?> value ? value.orElse(null) : null;
   }
 
-/** Calls a getter through the public type that declares it, which needs no open module. */
+  /** Calls a getter through the public type that declares it, which needs no open module. */
   public static @Nullable Object callAs(Object receiver, String type, String name)
       throws ReflectiveOperationException {
     Method method = Reflective.type(receiver, type).getMethod(name);
     return method.invoke(receiver);
   }
 
-/** Returns a class from the loader of an object. */
+  /** Returns a class from the loader of an object. */
   public static Class<?> type(Object near, String name) throws ClassNotFoundException {
     return Class.forName(name, false, near.getClass().getClassLoader());
   }
 
-/** Returns a class from the class path. */
+  /** Returns a class from the class path. */
   public static Class<?> load(String name) throws ClassNotFoundException {
     return Class.forName(name, false, ClassLoader.getSystemClassLoader());
   }
@@ -127,5 +127,4 @@ public final class Reflective {
   public static Object create(String name) throws ReflectiveOperationException {
     return load(name).getConstructor().newInstance();
   }
-
 }

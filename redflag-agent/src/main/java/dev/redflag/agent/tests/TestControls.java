@@ -1,6 +1,5 @@
 package dev.redflag.agent.tests;
 
-
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.text.TestPattern;
 import java.lang.reflect.AnnotatedElement;
@@ -16,15 +15,10 @@ public final class TestControls {
   private static final String ANNOTATION = "dev.redflag.junit.DisabledUnderRedflag";
   public static final String REASON = "disabled under Redflag";
 
-
-
-
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
   private final TestExtension extension;
   private final AtomicBoolean hinted;
-
-
 
   /** Creates the controls. With twins, a failed test is reported as skipped, and gets no hint. */
   TestControls(
@@ -37,34 +31,6 @@ public final class TestControls {
     this.notices = notices;
     this.patterns = patterns;
   }
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 
   /** Returns true if a test method is disabled, and counts it as skipped. */
   public boolean trySkip(@Nullable Object testClass, @Nullable Object testMethod) {

@@ -6,10 +6,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds to what happens around each test. Callers have the
- * detector's hooks off.
- */
+/** Adds to what happens around each test. Callers have the detector's hooks off. */
 public interface TestExtension {
   /** The extension that changes nothing. */
   TestExtension NONE = new TestExtension() {};
@@ -24,7 +21,7 @@ public interface TestExtension {
     public static final Addition NONE = new Addition(null, List.of());
   }
 
-  /** How a test has ended by itself.  */
+  /** How a test has ended by itself. */
   enum Result {
     SUCCESSFUL,
     ABORTED,
@@ -55,7 +52,8 @@ public interface TestExtension {
   }
 
   /**
-   * Returns true if a test passes without running, unless an error is added. The extension may run it itself, which throws its failure.
+   * Returns true if a test passes without running, unless an error is added. The extension may run
+   * it itself, which throws its failure.
    */
   default boolean replaces(TestNode node, Runnable ordinaryRun) {
     return false;
@@ -67,17 +65,19 @@ public interface TestExtension {
   }
 
   /**
-   * Returns true while a framework runs one test many times. All of those runs count as one test, whose
-   * end is reported after them.
+   * Returns true while a framework runs one test many times. All of those runs count as one test,
+   * whose end is reported after them.
    */
   default boolean isRepeating() {
     return false;
   }
 
-/** Returns the ids that must learn of each invocation that a framework creates, if any are needed. */
-default @Nullable TestIds ids() {return null;}
-
-
+  /**
+   * Returns the ids that must learn of each invocation that a framework creates, if any are needed.
+   */
+  default @Nullable TestIds ids() {
+    return null;
+  }
 
   /** Reports that a test, or a container of tests, starts in the current thread. */
   default void onStart(TestNode test, TestCase execution) {}

@@ -13,9 +13,7 @@ import dev.redflag.analysis.explore.TestPath;
  *     differ between JVMs
  * @param position does so by their order, for arguments that differ between JVMs
  */
-public record TestId(
-    String framework, String className, String name, String key, String position) {
-
+public record TestId(String framework, String className, String name, String key, String position) {
 
   /** Returns the test as {@code Class#method}. */
   public String method() {

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the starts and ends of tests. Callers have the hooks off. */
 public final class TestTracker {
-private record Running(TestCase test, TestNode node, @Nullable Work before) {}
+  private record Running(TestCase test, TestNode node, @Nullable Work before) {}
 
   /** Work that uses the objects of a framework. */
-public interface Step<T> {
+  public interface Step<T> {
     @Nullable T run(ThreadState t) throws ReflectiveOperationException;
   }
 
@@ -30,40 +30,25 @@ public interface Step<T> {
   /** By the key that an adapter chooses: the test's own object, or its thread. */
   private final Map<Object, Running> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
-
-
   public TestTracker(TestFailures failures, TestCounts counts, Runnable atTestStart) {
     this.counts = counts;
-    
+
     this.atTestStart = atTestStart;
     this.failures = failures;
   }
 
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
   /** Returns the test that is running under a key, if there is one. */
-public @Nullable TestNode running(Object key) {Running test = running.get(key); return test == null ? null : test.node;}
+  public @Nullable TestNode running(Object key) {
+    Running test = running.get(key);
+    return test == null ? null : test.node;
+  }
 
-public boolean isIdle() {return running.isEmpty();}
+  public boolean isIdle() {
+    return running.isEmpty();
+  }
 
-/** Starts a test or a container, and returns false if it has no name. */
-public boolean start(
+  /** Starts a test or a container, and returns false if it has no name. */
+  public boolean start(
       ThreadState t, Object key, TestNode node, @Nullable String name, boolean container) {
     if (name == null) {
       return false;

@@ -61,6 +61,4 @@ record NearbyClassFiles(@Nullable ClassLoader loader, @Nullable ProtectionDomain
   private static byte @Nullable [] read(String location, String name) throws IOException {
     return new ClassFiles.OfRoot(new File(URI.create(location))).read(name);
   }
-
-
 }

@@ -36,9 +36,11 @@ public final class Pipeline {
       Feature twins,
       @Nullable Feature sharing,
       @Nullable Feature scheduleAnalyses,
-      @Nullable Feature allocationSites, Feature testFrameworks) {
+      @Nullable Feature allocationSites,
+      Feature testFrameworks) {
     for (Feature feature :
-        Arrays.asList(exploration, twins, sharing, scheduleAnalyses, allocationSites, testFrameworks)) {
+        Arrays.asList(
+            exploration, twins, sharing, scheduleAnalyses, allocationSites, testFrameworks)) {
       if (feature != null) {
         features.add(feature);
       }

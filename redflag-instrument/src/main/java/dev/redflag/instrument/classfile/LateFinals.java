@@ -1,8 +1,8 @@
 package dev.redflag.instrument.classfile;
 
-import java.io.IOException;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -23,8 +23,6 @@ public record LateFinals(Set<String> fields, boolean leaksThis) {
 
   /** Ends the search in damaged class files that extend each other. */
   private static final int MAX_DEPTH = 64;
-
-
 
   /** Examines a class that is being loaded. */
   public static LateFinals of(
@@ -61,7 +59,11 @@ public record LateFinals(Set<String> fields, boolean leaksThis) {
         name = known.superName;
         continue;
       }
-      try {byte[] bytes = files.read(name + ".class"); if (bytes == null) {return false;}
+      try {
+        byte[] bytes = files.read(name + ".class");
+        if (bytes == null) {
+          return false;
+        }
         ClassReader reader = new ClassReader(bytes);
         if (Constructors.of(reader).leak) {
           return true;

@@ -361,7 +361,7 @@ final class ValueFlow {
   }
 
   private void call(MethodInsnNode insn, int op) {
-    
+
     boolean box = BOXES.contains(insn.owner);
     if (box && op == Opcodes.INVOKESTATIC && insn.name.equals("valueOf") && isOfOne(insn.desc)) {
       push(pop().resized(false));

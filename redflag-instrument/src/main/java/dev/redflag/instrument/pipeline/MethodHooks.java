@@ -127,8 +127,8 @@ public final class MethodHooks {
     for (Request request : requests) {
       digest =
           mix(
-              mix(mix(digest, request.index + 1L), request.layer.ordinal()),
-              request.position.ordinal());
+              mix(mix(digest, request.index + 1L), request.layer.name().hashCode()),
+              request.position.name().hashCode());
       for (AbstractInsnNode insn : request.code) {
         digest = mix(digest, digestOf(insn));
       }

@@ -118,8 +118,9 @@ public final class UnobservedCode {
   private static void weaveWait(MethodCode code, MethodInsnNode call) {
     code.after(call, mark(Unobserved.COMMUNICATES));
     for (TryCatchBlockNode block : Instructions.handlersOf(code.method, call)) {
-      if (Instructions.monitorExitOf(block.handler) == null) {
-        code.before(Instructions.nextReal(block.handler), mark(Unobserved.COMMUNICATES));
+      AbstractInsnNode first = Instructions.nextReal(block.handler);
+      if (first != null && Instructions.monitorExitOf(block.handler) == null) {
+        code.before(first, mark(Unobserved.COMMUNICATES));
       }
     }
     if ((code.method.access & Opcodes.ACC_SYNCHRONIZED) == 0

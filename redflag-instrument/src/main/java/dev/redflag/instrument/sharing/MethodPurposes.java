@@ -272,7 +272,7 @@ public final class MethodPurposes {
     ClassNode type = classes.get(name);
     if (type == null) {
       type = files.parse(name, ClassReader.SKIP_FRAMES);
-type = type == null ? new ClassNode() : type;
+      type = type == null ? new ClassNode() : type;
       classes.put(name, type);
     }
     return type;

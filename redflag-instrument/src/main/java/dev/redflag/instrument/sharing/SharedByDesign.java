@@ -70,17 +70,8 @@ public final class SharedByDesign {
   private static final Prefixes SERVLET_PACKAGES =
       Prefixes.of("jakarta/servlet/", "javax/servlet/", "org/springframework/web/filter/");
 
-
-
-
-
-
-
-
-
   private final ClassOutlines outlines;
   private final NamePattern declared;
-
 
   /** Creates the reader, given the user's own patterns. */
   public SharedByDesign(ClassFiles files, NamePattern declared) {
@@ -192,10 +183,4 @@ public final class SharedByDesign {
     }
     return "";
   }
-
-
-
-
-
-
 }

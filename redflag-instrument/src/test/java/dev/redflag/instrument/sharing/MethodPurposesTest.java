@@ -1,8 +1,8 @@
 package dev.redflag.instrument.sharing;
 
-import dev.redflag.instrument.classfile.ClassFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;

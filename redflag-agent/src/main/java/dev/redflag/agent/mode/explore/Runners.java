@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.explore;
 
-import dev.redflag.agent.mode.frameworks.TestFrameworks;
 import dev.redflag.agent.mode.explore.program.ProgramExplorer;
 import dev.redflag.agent.mode.explore.tests.ControlledTests;
 import dev.redflag.agent.mode.explore.tests.InPlaceTests;
@@ -8,6 +7,7 @@ import dev.redflag.agent.mode.explore.tests.ReplayedTests;
 import dev.redflag.agent.mode.explore.tests.WorkerTests;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
+import dev.redflag.agent.mode.frameworks.TestFrameworks;
 import dev.redflag.runtime.mode.explore.hook.Takeover;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -41,5 +41,4 @@ record Runners(ProgramExplorer program, ControlledTests tests) implements Takeov
       program.run(arguments);
     }
   }
-
-  }
+}

@@ -1,15 +1,11 @@
 package dev.redflag.agent.mode.full;
 
-import java.redflag.TestHook;
-import dev.redflag.agent.tests.TestTracker;
-import java.util.List;
-import dev.redflag.agent.mode.frameworks.TestFrameworks;
-import java.util.ArrayList;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.fast.FastMode;
+import dev.redflag.agent.mode.frameworks.TestFrameworks;
 import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.mode.twins.TwinMode;
 import dev.redflag.agent.options.Options;
@@ -19,6 +15,7 @@ import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.sharing.LoadedProjectClasses;
 import dev.redflag.agent.sharing.SharingReport;
 import dev.redflag.agent.tests.TestCounts;
+import dev.redflag.agent.tests.TestTracker;
 import dev.redflag.agent.transform.ClassCaches;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.agent.transform.HookTransformer;
@@ -50,6 +47,9 @@ import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.lone.LoneThread;
 import java.lang.instrument.Instrumentation;
+import java.redflag.TestHook;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -123,10 +123,11 @@ record Weaving(
     CoverageReport.includeSharing(
         new SharingReport(counts, project, noSharing, options.launch(), twins::summary));
     List<Runnable> atTestStart = new ArrayList<>(List.of(beforeTest));
-TestTracker tracker = new TestTracker(context.tests(), counts, () -> atTestStart.forEach(Runnable::run));
-TestFrameworks frameworks = new TestFrameworks(context.tests(), tracker, twins);
-TestHook.install(frameworks);
-HookTransformer transformer =
+    TestTracker tracker =
+        new TestTracker(context.tests(), counts, () -> atTestStart.forEach(Runnable::run));
+    TestFrameworks frameworks = new TestFrameworks(context.tests(), tracker, twins);
+    TestHook.install(frameworks);
+    HookTransformer transformer =
         new HookTransformer(
             instrumenter,
             jdkWeaver,
@@ -144,7 +145,8 @@ HookTransformer transformer =
                 analyses == null
                     ? null
                     : analyses.feature(scope, suppressions::watches, context.coverage()),
-                allocationSites, frameworks));
+                allocationSites,
+                frameworks));
     if (startsAlone()) {
       LoneThread.begin(!needsLaterAccesses());
     }
@@ -154,7 +156,9 @@ HookTransformer transformer =
     if (analyses != null) {
       analyses.start();
     }
-    if (options.fast() != null) {atTestStart.add(FastMode.start(options.fast(), instrumentation));}
+    if (options.fast() != null) {
+      atTestStart.add(FastMode.start(options.fast(), instrumentation));
+    }
     HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
     new LoadedClasses(instrumentation, jdkWeaver, libraries, context.coverage()).weave();
     if (libraries != null) {

@@ -1,10 +1,10 @@
 package dev.redflag.agent.mode.twins;
 
-import dev.redflag.agent.mode.twins.round.CodeEvents;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.round.CodeEvents;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.Option;
@@ -47,7 +47,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
   private final boolean scheduled;
   private volatile @Nullable Parts parts;
   private volatile @Nullable TwinPass pass;
-private volatile boolean hasSeenMark;
+  private volatile boolean hasSeenMark;
 
   private record Parts(CodeRoles roles, TwinLog log, Rounds rounds, TwinSelection selection) {}
 
@@ -88,11 +88,11 @@ private volatile boolean hasSeenMark;
     return (known == null || scheduled) ? null : known.log.summary();
   }
 
-/** Returns what runs tests as twins, or null while no test can ask for that. */
-public @Nullable TwinSelection selection() {
-Parts known = (parts == null && hasSeenMark) ? assemble() : parts;
-return known == null ? null : known.selection;
-}
+  /** Returns what runs tests as twins, or null while no test can ask for that. */
+  public @Nullable TwinSelection selection() {
+    Parts known = (parts == null && hasSeenMark) ? assemble() : parts;
+    return known == null ? null : known.selection;
+  }
 
   private synchronized Parts assemble() {
     ThreadState t = Threads.current();
@@ -109,12 +109,7 @@ return known == null ? null : known.selection;
                 instrumentation::getAllLoadedClasses,
                 !scheduled && !Debugger.isPresent());
         TwinSelection selection = new TwinSelection(options.twins(), log, rounds, this::instrument);
-        known =
-            new Parts(
-                roles,
-                log,
-                rounds,
-                selection);
+        known = new Parts(roles, log, rounds, selection);
         parts = known;
       }
       return known;
@@ -146,7 +141,7 @@ return known == null ? null : known.selection;
   }
 
   /** Opens a framework's module to the agent. */
-public void open(Module module) {
+  public void open(Module module) {
     Module agent = TwinMode.class.getModule();
     if (module.isNamed()
         && module.getClassLoader() != null

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.twins;
 
-import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.mode.twins.round.GlobalMocks;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Round;
@@ -11,6 +10,7 @@ import dev.redflag.agent.mode.twins.round.Twin;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.agent.tests.RaceFailure;
+import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestAnnotations;
 import dev.redflag.agent.tests.TestExtension;
 import java.lang.annotation.Annotation;
@@ -57,7 +57,8 @@ public final class TwinSelection {
    *
    * @param hasObstacle whether the test runs once unless it is marked
    */
-  public void prepare(Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
+  public void prepare(
+      Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
     String mark = Hidden.get(() -> markOf(type, method), "");
     if (options.all() || mark.equals(TWINS)) {
       Hidden.run(instrument);
@@ -77,7 +78,8 @@ public final class TwinSelection {
    * @param obstacle why the test runs once unless it is marked, as a clause; null if nothing
    *     prevents twins
    */
-  public Mode decide(Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
+  public Mode decide(
+      Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
     Mode mode = Hidden.get(() -> modeOf(type, method, name, obstacle), Mode.ONCE);
     decided.set(mode);
     if (mode == Mode.ONCE) {
@@ -169,9 +171,11 @@ public final class TwinSelection {
     }
   }
 
-public Rounds rounds() {return rounds;}
+  public Rounds rounds() {
+    return rounds;
+  }
 
-/** Counts an excused failure, and returns the framework's exception that reports it as a skip. */
+  /** Counts an excused failure, and returns the framework's exception that reports it as a skip. */
   public Throwable skip(Object near, String type, String test, Throwable failure)
       throws ReflectiveOperationException {
     Throwable skip =
@@ -183,5 +187,4 @@ public Rounds rounds() {return rounds;}
     skip.addSuppressed(failure);
     return skip;
   }
-
 }

@@ -17,10 +17,7 @@ public final class Declarations {
   /** A field, and the class that declares it. */
   record Field(String owner, int access) {}
 
-
-
-
-private final ClassOutlines outlines;
+  private final ClassOutlines outlines;
 
   /** Creates a resolver that does not keep its loader alive. */
   public Declarations(ClassLoader loader) {
@@ -35,7 +32,7 @@ private final ClassOutlines outlines;
   /** Returns the declaration of a field, if the class files can be read. */
   @Nullable Field field(String owner, String name, String descriptor) {
     Outline outline = outlines.of(owner);
-    
+
     Integer access = outline.members().get(name + descriptor);
     Field found = access == null ? null : new Field(owner, access);
     for (int i = 0; found == null && i < outline.supertypes().size(); i++) {
@@ -49,8 +46,7 @@ private final ClassOutlines outlines;
     String type = owner;
     while (!type.startsWith("java/")) {
       Outline outline = outlines.of(type);
-      if ( outline.supertypes().isEmpty()
-          || outline.members().containsKey(name + descriptor)) {
+      if (outline.supertypes().isEmpty() || outline.members().containsKey(name + descriptor)) {
         return owner;
       }
       type = outline.supertypes().get(0);
@@ -62,7 +58,7 @@ private final ClassOutlines outlines;
   List<String> jdkSupertypes(String type) {
     List<String> found = new ArrayList<>();
     Outline outline = outlines.outsideJdk(type);
-    for (String supertype :  outline.supertypes()) {
+    for (String supertype : outline.supertypes()) {
       found.addAll(supertype.startsWith("java/") ? List.of(supertype) : jdkSupertypes(supertype));
     }
     return found;
@@ -83,7 +79,7 @@ private final ClassOutlines outlines;
     boolean initializes = false;
     String name = type;
     Outline outline = outlines.outsideJdk(name);
-    while ( !outline.supertypes().isEmpty()) {
+    while (!outline.supertypes().isEmpty()) {
       chain.append(name.replace('/', '.')).append(';');
       int length = chain.length();
       if (!outline.isInterface()) {
@@ -101,15 +97,11 @@ private final ClassOutlines outlines;
     for (int i = type.supertypes().size() - 1; i > 0; i--) {
       String name = type.supertypes().get(i);
       Outline outline = outlines.outsideJdk(name);
-      
-        if (outline.hasInitializer() && outline.hasInstanceCode()) {
-          chain.append(Initializers.INTERFACE).append(name.replace('/', '.')).append(';');
-        }
-        appendInterfaces(outline, chain); } }
 
-
-
-
-
-
+      if (outline.hasInitializer() && outline.hasInstanceCode()) {
+        chain.append(Initializers.INTERFACE).append(name.replace('/', '.')).append(';');
+      }
+      appendInterfaces(outline, chain);
+    }
+  }
 }

@@ -108,7 +108,7 @@ public final class ExploreWeaver {
     weaveWaits(code, sites, role, declarations);
     if (role == Role.FRAMEWORK) {
       AccessPoints.weaveFramework(code, sites);
-      
+
       if (weakMemory) {
         MemoryAccesses.markUnobserved(code);
       }

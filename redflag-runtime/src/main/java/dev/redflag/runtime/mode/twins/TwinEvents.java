@@ -5,9 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Receives the calls of instrumented code. No method may throw. */
 public interface TwinEvents {
 
-
-
-
   /** The project's code is about to write or to call. */
   void onMeetingSite(int site);
 

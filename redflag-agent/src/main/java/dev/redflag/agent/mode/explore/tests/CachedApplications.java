@@ -17,7 +17,7 @@ final class CachedApplications {
           "org.springframework.test.context.BootstrapWith",
           "org.springframework.test.context.ContextConfiguration",
           "org.springframework.test.context.ContextHierarchy");
-private static final String DIRTIES = "org.springframework.test.annotation.DirtiesContext";
+  private static final String DIRTIES = "org.springframework.test.annotation.DirtiesContext";
 
   private CachedApplications() {}
 
@@ -30,9 +30,12 @@ private static final String DIRTIES = "org.springframework.test.annotation.Dirti
   }
 
   /** Returns true if later classes may depend on the tear-down of a class, which no worker runs. */
-  static boolean needTearDownOf(FoundTest test) {String tearDown = test.node().classTearDown(); return tearDown == null || hasAny(Set.of(tearDown, DIRTIES), test.type());}
+  static boolean needTearDownOf(FoundTest test) {
+    String tearDown = test.node().classTearDown();
+    return tearDown == null || hasAny(Set.of(tearDown, DIRTIES), test.type());
+  }
 
-private static boolean hasAny(Set<String> marks, @Nullable Class<?> type) {
+  private static boolean hasAny(Set<String> marks, @Nullable Class<?> type) {
     if (type == null || type.getClassLoader() == null) {
       return false;
     }

@@ -30,7 +30,9 @@ final class ClassContext {
   /** Notes a test that has passed. If its class declares an order, later tests may need it. */
   synchronized void onPassed(FoundTest test) {
     if (ordered == null || (!ordered && test.id().name().contains("$"))) {
-      ordered = test.type() != null && test.node().isOrdered(test.type()); // Each nested class may declare its own.
+      ordered =
+          test.type() != null
+              && test.node().isOrdered(test.type()); // Each nested class may declare its own.
     }
     if (ordered) {
       earlier.add(test.id());

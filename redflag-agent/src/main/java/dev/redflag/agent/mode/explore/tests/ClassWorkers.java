@@ -1,8 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
@@ -14,6 +12,8 @@ import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerCommand;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
@@ -213,9 +213,7 @@ final class ClassWorkers {
     className = job.test.id().className();
     served.add(className);
     shareable =
-        shareable
-            && served.size() < MAX_CLASSES
-            && !CachedApplications.needTearDownOf(job.test);
+        shareable && served.size() < MAX_CLASSES && !CachedApplications.needTearDownOf(job.test);
     Reply reply = current.search(job.target(), limits);
     if (reply.search().damaged()) {
       close();

@@ -2,11 +2,11 @@ package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.tests.FoundTest;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.agent.tests.TestIds;
-import dev.redflag.agent.tests.TestId;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestIds;
+import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of a JVM whose classes have scheduling points, in place of their framework. */
 public abstract class ControlledTests implements TestExtension {
@@ -19,28 +19,41 @@ public abstract class ControlledTests implements TestExtension {
     SKIP
   }
 
-private final TestIds ids = new TestIds();
+  private final TestIds ids = new TestIds();
 
-/** Set by an adapter whose framework reports each run of a taken test as a test of its own. */
-public volatile boolean repeating;
+  /** Set by an adapter whose framework reports each run of a taken test as a test of its own. */
+  public volatile boolean repeating;
 
-@Override public final TestIds ids() {return ids;}
+  @Override
+  public final TestIds ids() {
+    return ids;
+  }
 
-@Override public final boolean isRepeating() {return repeating && !isWorker();}
+  @Override
+  public final boolean isRepeating() {
+    return repeating && !isWorker();
+  }
 
-/** Reports that a framework is about to run classes, with their set-up. */
-public void onTestsBegin() {}
+  /** Reports that a framework is about to run classes, with their set-up. */
+  public void onTestsBegin() {}
 
-/** Describes a test before {@link #admit}, if its framework reports the start only later. */
-public void onReached(FoundTest test) {}
+  /** Describes a test before {@link #admit}, if its framework reports the start only later. */
+  public void onReached(FoundTest test) {}
 
-/** Returns true if this JVM runs tests for another one, whose fixtures and reports must not change. */
-public boolean isWorker() {return false;}
+  /**
+   * Returns true if this JVM runs tests for another one, whose fixtures and reports must not
+   * change.
+   */
+  public boolean isWorker() {
+    return false;
+  }
 
-/** Reports that a class is about to be torn down, with the failure of its set-up if it has one. */
-public void onClassEnd(@Nullable Throwable failure) {}
+  /**
+   * Reports that a class is about to be torn down, with the failure of its set-up if it has one.
+   */
+  public void onClassEnd(@Nullable Throwable failure) {}
 
-public abstract Admission admit(TestId test);
+  public abstract Admission admit(TestId test);
 
   /**
    * Runs a test, and throws its failure.

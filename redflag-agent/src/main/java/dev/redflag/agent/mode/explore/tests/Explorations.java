@@ -1,8 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.total.Share;
 import dev.redflag.agent.mode.explore.total.TotalTime;
@@ -12,8 +10,10 @@ import dev.redflag.agent.mode.explore.worker.Supervisor;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestExtension.Addition;
 import dev.redflag.agent.tests.TestExtension.Result;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;

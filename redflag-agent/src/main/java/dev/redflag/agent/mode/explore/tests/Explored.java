@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Investigation;
+import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;

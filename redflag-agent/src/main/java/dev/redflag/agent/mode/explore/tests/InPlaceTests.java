@@ -1,9 +1,5 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.tests.TestNode;
-import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.TestId;
-import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.search.SearchListener;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
@@ -12,6 +8,10 @@ import dev.redflag.agent.mode.explore.worker.Supervisor;
 import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestIds;
+import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.run.Notice;
@@ -52,7 +52,6 @@ public final class InPlaceTests extends ControlledTests {
     this.jvm = jvm;
     this.options = jvm.results().options();
     this.explorations = new Explorations(jvm.results(), "");
-    
   }
 
   @Override

@@ -1,11 +1,11 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.tests.TestNode;
-import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Forcing;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
@@ -55,7 +55,7 @@ public final class ReplayedTests extends ControlledTests {
   public boolean skipsMethod(Class<?> type, @Nullable Method method) {
     if (replayed == null || !replayed.contains("#")) {
       return false;
-    } 
+    }
     Stream<String> methods =
         Stream.concat(
             paths.stream().map(TestPath::method), Stream.of(ExploredTest.methodOf(replayed)));

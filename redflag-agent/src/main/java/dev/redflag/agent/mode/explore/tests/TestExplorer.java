@@ -1,14 +1,14 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.tests.TestNode;
-import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.TestId;
-import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestIds;
+import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.thread.TestCase;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Has worker JVMs explore the tests of this one, which itself has no scheduling points. A marked
- * test that is known early is explored before its ordinary run, which is left out if it might fail or hang. Any
- * other test is explored after its ordinary run.
+ * test that is known early is explored before its ordinary run, which is left out if it might fail
+ * or hang. Any other test is explored after its ordinary run.
  */
 public final class TestExplorer implements TestExtension {
   private final Results results;
@@ -46,7 +46,8 @@ public final class TestExplorer implements TestExtension {
   private final Map<String, ClassContext> contexts = Collections.synchronizedMap(new HashMap<>());
 
   /**
-   * By name, the running tests of a suite. A framework may report a failure before the end of its test.
+   * By name, the running tests of a suite. A framework may report a failure before the end of its
+   * test.
    */
   private final Map<String, TestCase> executions = Collections.synchronizedMap(new HashMap<>());
 
@@ -83,9 +84,10 @@ public final class TestExplorer implements TestExtension {
     return type.indexOf('$') < 0 ? type : type.substring(0, type.indexOf('$'));
   }
 
-@Override public @Nullable TestIds ids() {return isIdle() ? null : ids;}
-
-
+  @Override
+  public @Nullable TestIds ids() {
+    return isIdle() ? null : ids;
+  }
 
   @Override
   public boolean replaces(TestNode node, Runnable ordinaryRun) {
@@ -100,8 +102,7 @@ public final class TestExplorer implements TestExtension {
     boolean watched = explored.expectsHang();
     if (watched) {
       explored =
-          explorations()
-              .decide(explored, WatchedRun.of(ordinaryRun, explorations().supervisor()));
+          explorations().decide(explored, WatchedRun.of(ordinaryRun, explorations().supervisor()));
     }
     exploredEarly.put(node.source(), explored);
     return watched

@@ -9,8 +9,8 @@ import dev.redflag.runtime.thread.Threads;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The ordinary run of a test that hangs in every schedule. It gets a thread of its own,
- * because nothing can end a deadlock, and the build must go on.
+ * The ordinary run of a test that hangs in every schedule. It gets a thread of its own, because
+ * nothing can end a deadlock, and the build must go on.
  */
 final class WatchedRun implements Runnable {
   /** The test hangs if all its threads wait for this long, without a time limit of their own. */

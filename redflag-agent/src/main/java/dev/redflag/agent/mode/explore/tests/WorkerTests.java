@@ -1,12 +1,5 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.tests.Reflective;
-import dev.redflag.agent.tests.TestLauncher;
-import java.util.function.Function;
-import dev.redflag.agent.tests.TestNode;
-import java.util.function.Supplier;
-import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.mode.explore.search.CapturedOutput;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.Reply;
@@ -15,12 +8,19 @@ import dev.redflag.agent.mode.explore.worker.Target;
 import dev.redflag.agent.mode.explore.worker.Worker;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestLauncher;
+import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.race.Races;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,14 +39,12 @@ public final class WorkerTests extends ControlledTests {
   private Supplier<@Nullable Throwable> firstFailure = () -> null;
   private String runningClass = "";
 
-  public WorkerTests(ControlledJvm jvm, WorkerChannel channel, Function<String, TestLauncher> launchers) {this.launchers = launchers;
+  public WorkerTests(
+      ControlledJvm jvm, WorkerChannel channel, Function<String, TestLauncher> launchers) {
+    this.launchers = launchers;
     this.jvm = jvm;
     this.channel = channel;
   }
-
-
-
-
 
   /** Serves requests until the JVM is killed. */
   public void run() {
@@ -61,7 +59,7 @@ public final class WorkerTests extends ControlledTests {
     runningClass = wanted().className();
     hasSeenTest = false;
     TestLauncher launcher = launchers.apply(wanted().framework());
-firstFailure = launcher::firstFailure;
+    firstFailure = launcher::firstFailure;
     jvm.project().setSubject(wanted().name());
     try {
       launcher.run(Reflective.load(runningClass), target().parameters());
@@ -113,12 +111,11 @@ firstFailure = launcher::firstFailure;
   }
 
   @Override
-  public boolean skipsNode(TestNode node) {boolean skips = Schedules.isInSetUp() && !node.leadsTo(target().paths(), ids());
-hasSeenTest |= !skips && node.isMethod();
-return skips;
+  public boolean skipsNode(TestNode node) {
+    boolean skips = Schedules.isInSetUp() && !node.leadsTo(target().paths(), ids());
+    hasSeenTest |= !skips && node.isMethod();
+    return skips;
   }
-
-
 
   /** After a failed set-up, a framework may still go through the tests in order to skip them. */
   @Override

@@ -1,20 +1,21 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
-import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.Labels;
+import dev.redflag.agent.tests.Marks;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestAnnotations;
-import dev.redflag.agent.tests.Marks;
-import org.jspecify.annotations.Nullable;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
-import dev.redflag.agent.tests.Labels;
-import dev.redflag.agent.tests.FoundTest;
-import java.util.stream.Stream;
+import dev.redflag.analysis.explore.ExploredTest;
+import java.lang.annotation.Annotation;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.lang.annotation.Annotation;
 import java.util.regex.Pattern;
-import dev.redflag.analysis.explore.ExploredTest;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A {@code Description} of JUnit 4. */
 public record Junit4Node(Object source) implements TestNode {
   /** How JUnit 4 shows a test: its method, and its class in parentheses. */
@@ -52,20 +53,33 @@ public record Junit4Node(Object source) implements TestNode {
         "#" + ids.numberOf(method, name));
   }
 
-@Override public FoundTest find(TestIds ids) {
-TestId id = idOf(ids, nameOf(source));
-return new FoundTest(id, this, testClass(), null, Marks.byName(testClass(), id));
-}
+  @Override
+  public FoundTest find(TestIds ids) {
+    TestId id = idOf(ids, nameOf(source));
+    return new FoundTest(id, this, testClass(), null, Marks.byName(testClass(), id));
+  }
 
-/** Does what {@code Description.getTestClass} does, which JUnit 4.5 lacks. */
-private @Nullable Class<?> testClass() {
-try {return Reflective.type(source, TestId.classOf(nameOf(source)));} catch (ClassNotFoundException e) {return null;}
-}
+  /** Does what {@code Description.getTestClass} does, which JUnit 4.5 lacks. */
+  private @Nullable Class<?> testClass() {
+    try {
+      return Reflective.type(source, TestId.classOf(nameOf(source)));
+    } catch (ClassNotFoundException e) {
+      return null;
+    }
+  }
 
-@Override public @Nullable String whyUnsupported() {
-boolean repeatable = Stream.of(new Throwable().getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("runLeaf") || frame.getClassName().equals("junit.framework.TestResult"));
-return (repeatable && testClass() != null) ? null : "the runner " + runnerOf(testClass()) + " is not supported";
-}
+  @Override
+  public @Nullable String whyUnsupported() {
+    boolean repeatable =
+        Stream.of(new Throwable().getStackTrace())
+            .anyMatch(
+                frame ->
+                    frame.getMethodName().equals("runLeaf")
+                        || frame.getClassName().equals("junit.framework.TestResult"));
+    return (repeatable && testClass() != null)
+        ? null
+        : "the runner " + runnerOf(testClass()) + " is not supported";
+  }
 
   private static String runnerOf(@Nullable Class<?> type) {
     for (Annotation annotation : type == null ? new Annotation[0] : type.getAnnotations()) {
@@ -76,7 +90,15 @@ return (repeatable && testClass() != null) ? null : "the runner " + runnerOf(tes
     return "of its class";
   }
 
-@Override public boolean isOrdered(Class<?> type) {return TestAnnotations.nearest(Set.of("org.junit.FixMethodOrder", "org.junit.runner.OrderWith"), type, null) != null;}
+  @Override
+  public boolean isOrdered(Class<?> type) {
+    return TestAnnotations.nearest(
+            Set.of("org.junit.FixMethodOrder", "org.junit.runner.OrderWith"), type, null)
+        != null;
+  }
 
-@Override public String classTearDown() {return "org.junit.AfterClass";}
+  @Override
+  public String classTearDown() {
+    return "org.junit.AfterClass";
+  }
 }

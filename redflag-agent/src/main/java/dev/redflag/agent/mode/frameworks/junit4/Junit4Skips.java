@@ -1,10 +1,10 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
-import dev.redflag.agent.tests.Reflective;
-import dev.redflag.agent.tests.TestControls;
 import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestControls;
 import dev.redflag.runtime.race.Faults;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -57,7 +57,8 @@ record Junit4Skips(TestControls controls) {
   }
 
   private static Object describe(Object runner, Object child) throws ReflectiveOperationException {
-    Method describe = Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("describeChild", Object.class);
+    Method describe =
+        Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("describeChild", Object.class);
     describe.setAccessible(true);
     return describe.invoke(runner, child);
   }

@@ -1,16 +1,16 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
-import dev.redflag.runtime.thread.Work;
-import dev.redflag.agent.mode.twins.round.Hidden;
-import dev.redflag.agent.mode.twins.TwinSelection;
 import dev.redflag.agent.mode.frameworks.adapter.TestInstances;
-import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.thread.Threads;
+import dev.redflag.agent.mode.twins.TwinSelection;
 import dev.redflag.agent.mode.twins.TwinSelection.Mode;
+import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.SecondInstance;
 import dev.redflag.agent.mode.twins.round.Twin;
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.RunningTests;
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -92,9 +92,7 @@ final class Junit4Twins {
             Reflective.set(runner, MOCKITO_LISTENER, listener);
           }
         };
-    return Reflective.type(runner, INVOKE_METHOD)
-        .getConstructors()[0]
-        .newInstance(method, twins);
+    return Reflective.type(runner, INVOKE_METHOD).getConstructors()[0].newInstance(method, twins);
   }
 
   private static void runSecond(Object runner, SecondInstance second) {
@@ -155,7 +153,6 @@ final class Junit4Twins {
             "getJavaClass");
   }
 
-
   /**
    * Reports a {@code Failure} of JUnit 4 as a skip, and returns false if it must stay a failure.
    */
@@ -184,7 +181,8 @@ final class Junit4Twins {
     return true;
   }
 
-
-/** Counts a test that has ended, unless this adapter has seen it. */
-void onFinish(Object description) {selection.finish(Junit4Node.nameOf(description), "its runner is not supported");}
+  /** Counts a test that has ended, unless this adapter has seen it. */
+  void onFinish(Object description) {
+    selection.finish(Junit4Node.nameOf(description), "its runner is not supported");
+  }
 }

@@ -1,26 +1,26 @@
 package dev.redflag.agent.mode.frameworks.platform;
 
-import org.jspecify.annotations.Nullable;
-import dev.redflag.agent.tests.TestIds;
-import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.agent.tests.Reflective;
-import java.lang.reflect.Method;
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestIds;
 import dev.redflag.analysis.explore.TestPath;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.Deque;
-import java.util.List;
-import java.util.ArrayDeque;
-import static dev.redflag.agent.tests.Reflective.orNull;
+import org.jspecify.annotations.Nullable;
+
 /** Derives ids and names from Jupiter's descriptors. The notes hold the keys by position. */
 final class JupiterIds {
   private static final String JUPITER = "[engine:junit-jupiter]";
 
   private static final Pattern NUMBERED = Pattern.compile("/\\[([a-z-]+):#(\\d+)]$");
 
-private JupiterIds() {}
+  private JupiterIds() {}
 
   /** Notes a descriptor that an engine of the JUnit Platform has created while it runs. */
   static void onRegister(TestIds ids, Object descriptor) {
@@ -92,7 +92,8 @@ private JupiterIds() {}
     String classSegment = position.split("/", -1)[1];
     String className =
         classSegment.substring(classSegment.indexOf(':') + 1, classSegment.length() - 1);
-    return new TestId(PlatformLauncher.NAME, className, name.toString(), keyOf(ids, descriptor), position);
+    return new TestId(
+        PlatformLauncher.NAME, className, name.toString(), keyOf(ids, descriptor), position);
   }
 
   /** Returns the Jupiter descriptor of the method that is, or that creates, a test. */

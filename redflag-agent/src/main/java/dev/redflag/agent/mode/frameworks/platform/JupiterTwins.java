@@ -94,9 +94,6 @@ final class JupiterTwins {
     return false;
   }
 
-
-
-
   /** Returns the result that the JUnit Platform is to report for a node. */
   Object excuse(Object descriptor, Object result) throws ReflectiveOperationException {
     String name = PlatformNode.nameOf(descriptor);
@@ -123,5 +120,4 @@ final class JupiterTwins {
     }
     return reported;
   }
-
 }

@@ -1,23 +1,29 @@
 package dev.redflag.agent.mode.frameworks.platform;
 
 import dev.redflag.agent.mode.frameworks.junit4.Junit4Launcher;
-import dev.redflag.agent.tests.TestLauncher;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.agent.tests.Reflective;
-import java.util.Map;
-import java.util.List;
+import dev.redflag.agent.tests.TestLauncher;
 import java.lang.reflect.Array;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /** Runs a class with Jupiter. */
 public final class PlatformLauncher implements TestLauncher {
-public static final String NAME = "JUPITER";
-public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+  public static final String NAME = "JUPITER";
+  public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
   private static final String PLATFORM = "org.junit.platform.";
 
-private @Nullable Object listener;
+  private @Nullable Object listener;
 
-@Override public @Nullable Throwable firstFailure() {return Junit4Launcher.firstOf(listener == null ? null : Reflective.call(listener, "getSummary"));}
+  @Override
+  public @Nullable Throwable firstFailure() {
+    return Junit4Launcher.firstOf(
+        listener == null ? null : Reflective.call(listener, "getSummary"));
+  }
 
-  @Override public void run(Class<?> type, Map<String, String> parameters)
+  @Override
+  public void run(Class<?> type, Map<String, String> parameters)
       throws ReflectiveOperationException {
     Object selector =
         Reflective.load(PLATFORM + "engine.discovery.DiscoverySelectors")
@@ -34,8 +40,7 @@ private @Nullable Object listener;
     Reflective.call(builder, "selectors", List.of(selector));
     Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", engines));
     Reflective.call(builder, "configurationParameters", parameters);
-    Reflective.call(
-        builder, "configurationParameter", PARALLEL, "false");
+    Reflective.call(builder, "configurationParameter", PARALLEL, "false");
     Object summary = Reflective.create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
     listener = summary;
     Object launcher = launcherWithoutListeners();

@@ -1,26 +1,27 @@
 package dev.redflag.agent.mode.frameworks.platform;
 
-import dev.redflag.agent.tests.Marks;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.agent.tests.TestTracker;
-import dev.redflag.agent.tests.TestIds;
-import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
-import dev.redflag.agent.tests.TestNode;
-import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
-import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.Reflective;
-import dev.redflag.agent.tests.TestAnnotations;
-import java.util.Set;
-import java.lang.reflect.Method;
-import dev.redflag.analysis.explore.TestPath;
-import java.util.Collection;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import static dev.redflag.agent.tests.TestTracker.unobserved;
 import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.Reflective.orNull;
+
+import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
+import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
+import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.FoundTest.Mark;
+import dev.redflag.agent.tests.Marks;
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.tests.TestAnnotations;
+import dev.redflag.agent.tests.TestIds;
+import dev.redflag.agent.tests.TestNode;
+import dev.redflag.agent.tests.TestTracker;
+import dev.redflag.analysis.explore.TestPath;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** A {@code TestDescriptor} of any engine. */
 record PlatformNode(Object source) implements TestNode {
   static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
@@ -30,11 +31,11 @@ record PlatformNode(Object source) implements TestNode {
   static final String CLASS_SOURCE = "org.junit.platform.engine.support.descriptor.ClassSource";
 
   private static final String DEFAULT_ORDER = "junit.jupiter.testmethod.order.default";
-private static final Set<String> ORDERS = Set.of("org.junit.jupiter.api.TestMethodOrder", "org.junit.jupiter.api.TestClassOrder");
+  private static final Set<String> ORDERS =
+      Set.of("org.junit.jupiter.api.TestMethodOrder", "org.junit.jupiter.api.TestClassOrder");
 
   /** Returns the name of a descriptor of the JUnit Platform, or null if it is an engine. */
-  static @Nullable String nameOf(Object descriptor)
-      throws ReflectiveOperationException {
+  static @Nullable String nameOf(Object descriptor) throws ReflectiveOperationException {
     Object parent = orNull(callAs(descriptor, DESCRIPTOR, "getParent"));
     if (parent == null) {
       return null;
@@ -47,70 +48,104 @@ private static final Set<String> ORDERS = Set.of("org.junit.jupiter.api.TestMeth
     }
     String shown = String.valueOf(callAs(descriptor, DESCRIPTOR, "getDisplayName"));
     if (source != null && source.getClass().getName().equals(CLASS_SOURCE)) {
-      return callAs(source, CLASS_SOURCE, "getClassName") + (Boolean.TRUE.equals(callAs(descriptor, DESCRIPTOR, "isTest")) ? "#" + shown : "");
+      return callAs(source, CLASS_SOURCE, "getClassName")
+          + (Boolean.TRUE.equals(callAs(descriptor, DESCRIPTOR, "isTest")) ? "#" + shown : "");
     }
     String ofParent = nameOf(parent);
     return ofParent == null ? shown : ofParent + (ofParent.contains("#") ? " " : "#") + shown;
   }
 
-static String engineOf(Object descriptor) {
-String id = Reflective.get(descriptor, "getUniqueId").toString();
-int start = id.lastIndexOf("[engine:") + "[engine:".length();
-return id.substring(start, id.indexOf(']', start));
-}
+  static String engineOf(Object descriptor) {
+    String id = Reflective.get(descriptor, "getUniqueId").toString();
+    int start = id.lastIndexOf("[engine:") + "[engine:".length();
+    return id.substring(start, id.indexOf(']', start));
+  }
 
-private String name() {return String.valueOf(TestTracker.<String>unobserved(t -> nameOf(source)));}
+  private String name() {
+    return String.valueOf(TestTracker.<String>unobserved(t -> nameOf(source)));
+  }
 
-@Override public boolean isTest() {return Reflective.get(source, "isTest").equals(true);}
+  @Override
+  public boolean isTest() {
+    return Reflective.get(source, "isTest").equals(true);
+  }
 
-@Override public boolean isMethod() {return name().contains("#");}
+  @Override
+  public boolean isMethod() {
+    return name().contains("#");
+  }
 
-@Override public boolean isOutermostClass() {
-Object parent = JupiterIds.parentOf(source);
-return parent != null && Reflective.get(parent, "getUniqueId").toString().matches(".*\\[engine:[^]]*]");
-}
+  @Override
+  public boolean isOutermostClass() {
+    Object parent = JupiterIds.parentOf(source);
+    return parent != null
+        && Reflective.get(parent, "getUniqueId").toString().matches(".*\\[engine:[^]]*]");
+  }
 
-@Override public boolean isKnownEarly() {return source.getClass().getName().startsWith("org.junit.jupiter.") && isTest();}
+  @Override
+  public boolean isKnownEarly() {
+    return source.getClass().getName().startsWith("org.junit.jupiter.") && isTest();
+  }
 
-@Override public boolean leadsTo(List<TestPath> tests, TestIds ids) {return JupiterIds.leadsTo(ids, source, tests);}
+  @Override
+  public boolean leadsTo(List<TestPath> tests, TestIds ids) {
+    return JupiterIds.leadsTo(ids, source, tests);
+  }
 
-@Override public FoundTest find(TestIds ids) {
-if (isKnownEarly()) {
-Object method = JupiterIds.methodDescriptor(source);
-Class<?> type = (Class<?>) Reflective.get(method, "getTestClass");
-Mark mark = Marks.of(type, (Method) Reflective.get(method, "getTestMethod"));
-return new FoundTest(JupiterIds.of(ids, source), this, type, JupiterIds.displayNameOf(source), mark);
-}
-Object origin = orNull(Reflective.call(source, "getSource"));
-if (engineOf(source).equals("junit-vintage")) {return new Junit4Node(Reflective.get(source, "getDescription")).find(ids);}
-else if (engineOf(source).equals("testng") && origin != null) {
-String method = (String) Reflective.get(origin, "getMethodName");
-String shown = (String) Reflective.get(source, "getDisplayName");
-FoundTest test = new TestNgNode(source).find(ids, (Class<?>) Reflective.get(origin, "getJavaClass"), method, null);
-return new FoundTest(test.id(), test.node(), test.type(), shown.equals(method) ? null : shown, test.mark());
-}
-return new FoundTest(Junit4Node.idOf(ids, name()), this, null, null, Mark.NONE);
-}
+  @Override
+  public FoundTest find(TestIds ids) {
+    if (isKnownEarly()) {
+      Object method = JupiterIds.methodDescriptor(source);
+      Class<?> type = (Class<?>) Reflective.get(method, "getTestClass");
+      Mark mark = Marks.of(type, (Method) Reflective.get(method, "getTestMethod"));
+      return new FoundTest(
+          JupiterIds.of(ids, source), this, type, JupiterIds.displayNameOf(source), mark);
+    }
+    Object origin = orNull(Reflective.call(source, "getSource"));
+    if (engineOf(source).equals("junit-vintage")) {
+      return new Junit4Node(Reflective.get(source, "getDescription")).find(ids);
+    } else if (engineOf(source).equals("testng") && origin != null) {
+      String method = (String) Reflective.get(origin, "getMethodName");
+      String shown = (String) Reflective.get(source, "getDisplayName");
+      FoundTest test =
+          new TestNgNode(source)
+              .find(ids, (Class<?>) Reflective.get(origin, "getJavaClass"), method, null);
+      return new FoundTest(
+          test.id(), test.node(), test.type(), shown.equals(method) ? null : shown, test.mark());
+    }
+    return new FoundTest(Junit4Node.idOf(ids, name()), this, null, null, Mark.NONE);
+  }
 
-@Override public @Nullable String whyUnsupported() {return isKnownEarly() ? null : "the test engine " + engineOf(source) + " is not supported";}
+  @Override
+  public @Nullable String whyUnsupported() {
+    return isKnownEarly() ? null : "the test engine " + engineOf(source) + " is not supported";
+  }
 
-/** Returns the configuration parameters that are no system properties. */
-@Override public Map<String, String> parameters() {
-Map<String, String> found = new HashMap<>();
-Object parameters = configuration();
-if (parameters != null) {
-for (Object key : keysOf(parameters)) {
-if (orNull(Reflective.call(parameters, "get", key)) instanceof String value && !key.toString().isEmpty() && !value.equals(System.getProperty(key.toString()))) {found.put(key.toString(), value);}
-}
-}
-return found;
-}
+  /** Returns the configuration parameters that are no system properties. */
+  @Override
+  public Map<String, String> parameters() {
+    Map<String, String> found = new HashMap<>();
+    Object parameters = configuration();
+    if (parameters != null) {
+      for (Object key : keysOf(parameters)) {
+        if (orNull(Reflective.call(parameters, "get", key)) instanceof String value
+            && !key.toString().isEmpty()
+            && !value.equals(System.getProperty(key.toString()))) {
+          found.put(key.toString(), value);
+        }
+      }
+    }
+    return found;
+  }
 
-private @Nullable Object configuration() {
-Object cache = isKnownEarly() ? Reflective.field(JupiterIds.methodDescriptor(source), "configuration") : null;
-Object delegate = cache == null ? null : Reflective.field(cache, "delegate");
-return delegate == null ? null : Reflective.field(delegate, "configurationParameters");
-}
+  private @Nullable Object configuration() {
+    Object cache =
+        isKnownEarly()
+            ? Reflective.field(JupiterIds.methodDescriptor(source), "configuration")
+            : null;
+    Object delegate = cache == null ? null : Reflective.field(cache, "delegate");
+    return delegate == null ? null : Reflective.field(delegate, "configurationParameters");
+  }
 
   /** Before version 1.9, the JUnit Platform cannot list its parameters. */
   private static Collection<?> keysOf(Object parameters) {
@@ -124,12 +159,18 @@ return delegate == null ? null : Reflective.field(delegate, "configurationParame
     return explicit instanceof Map<?, ?> map ? map.keySet() : Set.of();
   }
 
-@Override public boolean isOrdered(Class<?> type) {
-Object order = TestAnnotations.nearest(ORDERS, type, null);
-Object parameters = configuration();
-if (order == null && parameters != null) {order = orNull(Reflective.call(parameters, "get", DEFAULT_ORDER));}
-return order != null && !order.toString().matches(".*Orderer[$.]Random.*");
-}
+  @Override
+  public boolean isOrdered(Class<?> type) {
+    Object order = TestAnnotations.nearest(ORDERS, type, null);
+    Object parameters = configuration();
+    if (order == null && parameters != null) {
+      order = orNull(Reflective.call(parameters, "get", DEFAULT_ORDER));
+    }
+    return order != null && !order.toString().matches(".*Orderer[$.]Random.*");
+  }
 
-@Override public String classTearDown() {return "org.junit.jupiter.api.AfterAll";}
+  @Override
+  public String classTearDown() {
+    return "org.junit.jupiter.api.AfterAll";
+  }
 }

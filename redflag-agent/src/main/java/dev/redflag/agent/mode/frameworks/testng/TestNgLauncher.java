@@ -1,35 +1,45 @@
 package dev.redflag.agent.mode.frameworks.testng;
 
-import dev.redflag.agent.tests.TestLauncher;
-import org.jspecify.annotations.Nullable;
 import dev.redflag.agent.tests.Reflective;
-import java.lang.reflect.Method;
-import java.util.Map;
+import dev.redflag.agent.tests.TestLauncher;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.List;
-import java.util.HashMap;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /** Runs a class with TestNG. */
 public final class TestNgLauncher implements TestLauncher {
-public static final String NAME = "TESTNG";
+  public static final String NAME = "TESTNG";
 
-private @Nullable Object listener;
+  private @Nullable Object listener;
 
-@Override public @Nullable Throwable firstFailure() {
-List<?> failures = listener == null ? List.of() : (List<?>) Reflective.get(listener, "getConfigurationFailures");
-return failures.isEmpty() ? null : (Throwable) Reflective.call(failures.get(0), "getThrowable");
-}
+  @Override
+  public @Nullable Throwable firstFailure() {
+    List<?> failures =
+        listener == null
+            ? List.of()
+            : (List<?>) Reflective.get(listener, "getConfigurationFailures");
+    return failures.isEmpty() ? null : (Throwable) Reflective.call(failures.get(0), "getThrowable");
+  }
 
-  @Override public void run(Class<?> type, Map<String, String> parameters)
+  @Override
+  public void run(Class<?> type, Map<String, String> parameters)
       throws ReflectiveOperationException {
-    Object testNg = Reflective.load("org.testng.TestNG").getConstructor(boolean.class).newInstance(false);
+    Object testNg =
+        Reflective.load("org.testng.TestNG").getConstructor(boolean.class).newInstance(false);
     Object results = Reflective.create("org.testng.TestListenerAdapter");
     listener = results;
     Object suite = Reflective.create("org.testng.xml.XmlSuite");
     Object test =
-        Reflective.load("org.testng.xml.XmlTest").getConstructor(suite.getClass()).newInstance(suite);
-    Object xmlClass = Reflective.load("org.testng.xml.XmlClass").getConstructor(Class.class).newInstance(type);
+        Reflective.load("org.testng.xml.XmlTest")
+            .getConstructor(suite.getClass())
+            .newInstance(suite);
+    Object xmlClass =
+        Reflective.load("org.testng.xml.XmlClass").getConstructor(Class.class).newInstance(type);
     Reflective.call(suite, "setParameters", new HashMap<>(parameters));
     Reflective.call(test, "setXmlClasses", new ArrayList<>(List.of(xmlClass)));
     Reflective.call(testNg, "setXmlSuites", new ArrayList<>(List.of(suite)));

@@ -1,27 +1,30 @@
 package dev.redflag.agent.mode.frameworks.testng;
 
+import static dev.redflag.agent.tests.Reflective.callAs;
+
+import dev.redflag.agent.tests.FoundTest;
+import dev.redflag.agent.tests.Labels;
+import dev.redflag.agent.tests.Marks;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestAnnotations;
-import org.jspecify.annotations.Nullable;
-import dev.redflag.agent.tests.TestNode;
-import dev.redflag.agent.tests.Marks;
-import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestId;
-import dev.redflag.agent.tests.Labels;
-import dev.redflag.agent.tests.FoundTest;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.lang.reflect.Method;
-import java.util.Objects;
-import java.util.Map;
+import dev.redflag.agent.tests.TestIds;
+import dev.redflag.agent.tests.TestNode;
 import java.lang.annotation.Annotation;
-import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
-import java.util.List;
+import java.lang.reflect.Method;
 import java.util.HashMap;
-import static dev.redflag.agent.tests.Reflective.callAs;
-/** A test of TestNG. Its source is an {@code ITestResult}, unless the test was found without one. */
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test of TestNG. Its source is an {@code ITestResult}, unless the test was found without one.
+ */
 public record TestNgNode(Object source) implements TestNode {
-// The statuses of a result.
+  // The statuses of a result.
   static final int SUCCESS = 1;
   static final int FAILURE = 2;
   static final int SKIP = 3;
@@ -46,8 +49,7 @@ public record TestNgNode(Object source) implements TestNode {
   }
 
   static boolean hasPassed(Object result) throws ReflectiveOperationException {
-    return Boolean.TRUE.equals(callAs(result, RESULT, "isSuccess"))
-        || threwAsExpected(result);
+    return Boolean.TRUE.equals(callAs(result, RESULT, "isSuccess")) || threwAsExpected(result);
   }
 
   /**
@@ -64,45 +66,57 @@ public record TestNgNode(Object source) implements TestNode {
 
   /** Returns the exceptions of which a TestNG method must throw one. */
   static List<Class<?>> expectedExceptions(Method method) {
-    Annotation test =
-        TestAnnotations.nearest(Set.of(TEST), method.getDeclaringClass(), method);
+    Annotation test = TestAnnotations.nearest(Set.of(TEST), method.getDeclaringClass(), method);
     return test == null
         ? List.of()
         : List.of((Class<?>[]) Reflective.get(test, "expectedExceptions"));
   }
 
-/** Returns true if a result belongs to a test, and not to a configuration method. */
-static boolean isOfTest(Object result) throws ReflectiveOperationException {
-Object method = callAs(result, RESULT, "getMethod");
-return method != null && Boolean.TRUE.equals(callAs(method, METHOD, "isTest"));
-}
+  /** Returns true if a result belongs to a test, and not to a configuration method. */
+  static boolean isOfTest(Object result) throws ReflectiveOperationException {
+    Object method = callAs(result, RESULT, "getMethod");
+    return method != null && Boolean.TRUE.equals(callAs(method, METHOD, "isTest"));
+  }
 
-@Override public FoundTest find(TestIds ids) {
-return find(ids, (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass"), (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName"), Reflective.call(source, "getParameters"));
-}
+  @Override
+  public FoundTest find(TestIds ids) {
+    return find(
+        ids,
+        (Class<?>) Reflective.get(Reflective.get(source, "getTestClass"), "getRealClass"),
+        (String) Reflective.get(Reflective.get(source, "getMethod"), "getMethodName"),
+        Reflective.call(source, "getParameters"));
+  }
 
-/** Counts and describes an invocation, given the array of its arguments if they are known. */
-public FoundTest find(TestIds ids, Class<?> type, String method, @Nullable Object arguments) {
-String name = type.getName() + "#" + method;
-String position = "#" + ids.count(name);
-String shown = Labels.ofArguments(arguments);
-String label = Labels.of("", shown);
-String key = arguments == null ? position : label + "." + ids.numberOf(name + ' ' + label, position);
-TestId id = new TestId(TestNgLauncher.NAME, type.getName(), name, key, position);
-return new FoundTest(id, this, type, shown.isEmpty() ? null : shown, Marks.byName(type, id));
-}
+  /** Counts and describes an invocation, given the array of its arguments if they are known. */
+  public FoundTest find(TestIds ids, Class<?> type, String method, @Nullable Object arguments) {
+    String name = type.getName() + "#" + method;
+    String position = "#" + ids.count(name);
+    String shown = Labels.ofArguments(arguments);
+    String label = Labels.of("", shown);
+    String key =
+        arguments == null ? position : label + "." + ids.numberOf(name + ' ' + label, position);
+    TestId id = new TestId(TestNgLauncher.NAME, type.getName(), name, key, position);
+    return new FoundTest(id, this, type, shown.isEmpty() ? null : shown, Marks.byName(type, id));
+  }
 
-@Override public Map<String, String> parameters() {
-Map<String, String> found = new HashMap<>();
-if (Reflective.declared(source.getClass(), "getTestContext", 0) != null) {
-// Reflection on the test's context would need Guice, which is optional.
-Object xml = Reflective.get(Reflective.get(source, "getTestClass"), "getXmlTest");
-((Map<?, ?>) Reflective.get(xml, "getAllParameters")).forEach((key, value) -> found.put(String.valueOf(key), String.valueOf(value)));
-}
-return found;
-}
+  @Override
+  public Map<String, String> parameters() {
+    Map<String, String> found = new HashMap<>();
+    if (Reflective.declared(source.getClass(), "getTestContext", 0) != null) {
+      // Reflection on the test's context would need Guice, which is optional.
+      Object xml = Reflective.get(Reflective.get(source, "getTestClass"), "getXmlTest");
+      ((Map<?, ?>) Reflective.get(xml, "getAllParameters"))
+          .forEach((key, value) -> found.put(String.valueOf(key), String.valueOf(value)));
+    }
+    return found;
+  }
 
-@Override public boolean isOrdered(Class<?> type) {return Stream.of(type.getMethods()).flatMap(method -> Stream.of(method.getAnnotations())).anyMatch(TestNgNode::orders);}
+  @Override
+  public boolean isOrdered(Class<?> type) {
+    return Stream.of(type.getMethods())
+        .flatMap(method -> Stream.of(method.getAnnotations()))
+        .anyMatch(TestNgNode::orders);
+  }
 
   private static boolean orders(Annotation test) {
     return test.annotationType().getName().equals("org.testng.annotations.Test")
@@ -111,5 +125,8 @@ return found;
             || ((Object[]) Reflective.get(test, "dependsOnGroups")).length > 0);
   }
 
-@Override public @Nullable String classTearDown() {return null;}
+  @Override
+  public @Nullable String classTearDown() {
+    return null;
+  }
 }

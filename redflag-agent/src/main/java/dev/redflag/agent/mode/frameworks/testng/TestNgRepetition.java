@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.frameworks.testng;
 
-import java.util.function.Consumer;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

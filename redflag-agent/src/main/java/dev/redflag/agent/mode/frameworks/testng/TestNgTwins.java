@@ -2,7 +2,6 @@ package dev.redflag.agent.mode.frameworks.testng;
 
 import dev.redflag.agent.mode.frameworks.adapter.TestInstances;
 import dev.redflag.agent.mode.twins.TwinSelection;
-import java.redflag.TestHook;
 import dev.redflag.agent.mode.twins.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Round;
@@ -13,6 +12,7 @@ import dev.redflag.analysis.run.Notice;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.redflag.TestHook;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -48,7 +48,7 @@ final class TestNgTwins {
 
   private static final int HAS_SKIPS = 2;
 
-private final TwinSelection selection;
+  private final TwinSelection selection;
   private final Rounds rounds;
 
   /** A timeout runs a method in a new thread, which inherits the test. */
@@ -197,8 +197,7 @@ private final TwinSelection selection;
     }
 
     private void runMethod(Call body, Object instance) {
-      List<Class<?>> types =
-          Hidden.get(() -> TestNgNode.expectedExceptions(method), List.of());
+      List<Class<?>> types = Hidden.get(() -> TestNgNode.expectedExceptions(method), List.of());
       try {
         body.runOn(instance);
         if (!types.isEmpty()) {
@@ -229,7 +228,6 @@ private final TwinSelection selection;
       }
     }
   }
-
 
   /** Changes the result of a TestNG test that has just been invoked. */
   void excuse(Object result) throws ReflectiveOperationException {
@@ -274,9 +272,9 @@ private final TwinSelection selection;
         && !failure.getClass().getName().equals("org.testng.SkipException");
   }
 
-/** Makes TestNG's call of a method, or returns {@code PROCEED} to leave it to TestNG. */
-  @Nullable Object invoke(
-      Method method, @Nullable Object instance, @Nullable Object[] arguments) throws Throwable {
+  /** Makes TestNG's call of a method, or returns {@code PROCEED} to leave it to TestNG. */
+  @Nullable Object invoke(Method method, @Nullable Object instance, @Nullable Object[] arguments)
+      throws Throwable {
     if (tryInvoke(method, instance, arguments)) {
       return null;
     } else if (instance == null
@@ -287,5 +285,4 @@ private final TwinSelection selection;
     configure(method, instance, arguments);
     return null;
   }
-
 }

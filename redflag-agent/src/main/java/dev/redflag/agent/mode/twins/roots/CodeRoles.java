@@ -70,8 +70,7 @@ public final class CodeRoles {
     synchronized (readers) {
       SharedByDesign reader = readers.get(loader);
       if (reader == null) {
-        reader =
-            new SharedByDesign(new ClassFiles.OfLoader(loader), declared);
+        reader = new SharedByDesign(new ClassFiles.OfLoader(loader), declared);
         readers.put(loader, reader);
       }
       return reader;

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.twins.roots;
 
-import java.util.Objects;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.sharing.MethodPurposes;
 import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
@@ -72,8 +71,7 @@ public final class MainCode {
     for (Class<?> type : classes.get()) {
       ClassLoader loader = type.getClassLoader();
       if (loader != null && type.getName().equals(frame.getClassName())) {
-        MethodPurposes methods =
-            new MethodPurposes(new ClassFiles.OfLoader(loader));
+        MethodPurposes methods = new MethodPurposes(new ClassFiles.OfLoader(loader));
         int access = methods.accessOf(frame);
         boolean isShared =
             roles.readerOf(loader).intentOf(Type.getInternalName(type))
