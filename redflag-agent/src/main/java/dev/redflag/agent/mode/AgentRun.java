@@ -91,7 +91,7 @@ public final class AgentRun {
             session,
             mode.recording(),
             journal);
-    TestFailures tests = new TestFailures(options, RunNotices::add);
+    TestFailures tests = new TestFailures(options, RunNotices::add, StandardError::say);
     try {
       FindingPrinter printer =
           new FindingPrinter(

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +46,15 @@ public final class TestFailures {
   private boolean started;
   private boolean marked;
 
-  /** Creates an empty collection for a JVM with these options, and a receiver of its notices. */
-  public TestFailures(Options options, BiConsumer<Notice.Kind, String> notices) {
+  /**
+   * Creates an empty collection for a JVM with these options, and the receivers of its notices and
+   * warnings.
+   */
+  public TestFailures(
+      Options options, BiConsumer<Notice.Kind, String> notices, Consumer<String> warnings) {
     this.options = options;
     this.notices = notices;
-    this.unmatched = new UnmatchedTests(options);
+    this.unmatched = new UnmatchedTests(options, warnings);
     this.enabled = options.reporting().failTests();
     this.printed = new PrintedRaces(options.reporting().layout().shared());
   }

@@ -3,7 +3,6 @@ package dev.redflag.agent.tests;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
-import dev.redflag.agent.output.StandardError;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.TestPattern;
 import java.io.File;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
@@ -32,9 +32,11 @@ import org.objectweb.asm.tree.ClassNode;
 final class UnmatchedTests {
   private final Map<TestPattern, Option> unmatched = new LinkedHashMap<>();
   private final Options options;
+  private final Consumer<String> warnings;
   private boolean searched;
 
-  UnmatchedTests(Options options) {
+  UnmatchedTests(Options options, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.options = options;
     for (TestPattern pattern : TestPattern.of(options.twins().notTwinned())) {
       unmatched.put(pattern, Option.NOT_TWINNED);
@@ -67,7 +69,7 @@ final class UnmatchedTests {
               ? !String.valueOf(System.getenv("JAVA_TOOL_OPTIONS")).contains("redflag")
               : outputs.stream().noneMatch(UnmatchedTests::isNotCompiledYet);
       if (isWholeBuild && files.containsKey(type)) {
-        sentences().forEach(StandardError::say);
+        sentences().forEach(warnings);
       }
     }
   }
