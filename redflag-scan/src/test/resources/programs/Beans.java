@@ -57,6 +57,19 @@ public class Beans {
     public synchronized int issueTwo() { return issue() + issue(); }
   }
 
+  public interface Step { void setInput(String input); }
+  public static class First implements Step { public void setInput(String input) {} }
+  public static class Second implements Step { public void setInput(String input) {} }
+  public static class Third implements Step { public void setInput(String input) {} }
+
+  @Service
+  public static class Fourth implements Step {
+    private String input; // candidate: unordered-access
+    public void setInput(String value) { input = value; }
+  }
+
+  public static void perform(Step step, String input) { step.setInput(input); }
+
   @Service
   @RequestScope
   public static class Wizard {

@@ -60,4 +60,22 @@ public class Statics {
     public static List<String> names() { if (names == null) { names = List.of(); } return names; }
     private static Map<String, Integer> newCache() { return new TreeMap<>(); }
   }
+
+  public static class Engine {
+    private static final Tally EMPTY = new Tally();
+    private static String home;
+    private String log;
+
+    public static void setHome(String path) { home = path; }
+    public void readProperties(Properties given) { setHome(given.getProperty("home")); }
+    public synchronized void reset() { log = null; }
+    public synchronized void require() { initLog(); }
+    private void initLog() { log = home; }
+    public String log() { EMPTY.add(0); return log; }
+  }
+
+  public static class Tally {
+    private int sum;
+    public void add(int amount) { if (amount > 0) { sum += amount; } }
+  }
 }

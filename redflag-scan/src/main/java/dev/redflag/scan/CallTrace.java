@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record CallTrace(ScannedMethod method, CodeStep step, @Nullable CallTrace caller) {
   private static final int MAX_FRAMES = 16;
 
-  private Stream<CallTrace> outwards() {
+  Stream<CallTrace> outwards() {
     return Stream.iterate(this, Objects::nonNull, CallTrace::caller);
   }
 

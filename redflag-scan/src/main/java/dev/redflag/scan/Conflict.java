@@ -53,7 +53,7 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
     }
 
     boolean isDiagnostic() {
-      return trace.method().name.equals("toString")
+      return trace.entry().name.equals("toString")
           || GLANCES.contains(trace.step().symbol().name());
     }
 
@@ -73,7 +73,11 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
           handsOut()
               && trace.method().steps.size() == 2
               && !trace.method().is(Opcodes.ACC_SYNCHRONIZED);
-      return (trace.entry().is(Opcodes.ACC_DEPRECATED) ? 0.5 : 1) * (isPlainGetter ? 0.6 : 1);
+      return ((trace.entry().is(Opcodes.ACC_DEPRECATED)
+                  || trace.entry().owner.is(Opcodes.ACC_DEPRECATED))
+              ? 0.5
+              : 1)
+          * (isPlainGetter ? 0.6 : 1);
     }
 
     Candidate.Use describe() {

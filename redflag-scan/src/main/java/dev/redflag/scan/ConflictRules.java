@@ -14,12 +14,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the accesses of one variable make it a candidate. */
 final class ConflictRules {
   /** If fewer of a variable's methods hold a lock, that lock is probably meant for other state. */
   private static final double MIN_LOCKED_SHARE = 0.25;
+
+  /** Code treats such a constant specially, by conditions that the scan does not evaluate. */
+  private static final Pattern SENTINEL = Pattern.compile("(.*_)?(EMPTY|NO|NONE|NULL|ZERO)(_.*)?");
 
   private final CodeWalk walk;
   private final Variable variable;
@@ -56,6 +60,7 @@ final class ConflictRules {
       }
     }
     return conflicts.stream()
+        .filter(conflict -> !SetUpCode.explains(conflict, walk.shared))
         .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
   }
 
@@ -80,9 +85,17 @@ final class ConflictRules {
     return path.isStatic || walk.shared.signOf(path.rootClass).isByDesign();
   }
 
-  /** A class's lock says nothing about the inside of objects that it was given. */
+  /**
+   * A class's lock says nothing about the inside of objects that it was given, and a sentinel has
+   * no state.
+   */
   private boolean isOwned() {
 
+    if (path.isStatic
+        && path.fields.size() > 1
+        && SENTINEL.matcher(path.fields.get(0).name).matches()) {
+      return false;
+    }
     return isKnownShared()
         || path.fields.size() == 1
         || (path.fields.size() == 2

@@ -35,7 +35,7 @@ record LibraryCalls(WalkPoint at) {
   /** After one of these, the thread may be the only one to go on. */
   private static final Set<String> GATES =
       names(
-          "compareAndSet getAndSet acquire tryAcquire acquireUninterruptibly holdsLock isHeldByCurrentThread lock lock$default enter enterWhen inEventLoop");
+          "compareAndSet getAndSet acquire tryAcquire acquireUninterruptibly holdsLock isHeldByCurrentThread getReadHoldCount lock lock$default enter enterWhen inEventLoop");
 
   private static final Pattern STARTS_TASK =
       Pattern.compile(

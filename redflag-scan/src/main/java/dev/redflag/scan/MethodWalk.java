@@ -198,7 +198,7 @@ final class MethodWalk {
             && method.producers(step.stored()).stream()
                 .anyMatch(made -> made.symbol().owner().equals("java/util/Collections"));
     returned = isEmptyDefault ? returned : Referent.either(returned, value);
-    if (caller == null) {
+    if (caller == null && !guards.locks().contains(Held.UNKNOWN)) {
       new LibraryCalls(at(step).under(Guards.NONE.acquired())).handOut(value);
     }
   }

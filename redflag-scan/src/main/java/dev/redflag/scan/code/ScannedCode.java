@@ -23,6 +23,9 @@ public final class ScannedCode implements ClassFiles {
   /** A call with more possible targets says too little about any of them. */
   private static final int MAX_TARGETS = 3;
 
+  /** Only its callers show that a setter is part of an operation, so more of them are followed. */
+  private static final int MAX_SETTERS = 32;
+
   private final Map<String, ScannedClass> classes = new LinkedHashMap<>();
   private final List<String> skipped;
   private final Map<String, Set<ScannedClass>> ancestors = new HashMap<>();
@@ -134,6 +137,7 @@ public final class ScannedCode implements ClassFiles {
   }
 
   private List<ScannedMethod> findTargets(CodeSymbol call) {
+    int most = call.name().startsWith("set") ? MAX_SETTERS : MAX_TARGETS;
     ScannedMethod named = method(call.owner(), call);
     List<ScannedMethod> found =
         named != null
@@ -142,9 +146,9 @@ public final class ScannedCode implements ClassFiles {
                 .map(type -> method(type.name, call))
                 .filter(Objects::nonNull)
                 .distinct()
-                .limit(MAX_TARGETS + 1)
+                .limit(most + 1)
                 .toList();
-    return found.size() > MAX_TARGETS ? List.of() : found;
+    return found.size() > most ? List.of() : found;
   }
 
   /** Returns the annotations of a class, a field {@code a.B.f}, or the methods {@code a.B.m()}. */
