@@ -54,6 +54,7 @@ public class Beans {
     private Orders(Map<String, String> open) { this.open = open; }
     public void place(String id) { open.put(id, id); }
     public int issue() { return ++issued; }
+    private Runnable continuation() { return new Runnable() { public void run() { issue(); } }; }
     public synchronized int issueTwo() { return issue() + issue(); }
   }
 

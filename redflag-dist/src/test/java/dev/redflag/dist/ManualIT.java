@@ -69,7 +69,7 @@ class ManualIT {
         .contains("Shared through: com.acme.Prices.FORMAT");
     sample.write("pom.xml", pom);
 
-    String log = run(sample, command).failed();
+    String log = run(sample, command.replace("verify", "redflag:scan verify")).failed();
     assertThat(log)
         .contains(Manual.block(START, "text", "Candidate 1").lines().toList())
         .contains("Findings proved 1 of 1 candidate");

@@ -140,9 +140,13 @@ public final class EntryMethods {
     return mayBeUsed && !callers.containsKey(method) && !isCalledInternally(type, method);
   }
 
+  /** Nested classes are inside. One of them resumes each of Kotlin's suspending functions. */
   private boolean hasOutsideCaller(ScannedMethod method) {
     return callers.getOrDefault(method, Set.of()).stream()
-        .anyMatch(caller -> !caller.owner.equals(method.owner));
+        .anyMatch(
+            caller ->
+                !caller.owner.equals(method.owner)
+                    && !caller.owner.name.startsWith(method.owner.name + "$"));
   }
 
   private boolean implementsApi(ScannedClass type, ScannedMethod method) {
