@@ -30,7 +30,7 @@ import org.objectweb.asm.Opcodes;
 /** The rules and the limits of the scan. In a program, a comment marks each expected candidate. */
 class StaticScanTest {
   private static final Path PROGRAMS = Path.of("src/test/resources/programs");
-  private static final Pattern MARK = Pattern.compile("(\\w+)(?: = .*)?; // candidate: (\\S+)");
+  private static final Pattern MARK = Pattern.compile("(\\w+)(?: =[^;]*)?; // candidate: (\\S+)");
 
   @TempDir Path classes;
 
@@ -82,7 +82,7 @@ class StaticScanTest {
         .containsExactly("Statics$Page.CLEANER", "Statics$Blanks.matcher");
     assertThat(candidate.write().stack())
         .containsExactly(
-            "Statics$Blanks.clean(Statics.java:37)", "Statics$Page.title(Statics.java:57)");
+            "Statics$Blanks.clean(Statics.java:70)", "Statics$Page.title(Statics.java:106)");
   }
 
   @Test
