@@ -172,6 +172,10 @@ record Weaving(
                   "class cache: " + cache.hits() + " found, " + cache.misses() + " not found."));
     }
     UnusedPatterns.reportAtEnd(scope, instrumentation);
+    boolean isPlainPreciseMode = noSharing == null;
+    if (isPlainPreciseMode && options.includes().isEmpty()) {
+      JvmEnd.beforeReport(new CostHint());
+    }
   }
 
   private @Nullable String whySharingIsUnknown() {
