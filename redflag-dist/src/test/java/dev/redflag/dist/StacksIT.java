@@ -73,7 +73,7 @@ class StacksIT {
         "com.acme.Visits.count",
         "com.acme.Roster.members");
     assertThat(build.log())
-        .contains("11 of 11 tests ran as twins", "Redflag found 3 data races")
+        .contains("14 of 14 tests ran as twins", "Redflag found 3 data races")
         .doesNotContain("threw or blocked");
   }
 

@@ -194,7 +194,7 @@ final class Meetings {
       return false;
     }
     boolean mayWait = me.partnerWaits.wasWaiting() || partner.getState() != Thread.State.RUNNABLE;
-    return (mayWait ? polls % 8 == 0 : polls % 64 == 63)
+    return (mayWait ? polls % 8 == 0 : polls % 32 == 31)
         && me.partnerWaits.observe(partner) != Waits.Kind.OTHER;
   }
 

@@ -138,7 +138,10 @@ final class Supervision {
 
   private boolean awaitsDatabase(Twin twin) {
     Waits.Kind kind = waits.observe(twin.worker);
-    return kind == Waits.Kind.ROW_LOCK || kind == Waits.Kind.DATABASE_SERVER;
+    // A set-up that sends many statements is nearly always in one, and needs as long as the first.
+    boolean isOverdue =
+        twin.stage != Twin.Stage.SET_UP || now() - stagesSince > 2 * (stagesSince - start);
+    return kind == Waits.Kind.ROW_LOCK || (kind == Waits.Kind.DATABASE_SERVER && isOverdue);
   }
 
   private static String placeOf(StackTraceElement[] stack) {

@@ -19,7 +19,7 @@ final class Waits {
      * in.
      */
     OBSERVER(0),
-    /** It waits inside a statement of an embedded database. */
+    /** It waits inside a statement of an embedded database, or fails and tries again there. */
     ROW_LOCK(20),
     /** It waits for a database server, which may also be busy. */
     DATABASE_SERVER(400),
@@ -47,14 +47,14 @@ final class Waits {
    */
   Kind observe(Thread thread) {
     Thread.State state = thread.getState();
+    List<StackTraceElement> stack = List.of(thread.getStackTrace());
     Kind kind =
         isInAgent(thread)
             ? Kind.OTHER
-            : kindOf(
-                state,
-                List.of(thread.getStackTrace()),
-                List.of(Thread.currentThread().getStackTrace()),
-                roles::isMain);
+            : kindOf(state, stack, List.of(Thread.currentThread().getStackTrace()), roles::isMain);
+    if (last == Kind.ROW_LOCK && executesStatement(stack)) {
+      kind = last; // Only some moments of a retry show its exception.
+    }
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     since = kind == last ? since : now;
     last = kind;
@@ -82,7 +82,20 @@ final class Waits {
     }
     StackTraceElement top = theirs.get(0);
     if (state == Thread.State.RUNNABLE) {
-      return (awaitsInput(top) && executesStatement(theirs)) ? Kind.DATABASE_SERVER : Kind.OTHER;
+      if (!executesStatement(theirs)) {
+        return Kind.OTHER;
+      }
+      // H2 does not wait for a key of a unique index, but retries until its timeout.
+      boolean retries =
+          theirs.stream()
+              .anyMatch(
+                  frame ->
+                      frame.getClassName().endsWith("Exception")
+                          || frame.getMethodName().equals("rollbackTo"));
+      if (retries) {
+        return Kind.ROW_LOCK;
+      }
+      return awaitsInput(top) ? Kind.DATABASE_SERVER : Kind.OTHER;
     } else if (state == Thread.State.BLOCKED) {
       boolean isMine =
           Frames.isJdk(top.getClassName())

@@ -16,6 +16,7 @@ class WaitsTest {
     "WAITING, lib.Client#await app.Plans#get, app.Plans#get, OTHER",
     "TIMED_WAITING, java.lang.Object#wait db.JdbcStatement#executeUpdate, app.Plans#get, ROW_LOCK",
     "RUNNABLE, sun.nio.ch.Net#poll db.PgStatement#execute, app.Plans#get, DATABASE_SERVER",
+    "RUNNABLE, db.DbException#get db.JdbcStatement#execute, app.Plans#get, ROW_LOCK",
     "RUNNABLE, db.Parser#parse db.JdbcStatement#execute, app.Plans#get, OTHER",
     "RUNNABLE, sun.nio.ch.Net#poll lib.Client#send, app.Plans#get, OTHER"
   })

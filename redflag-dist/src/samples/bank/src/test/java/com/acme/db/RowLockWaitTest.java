@@ -18,6 +18,7 @@ class RowLockWaitTest {
   static void create() throws SQLException {
     try (Connection first = DriverManager.getConnection(URL)) {
       first.createStatement().execute("create table price(cents int) as select 10");
+      first.createStatement().execute("create table login(name varchar unique)");
     }
   }
 
@@ -30,6 +31,11 @@ class RowLockWaitTest {
   @org.junit.jupiter.api.RepeatedTest(3)
   void raises() throws SQLException {
     assertEquals(1, Prices.raise(connection));
+  }
+
+  @org.junit.jupiter.api.RepeatedTest(3)
+  void insertsAUniqueKey() throws SQLException {
+    assertEquals(1, connection.createStatement().executeUpdate("insert into login values ('ann')"));
   }
 
   @AfterEach
