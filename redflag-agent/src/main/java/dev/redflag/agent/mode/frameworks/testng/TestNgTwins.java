@@ -6,6 +6,7 @@ import dev.redflag.agent.mode.twins.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Round;
 import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.mode.twins.round.TwinFailures;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.analysis.run.Notice;
@@ -171,7 +172,7 @@ final class TestNgTwins {
       Round started =
           rounds.start(name, strict, () -> run(body, instance), () -> run(body, second));
       round = started;
-      failure = Round.worse(started.awaitBodies(), failure);
+      failure = TwinFailures.worse(started.awaitBodies(), failure);
       Throwable failed = failure;
       if (failed == null) {
         return expected;
@@ -213,7 +214,7 @@ final class TestNgTwins {
     }
 
     private synchronized void fail(Throwable e) {
-      Hidden.run(() -> failure = Round.worse(failure, e));
+      Hidden.run(() -> failure = TwinFailures.worse(failure, e));
     }
 
     /** TestNG has reported the test by now, so a failed tear-down becomes a notice. */

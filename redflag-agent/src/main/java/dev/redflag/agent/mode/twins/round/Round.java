@@ -11,7 +11,6 @@ import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
-import dev.redflag.text.FirstNames;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -284,7 +283,8 @@ public final class Round {
   public @Nullable Throwable finish() {
     try {
       Throwable failure =
-          worse(await(Twin.Stage.ENDED), worse(failureOf(first), failureOf(second)));
+          TwinFailures.worse(
+              await(Twin.Stage.ENDED), TwinFailures.of(first, second, hasOneFixture()));
       Hidden.run(() -> count(failure));
       if (!second.mocksAtEnd.isEmpty()) { // The test leaves its mocks open for the later ones.
         Hidden.run(first.mocksAtEnd::applyInCurrentThread);
@@ -297,45 +297,13 @@ public final class Round {
     }
   }
 
-  private @Nullable Throwable failureOf(Twin twin) {
-    Throwable failure = twin.failure;
-    if (failure == null) {
-      return null;
-    }
-    // The framework judges the first twin's exception, which the test may expect.
-    Throwable ofFirst = first.thrown;
-    boolean isJudged =
-        twin.index == 1
-            && hasOneFixture()
-            && ofFirst != null
-            && ofFirst.getClass().isInstance(failure);
-    // A shared cache asks the mock of only one twin.
-    boolean isUnusedStub =
-        failure.getClass().getSimpleName().equals("UnnecessaryStubbingException");
-    return (isJudged || isUnusedStub) ? null : failure;
-  }
-
   /**
    * Returns a failure of the test, with a note if it may come from an object that Redflag has
    * replaced.
    */
   public Throwable explain(Throwable failure) {
-    List<String> types = Hidden.get(instances::replacedClasses, List.of());
-    if (isSkip(failure) || (types.isEmpty() && !hasOneFixture())) {
-      return failure;
-    }
-    AssertionError explained =
-        new AssertionError(
-            failure
-                + "\nThis failure may come from the twins: "
-                + (hasOneFixture()
-                    ? "the second set-up failed or blocked, so both used the fixture of the first."
-                    : "Redflag replaced one twin's instance of "
-                        + FirstNames.of(types)
-                        + " with the other's, because it is meant to be shared."),
-            failure);
-    explained.setStackTrace(failure.getStackTrace());
-    return explained;
+    return TwinFailures.explain(
+        failure, Hidden.get(instances::replacedClasses, List.of()), hasOneFixture());
   }
 
   /**
@@ -449,17 +417,5 @@ public final class Round {
 
   private Twin otherThan(Twin twin) {
     return twin.index == 0 ? second : first;
-  }
-
-  /** Returns the first failure, unless it only skips the test and the second does not. */
-  public static @Nullable Throwable worse(@Nullable Throwable one, @Nullable Throwable other) {
-    return (one == null || (other != null && isSkip(one))) ? other : one;
-  }
-
-  private static boolean isSkip(Throwable failure) {
-    return failure
-        .getClass()
-        .getSimpleName()
-        .matches("(TestAborted|AssumptionViolated|Skip)Exception");
   }
 }
