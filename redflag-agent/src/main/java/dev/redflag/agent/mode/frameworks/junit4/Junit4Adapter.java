@@ -13,7 +13,6 @@ import dev.redflag.agent.tests.TestIds;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Schedules.Test;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.trace.event.Event;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;

@@ -17,7 +17,6 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.trace.event.Event;
 import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.Map;

@@ -14,7 +14,6 @@ import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension.Result;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.thread.ThreadState;
-import dev.redflag.trace.event.Event;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
