@@ -147,9 +147,7 @@ final class MethodWalk {
     }
     return field.symbol.descriptor().length() == 1
         ? Untracked.UNKNOWN
-        : (step.kind() == Kind.READ && path.isReplaceable() && isTakenOut(step, index))
-            ? Untracked.FRESH
-            : path;
+        : (path.isReplaceable() && isTakenOut(step, index)) ? Untracked.FRESH : path;
   }
 
   /** An object belongs to the thread that replaces it in its field under a lock. */

@@ -1,7 +1,5 @@
 package dev.redflag.instrument.effects;
 
-import org.jspecify.annotations.Nullable;
-
 /** A field or method as an instruction names it, or a class if the name is empty. */
 public record CodeSymbol(String owner, String name, String descriptor) {
   static final CodeSymbol NONE = ofClass("");
@@ -21,19 +19,5 @@ public record CodeSymbol(String owner, String name, String descriptor) {
     return descriptor.startsWith("L", start)
         ? descriptor.substring(start + 1, descriptor.length() - 1)
         : "";
-  }
-
-  /** The generated methods use method handles, which are slow without the optimizing compiler. */
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof CodeSymbol that
-        && name.equals(that.name)
-        && owner.equals(that.owner)
-        && descriptor.equals(that.descriptor);
-  }
-
-  @Override
-  public int hashCode() {
-    return 31 * (31 * owner.hashCode() + name.hashCode()) + descriptor.hashCode();
   }
 }
