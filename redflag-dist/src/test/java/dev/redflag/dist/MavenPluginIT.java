@@ -50,18 +50,15 @@ class MavenPluginIT {
   @Tag("full")
   void aTrimmedStackTraceStillShowsTheFinding() throws Exception {
     Sample sample = Maven.withPlugin("junit4");
-    sample.replace(
-        "pom.xml",
-        "<plugins>",
-        "<plugins><plugin><artifactId>maven-surefire-plugin</artifactId>"
-            + "<version>2.22.2</version></plugin>");
+    sample.replace("pom.xml", "<version>3.2.5</version>", "<version>2.22.2</version>");
     assertThat(Maven.run(sample, "test").failed()).contains("WARNING: DATA RACE", "Fix: ");
 
     sample.replace("pom.xml", Manual.block("README.md", "xml", "redflag-maven-plugin"), "");
     List<String> command = Maven.command("test");
     command.addAll(0, List.of(Distribution.command(), "run", "--fail-tests", "--quiet", "--"));
     String log = Execution.of(sample.directory(), Maven.ENVIRONMENT, command).log();
-    assertThat(log).containsSubsequence("WARNING: DATA RACE", "Fix: ", "BUILD FAILURE");
+    assertThat(log)
+        .containsSubsequence(":2.22.2:test", "WARNING: DATA RACE", "Fix: ", "BUILD FAILURE");
   }
 
   @Test

@@ -1,9 +1,9 @@
 package dev.redflag.instrument.flow;
 
-import java.util.List;
 import dev.redflag.happensbefore.HiddenState;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Opcodes;
