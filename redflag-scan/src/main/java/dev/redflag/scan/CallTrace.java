@@ -17,12 +17,24 @@ record CallTrace(ScannedMethod method, CodeStep step, @Nullable CallTrace caller
     return Stream.iterate(this, Objects::nonNull, CallTrace::caller);
   }
 
+  boolean passes(ScannedMethod other) {
+    return outwards().anyMatch(at -> at.method.equals(other));
+  }
+
   int depth() {
-    return (int) outwards().count();
+    int depth = 1;
+    for (CallTrace at = caller; at != null; at = at.caller) {
+      depth++;
+    }
+    return depth;
   }
 
   ScannedMethod entry() {
-    return outwards().reduce(this, (inner, outer) -> outer).method;
+    CallTrace at = this;
+    while (at.caller != null) {
+      at = at.caller;
+    }
+    return at.method;
   }
 
   /** Returns the innermost frames and the entry's. */

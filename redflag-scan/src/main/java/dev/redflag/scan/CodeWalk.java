@@ -51,6 +51,12 @@ final class CodeWalk {
   private final Set<ScannedMethod> limited = new LinkedHashSet<>();
   private int nesting;
 
+  /** The calls that access no shared state. Other locks or phases need no further visit. */
+  private final Map<ScannedMethod, Map<List<Referent>, Exit>> inert = new HashMap<>();
+
+  /** Counts the accesses, and the calls that may lead to one. */
+  long effects;
+
   CodeWalk(ScannedCode code, NamePattern threadSafe) {
     this.code = code;
     contents = new FieldContents(code);
@@ -144,8 +150,14 @@ final class CodeWalk {
   }
 
   Exit visit(Context context, @Nullable CallTrace caller) {
+    Exit exit = inert.getOrDefault(context.method, Map.of()).get(context.arguments);
+    // An entry that returns a shared object hands it out, which is an access.
+    if (exit != null && (exit.value instanceof Untracked || !entryContexts.contains(context))) {
+      return exit;
+    }
     Map<Context, Exit> known = visited.computeIfAbsent(context.method, key -> new HashMap<>(2));
-    Exit exit = known.get(context);
+    long before = effects++;
+    exit = known.get(context);
     if (exit != null) {
       return exit;
     }
@@ -162,6 +174,11 @@ final class CodeWalk {
     exit = new MethodWalk(this, context, isEntry ? null : caller).run();
     nesting--;
     known.put(context, exit);
+    if (effects == before + 1
+        && !(context.method.isInitializer() && context.method.owner.isCallback())) {
+      effects = before;
+      inert.computeIfAbsent(context.method, key -> new HashMap<>(2)).put(context.arguments, exit);
+    }
     return exit;
   }
 }

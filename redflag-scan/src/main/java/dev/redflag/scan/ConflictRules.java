@@ -49,7 +49,9 @@ final class ConflictRules {
             .toList();
     List<Conflict> conflicts = new ArrayList<>();
     for (Conflict.Side write : sides) {
-      if (!write.manner().isWrite() || isLockedByChance(write)) {
+      if (!write.manner().isWrite()
+          || isLockedByChance(write)
+          || isOverwrittenFreely(write, sides)) {
         continue;
       }
       for (Conflict.Side other : sides) {
@@ -60,16 +62,13 @@ final class ConflictRules {
       }
     }
     return conflicts.stream()
-        .filter(conflict -> !SetUpCode.explains(conflict, walk.shared))
+        .filter(conflict -> !SetUpCode.explains(conflict, walk) && !isReadByItsWriter(conflict))
         .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
   }
 
   /** A caller's lock means nothing for a write that operations also reach without any. */
   private boolean isLockedByChance(Conflict.Side write) {
-    boolean isUnrelated =
-        isKnownShared() || !write.trace().method().owner.nest.equals(path.rootClass.nest);
-    return isUnrelated
-        && !write.manner().guards().locks().isEmpty()
+    return !write.manner().guards().locks().isEmpty()
         && accesses.entrySet().stream()
             .filter(
                 like ->
@@ -81,6 +80,33 @@ final class ConflictRules {
                         .anyMatch(trace -> trace.step().equals(write.trace().step())));
   }
 
+  /** A lock is not meant for a value that is never read under it, and also stored without it. */
+  private boolean isOverwrittenFreely(Conflict.Side write, List<Conflict.Side> sides) {
+    return !isKnownShared()
+        && variable.object() == null
+        && !write.updates()
+        && !isDoubleChecked(write.manner())
+        && sides.stream()
+            .noneMatch(
+                side -> !side.manner().isWrite() && !side.manner().guards().locks().isEmpty())
+        && sides.stream()
+            .anyMatch(
+                side ->
+                    side.manner().isWrite()
+                        && !side.updates()
+                        && side.manner().guards().locks().isEmpty()
+                        && side.manner().phase() == Phase.OPERATION);
+  }
+
+  /** A background task needs no lock to read what it has written itself. */
+  private boolean isReadByItsWriter(Conflict conflict) {
+    CallTrace read = conflict.other().trace();
+    return !isKnownShared()
+        && !conflict.other().manner().isWrite()
+        && read.entry().symbol.signature().equals("run()V")
+        && read.passes(conflict.write().trace().entry());
+  }
+
   private boolean isKnownShared() {
     return path.isStatic || walk.shared.signOf(path.rootClass).isByDesign();
   }
@@ -90,7 +116,6 @@ final class ConflictRules {
    * no state.
    */
   private boolean isOwned() {
-
     if (path.isStatic
         && path.fields.size() > 1
         && SENTINEL.matcher(path.fields.get(0).name).matches()) {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 record Guards(Set<Held> locks, boolean publishes, boolean hasAcquired) {
   static final Guards NONE = new Guards(Set.of(), false, false);
 
+  private static final Guards ANY_LOCK = NONE.with(Held.UNKNOWN);
+
   /** A lock. One without a path may be any lock, so it protects but is no sign of sharing. */
   record Held(@Nullable ObjectPath path, boolean isRead) {
     static final Held UNKNOWN = new Held(null, false);
@@ -24,9 +26,12 @@ record Guards(Set<Held> locks, boolean publishes, boolean hasAcquired) {
   }
 
   Guards with(Held lock) {
+    if (locks.contains(lock)) {
+      return this;
+    }
     Set<Held> more = new HashSet<>(locks);
     more.add(lock);
-    return new Guards(more, publishes, hasAcquired);
+    return new Guards(Set.copyOf(more), publishes, hasAcquired);
   }
 
   Guards publishing() {
@@ -39,6 +44,6 @@ record Guards(Set<Held> locks, boolean publishes, boolean hasAcquired) {
 
   /** Returns the guards for a call of unrelated code, for which all locks are alike. */
   Guards blurred() {
-    return locks.isEmpty() ? NONE : NONE.with(Held.UNKNOWN);
+    return locks.isEmpty() ? NONE : ANY_LOCK;
   }
 }

@@ -142,6 +142,7 @@ final class MethodWalk {
     }
     if (field.is(Opcodes.ACC_VOLATILE)) {
       noteAcquire();
+      walk.effects++; // Whether its value is taken out depends on the locks.
     } else if (!field.is(Opcodes.ACC_FINAL)) {
       at(step).record(path, null, step.kind() == Kind.WRITE);
     }
@@ -223,7 +224,9 @@ final class MethodWalk {
 
   private List<Referent> operands(CodeStep step) {
     List<Referent> operands = new ArrayList<>(step.operands().size());
-    step.operands().forEach(operand -> operands.add(valueOf(operand)));
+    for (int i = 0; i < step.operands().size(); i++) {
+      operands.add(valueOf(step.operands().get(i)));
+    }
     return operands;
   }
 
@@ -233,7 +236,8 @@ final class MethodWalk {
 
   private Referent valueOf(Sources sources) {
     Referent value = Untracked.NULL;
-    for (int id : sources.ids()) {
+    for (int i = 0; i < sources.ids().size(); i++) {
+      int id = sources.ids().get(i);
       int parameter = Sources.parameter(id);
       if (id != Sources.NULL) {
         value =

@@ -1,10 +1,12 @@
 package dev.redflag.scan;
 
-import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.scan.Conflict.Cause;
 import dev.redflag.scan.Conflict.Side;
-import dev.redflag.scan.code.SharedClasses;
+import dev.redflag.scan.code.EntryMethods.Phase;
+import dev.redflag.scan.code.ScannedMethod;
 import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
 
 /**
  * Recognizes the conflicts of a library in which one access only sets things up. Such code is often
@@ -12,47 +14,63 @@ import java.util.regex.Pattern;
  */
 final class SetUpCode {
   private static final Pattern STORES_SETTING =
-      Pattern.compile("(set|configure|(de|un)?register|start)([A-Z].*)?");
+      Pattern.compile("(set|use|configure|(de|un)?register|start)([A-Z].*)?");
   private static final Pattern INITIALIZES =
-      Pattern.compile("(init|initiali[sz]e|configure|start)([A-Z].*)?|deserialize|readFields");
+      Pattern.compile(
+          "(init|initiali[sz]e|configure|start(up)?|set[uU]p)([A-Z].*)?|deserialize|readFields");
 
   private SetUpCode() {}
 
-  static boolean explains(Conflict conflict, SharedClasses shared) {
+  static boolean explains(Conflict conflict, CodeWalk walk) {
     ObjectPath path = conflict.variable().path();
     Side write = conflict.write();
-    if (shared.signOf(path.rootClass).isByDesign()
-        || shared.signOf(write.trace().entry().owner).isByDesign()) {
+    Side other = conflict.other();
+    ScannedMethod writer = write.trace().entry();
+    if (walk.shared.signOf(path.rootClass).isByDesign()
+        || walk.shared.signOf(writer.owner).isByDesign()
+        || conflict.cause() == Cause.READ_LOCK) {
       return false;
     }
-    boolean overwrites =
-        !write.updates()
-            && (conflict.pattern() == RaceClass.UNORDERED || conflict.pattern() == RaceClass.FLAG);
+    boolean overwrites = conflict.variable().object() == null && !write.updates();
     if (conflict.cause() == Cause.NO_LOCK) {
-      return path.fields.size() == 1
-          && conflict.variable().object() == null
-          && !write.updates()
-          && STORES_SETTING.matcher(write.trace().method().name).matches();
+      return write.manner().phase() == Phase.REGISTRATION
+          ? (overwrites || path.fields.size() > 1)
+          : (overwrites && path.fields.size() == 1 && storesSetting(write.trace().method()));
     }
-    String writer = write.trace().entry().name;
-    boolean restarts = writer.equals("reset") && !conflict.other().manner().isWrite();
-    if (restarts
-        || STORES_SETTING.matcher(conflict.other().trace().entry().name).matches()
-        || (!path.isStatic && writer.equals("<init>"))) {
-      return conflict.cause() != Cause.READ_LOCK;
+    if ((writer.name.equals("reset") && !other.manner().isWrite())
+        || storesSetting(other.trace().entry())
+        || (!path.isStatic && writer.name.equals("<init>"))
+        || (overwrites
+            && storesSetting(writer)
+            && (path.isStatic || hasUnlockedSetter(path, walk)))) {
+      return true;
     }
     boolean isDoubleCheck =
-        conflict.other().trace().step().isTested()
-            && write
-                .trace()
-                .outwards()
-                .anyMatch(at -> at.method().equals(conflict.other().trace().method()));
-    return (conflict.cause() == Cause.MISSING_LOCK || conflict.cause() == Cause.OTHER_LOCK)
+        other.trace().step().isTested() && write.trace().passes(other.trace().method());
+    return conflict.cause() != Cause.INSTANCE_LOCK
         && !isDoubleCheck
-        && (passes(conflict.other()) || ((overwrites || path.fields.size() > 1) && passes(write)));
+        && (initializes(other) || initializes(write));
   }
 
-  private static boolean passes(Side access) {
+  /** One setter without synchronization shows that a class is configured before it is shared. */
+  private static boolean hasUnlockedSetter(ObjectPath path, CodeWalk walk) {
+    return path.rootClass.methods.values().stream()
+        .filter(
+            method ->
+                method.is(Opcodes.ACC_PUBLIC)
+                    && !method.is(Opcodes.ACC_SYNCHRONIZED)
+                    && storesSetting(method))
+        .flatMap(method -> method.steps.stream())
+        .filter(step -> step.kind() == CodeStep.Kind.WRITE && step.locks().isEmpty())
+        .map(step -> walk.code.field(step.symbol()))
+        .anyMatch(field -> field != null && !field.is(Opcodes.ACC_VOLATILE));
+  }
+
+  private static boolean storesSetting(ScannedMethod method) {
+    return STORES_SETTING.matcher(method.name).matches();
+  }
+
+  private static boolean initializes(Side access) {
     return access
         .trace()
         .outwards()

@@ -56,7 +56,7 @@ class StaticScanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Post", "Statics", "Locks", "Beans"})
+  @ValueSource(strings = {"Post", "Statics", "Locks", "Beans", "Libraries"})
   void findsExactlyTheMarkedVariables(String name) throws Exception {
     Path source = PROGRAMS.resolve(name + ".java");
     compile(source);

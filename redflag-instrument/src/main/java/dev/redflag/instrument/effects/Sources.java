@@ -1,8 +1,6 @@
 package dev.redflag.instrument.effects;
 
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.tree.analysis.Value;
 
@@ -41,11 +39,17 @@ public record Sources(int size, List<Integer> ids) implements Value {
   }
 
   Sources with(Sources other) {
-    if (ids.size() >= MAX_IDS || ids.containsAll(other.ids)) {
+    if (ids.size() >= MAX_IDS) {
       return this;
     }
-    Set<Integer> all = new LinkedHashSet<>(ids);
-    all.addAll(other.ids);
-    return new Sources(size, List.copyOf(all));
+    List<Integer> all = ids;
+    for (int i = 0; i < other.ids.size(); i++) {
+      if (!ids.contains(other.ids.get(i))) {
+        Integer[] more = all.toArray(new Integer[all.size() + 1]);
+        more[all.size()] = other.ids.get(i);
+        all = List.of(more);
+      }
+    }
+    return all.size() == ids.size() ? this : new Sources(size, all);
   }
 }

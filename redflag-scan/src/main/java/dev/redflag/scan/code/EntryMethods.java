@@ -66,6 +66,9 @@ public final class EntryMethods {
   /** The top-level classes that contain a call of each symbol. */
   private final Map<CodeSymbol, Set<String>> calledIn = new HashMap<>();
 
+  /** The methods whose receiver a caller in another class locks for the call. */
+  private final Set<ScannedMethod> lockedByClients = new HashSet<>();
+
   /** Reads all calls. */
   public EntryMethods(ScannedCode code, SharedClasses shared) {
     this.code = code;
@@ -78,10 +81,13 @@ public final class EntryMethods {
           if ((step.kind() == CodeStep.Kind.CALL || step.kind() == CodeStep.Kind.LAMBDA)
               && !step.symbol().equals(method.symbol)) {
             calledIn.computeIfAbsent(step.symbol(), key -> new HashSet<>(2)).add(type.nest);
-            code.targets(step.symbol())
-                .forEach(
-                    target ->
-                        callers.computeIfAbsent(target, key -> new LinkedHashSet<>()).add(method));
+            for (ScannedMethod target : code.targets(step.symbol())) {
+              callers.computeIfAbsent(target, key -> new LinkedHashSet<>()).add(method);
+              if (method.locksReceiverOf(step)
+                  && !code.ancestors(type.nest).contains(target.owner)) {
+                lockedByClients.add(target);
+              }
+            }
           }
         }
       }
@@ -112,7 +118,8 @@ public final class EntryMethods {
       return false;
     } else if (method.annotations.stream().anyMatch(CALLED_BY_CONTAINER.asMatchPredicate())) {
       return true;
-    } else if (method.is(Opcodes.ACC_PRIVATE)) {
+    } else if (method.is(Opcodes.ACC_PRIVATE)
+        || (lockedByClients.contains(method) && shared.signOf(type) == Sign.LOCKS)) {
       return false;
     } else if (shared.signOf(type) == Sign.BEAN
         && (hasOutsideCaller(method) || isOnlyCalledAtStartUp(method, 0))) {

@@ -6,13 +6,11 @@ import dev.redflag.instrument.effects.JdkEffects;
 import dev.redflag.instrument.effects.Sources;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
@@ -70,13 +68,19 @@ public final class FieldContents {
 
   /** Returns the JDK class that makes some contents unsafe, unless others are concurrent. */
   public @Nullable String unsafeClass(Contents contents, String declared) {
-    List<String> bases =
-        Stream.concat(contents.classes.stream(), Stream.of(declared))
-            .map(code::externalBase)
-            .toList();
-    return bases.stream().anyMatch(name -> name.contains("/concurrent/"))
+    String base = code.externalBase(declared);
+    String unsafe = null;
+    for (String name : contents.classes) {
+      String stored = code.externalBase(name);
+      if (stored.contains("/concurrent/")) {
+        return null;
+      } else if (unsafe == null && JdkEffects.isUnsafe(stored)) {
+        unsafe = stored;
+      }
+    }
+    return base.contains("/concurrent/")
         ? null
-        : bases.stream().filter(JdkEffects::isUnsafe).findFirst().orElse(null);
+        : (unsafe == null && JdkEffects.isUnsafe(base)) ? base : unsafe;
   }
 
   private void store(CodeSymbol symbol, boolean elements, ScannedMethod method, Sources value) {

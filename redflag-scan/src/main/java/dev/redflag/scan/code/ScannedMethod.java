@@ -57,6 +57,14 @@ public final class ScannedMethod extends Declaration {
         && !updates(write);
   }
 
+  /** Returns true for a call inside a block that is synchronized on the same variable. */
+  boolean locksReceiverOf(CodeStep call) {
+    return call.isInstanceCall()
+        && !call.locks().isEmpty()
+        && call.locks().stream()
+            .anyMatch(lock -> steps.get(lock).operands().equals(call.operands().subList(0, 1)));
+  }
+
   /** Returns the stack frame of a step. */
   public String frame(CodeStep step) {
     return this + "(" + owner.sourceFile + (step.line() > 0 ? ":" + step.line() : "") + ")";

@@ -1,0 +1,150 @@
+import java.util.*;
+
+public class Libraries {
+  public static class Configured {
+    private static String prefix;
+    private static boolean tracing;
+    private final Set<String> scopes = new HashSet<>();
+    private int delay;
+    private String name;
+    private Object pipeline;
+
+    public static synchronized void usePrefix(String text) {
+      prefix = text;
+    }
+
+    public static void enable() {
+      tracing = System.getenv("TRACE") != null;
+    }
+
+    public void setName(String text) {
+      name = text;
+    }
+
+    public synchronized void setDelay(int millis) {
+      delay = millis;
+    }
+
+    public synchronized void startup() {
+      pipeline = new Object();
+    }
+
+    public synchronized void require() {
+      initScopes();
+    }
+
+    private void initScopes() {
+      scopes.add("a");
+    }
+
+    public String describe() {
+      return prefix + tracing + name + delay + pipeline + scopes.contains("a");
+    }
+  }
+
+  public static class Reconfigurable {
+    private int limit; // candidate: unordered-access
+
+    public synchronized void setLimit(int most) {
+      limit = most;
+    }
+
+    public boolean allows(int count) {
+      return count < limit;
+    }
+  }
+
+  public static class LockedByChance {
+    private final List<String> keys = new ArrayList<>();
+    private boolean used;
+
+    public synchronized void read(String key) {
+      add(key);
+      used = true;
+    }
+
+    public void add(String key) {
+      keys.add(key);
+      used = true;
+    }
+  }
+
+  public static class Node {
+    private final Set<String> children = new HashSet<>();
+    private int version; // candidate: unordered-access
+
+    public synchronized void add(String child) {
+      children.add(child);
+      version++;
+    }
+
+    public Set<String> children() {
+      return children;
+    }
+
+    public int version() {
+      return version;
+    }
+  }
+
+  public static class Tree {
+    public static int weight(Node node) {
+      synchronized (node) {
+        return node.children().size() + node.version();
+      }
+    }
+
+    public static int forgetsTheLock(Node node) {
+      return node.version();
+    }
+  }
+
+  public static class Context {
+    private int polls;
+
+    int poll() {
+      synchronized (this) {
+        polls++;
+      }
+      return polls;
+    }
+  }
+
+  public static class Loop implements Runnable {
+    private final Context context = new Context();
+
+    public void run() {
+      context.poll();
+    }
+  }
+
+  public static class Counter {
+    private static int total; // candidate: lost-update
+
+    public static void first() {
+      apply(new int[1]);
+    }
+
+    public static synchronized void locked() {
+      pass();
+    }
+
+    public static void unlocked() {
+      pass();
+    }
+
+    private static void pass() {
+      total++;
+    }
+
+    private static void apply(int[] cells) {
+      cells[0]++;
+    }
+
+    private static final int[] CELLS = {0}; // candidate: array-element
+
+    public static void second() {
+      apply(CELLS);
+    }
+  }
+}
