@@ -56,16 +56,29 @@ public class Libraries {
 
   public static class LockedByChance {
     private final List<String> keys = new ArrayList<>();
-    private boolean used;
 
     public synchronized void read(String key) {
       add(key);
-      used = true;
     }
 
     public void add(String key) {
       keys.add(key);
-      used = true;
+    }
+  }
+
+  public static class Forgetful {
+    private int sent; // candidate: lost-update
+
+    public synchronized void send() {
+      count();
+    }
+
+    public void resend() {
+      count();
+    }
+
+    private void count() {
+      sent++;
     }
   }
 
@@ -145,6 +158,52 @@ public class Libraries {
 
     public static void second() {
       apply(CELLS);
+    }
+  }
+
+  public static class Promise {
+    private final List<Runnable> listeners = new ArrayList<>();
+    private boolean done;
+    private int timeout;
+
+    public synchronized void listen(Runnable listener) {
+      if (!done) {
+        listeners.add(listener);
+      }
+    }
+
+    public void complete() {
+      synchronized (this) {
+        if (done) {
+          return;
+        }
+        done = true;
+      }
+      listeners.forEach(Runnable::run);
+    }
+
+    public synchronized void setTimeout(int millis) {
+      if (!listeners.isEmpty()) {
+        throw new IllegalStateException();
+      }
+      timeout = millis;
+    }
+
+    public int timeout() {
+      return timeout;
+    }
+  }
+
+  public static class Manager {
+    private static final Manager GLOBAL = new Manager();
+    private final List<String> parts = new ArrayList<>();
+
+    public static void buildFinished() {
+      GLOBAL.close();
+    }
+
+    public void close() {
+      parts.clear();
     }
   }
 }

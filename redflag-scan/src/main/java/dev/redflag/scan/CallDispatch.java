@@ -30,10 +30,9 @@ record CallDispatch(WalkPoint at) {
           : Exit.UNKNOWN;
     }
     List<ScannedMethod> targets = at.walk().code.targets(step.symbol());
-    String exact = classOf(receiver);
-    if (exact != null
-        && step.opcode() != Opcodes.INVOKESPECIAL
-        && (targets.isEmpty() || !targets.get(0).is(Opcodes.ACC_PRIVATE))) {
+    String exact = step.opcode() == Opcodes.INVOKESPECIAL ? null : classOf(receiver);
+    if (exact != null && (targets.isEmpty() || !targets.get(0).is(Opcodes.ACC_PRIVATE))) {
+
       ScannedMethod target = at.walk().code.method(exact, step.symbol());
       targets = target == null ? List.of() : List.of(target);
     }
@@ -86,7 +85,8 @@ record CallDispatch(WalkPoint at) {
     boolean crosses = false;
     if (!target.is(Opcodes.ACC_STATIC) && !target.isInitializer() && !given.isEmpty()) {
       ScannedClass type =
-          walk.code.ancestors(call.owner()).contains(target.owner)
+          (!call.owner().equals(target.owner.name)
+                  && walk.code.ancestors(call.owner()).contains(target.owner))
               ? walk.code.find(call.owner())
               : target.owner;
       crosses = startsNewPath(given.get(0), walk.shared.signOf(type));

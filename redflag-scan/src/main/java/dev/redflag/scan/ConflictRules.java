@@ -49,9 +49,7 @@ final class ConflictRules {
             .toList();
     List<Conflict> conflicts = new ArrayList<>();
     for (Conflict.Side write : sides) {
-      if (!write.manner().isWrite()
-          || isLockedByChance(write)
-          || isOverwrittenFreely(write, sides)) {
+      if (!write.manner().isWrite() || isLockedByChance(write)) {
         continue;
       }
       for (Conflict.Side other : sides) {
@@ -66,8 +64,13 @@ final class ConflictRules {
         .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
   }
 
-  /** A caller's lock means nothing for a write that operations also reach without any. */
+  /**
+   * A caller's lock means nothing for a write that operations also reach without any. A class's own
+   * helper is the exception: there, one of its callers has forgotten the lock.
+   */
   private boolean isLockedByChance(Conflict.Side write) {
+    boolean isUnrelated =
+        isKnownShared() || !write.trace().method().owner.nest.equals(path.rootClass.nest);
     return !write.manner().guards().locks().isEmpty()
         && accesses.entrySet().stream()
             .filter(
@@ -77,25 +80,10 @@ final class ConflictRules {
             .anyMatch(
                 like ->
                     like.getValue().stream()
-                        .anyMatch(trace -> trace.step().equals(write.trace().step())));
-  }
-
-  /** A lock is not meant for a value that is never read under it, and also stored without it. */
-  private boolean isOverwrittenFreely(Conflict.Side write, List<Conflict.Side> sides) {
-    return !isKnownShared()
-        && variable.object() == null
-        && !write.updates()
-        && !isDoubleChecked(write.manner())
-        && sides.stream()
-            .noneMatch(
-                side -> !side.manner().isWrite() && !side.manner().guards().locks().isEmpty())
-        && sides.stream()
-            .anyMatch(
-                side ->
-                    side.manner().isWrite()
-                        && !side.updates()
-                        && side.manner().guards().locks().isEmpty()
-                        && side.manner().phase() == Phase.OPERATION);
+                        .anyMatch(
+                            trace ->
+                                trace.step().equals(write.trace().step())
+                                    && (isUnrelated || write.trace().passes(trace.entry()))));
   }
 
   /** A background task needs no lock to read what it has written itself. */

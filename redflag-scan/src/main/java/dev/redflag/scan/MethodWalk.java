@@ -123,6 +123,12 @@ final class MethodWalk {
   }
 
   private Referent accessField(CodeStep step, int index) {
+    if (!step.operands().isEmpty()
+        && step.opcode() != Opcodes.PUTSTATIC
+        && first(step) == Untracked.UNKNOWN
+        && !step.symbol().name().startsWith("this$")) {
+      return Untracked.UNKNOWN; // Most accesses end here, without the cost of resolving the field.
+    }
     ScannedField field = walk.code.field(step.symbol());
     if (field == null) {
       return Untracked.UNKNOWN;
@@ -146,9 +152,22 @@ final class MethodWalk {
     } else if (!field.is(Opcodes.ACC_FINAL)) {
       at(step).record(path, null, step.kind() == Kind.WRITE);
     }
+    if (claimsFlag(step)) {
+      guards = guards.with(Held.UNKNOWN);
+    }
     return field.symbol.descriptor().length() == 1
         ? Untracked.UNKNOWN
         : (path.isReplaceable() && isTakenOut(step, index)) ? Untracked.FRESH : path;
+  }
+
+  /** Testing and setting a flag in a locked block lets one thread go on, like a compare-and-set. */
+  private boolean claimsFlag(CodeStep write) {
+    return write.kind() == Kind.WRITE
+        && !write.locks().isEmpty()
+        && write.symbol().descriptor().equals("Z")
+        && method.initializes(write)
+        && method.steps.stream()
+            .noneMatch(step -> step.locks().isEmpty() && step.symbol().equals(write.symbol()));
   }
 
   /** An object belongs to the thread that replaces it in its field under a lock. */
@@ -165,7 +184,7 @@ final class MethodWalk {
   private Referent call(CodeStep step) {
     List<Referent> arguments = operands(step);
     ScannedClass created =
-        (step.isInstanceCall() && step.symbol().name().equals("<init>"))
+        (step.opcode() == Opcodes.INVOKESPECIAL && step.symbol().name().equals("<init>"))
             ? walk.code.find(step.symbol().owner())
             : null;
     if (created != null && created.isAnonymous) {

@@ -19,6 +19,8 @@ final class SetUpCode {
       Pattern.compile(
           "(init|initiali[sz]e|configure|start(up)?|set[uU]p)([A-Z].*)?|deserialize|readFields");
 
+  private static final Pattern ENDS = Pattern.compile("close|stop|shutdown|destroy|dispose");
+
   private SetUpCode() {}
 
   static boolean explains(Conflict conflict, CodeWalk walk) {
@@ -33,12 +35,16 @@ final class SetUpCode {
     }
     boolean overwrites = conflict.variable().object() == null && !write.updates();
     if (conflict.cause() == Cause.NO_LOCK) {
+      if (path.fields.size() > 1 && passes(write, ENDS)) {
+        return true;
+      }
       return write.manner().phase() == Phase.REGISTRATION
           ? (overwrites || path.fields.size() > 1)
           : (overwrites && path.fields.size() == 1 && storesSetting(write.trace().method()));
     }
     if ((writer.name.equals("reset") && !other.manner().isWrite())
         || storesSetting(other.trace().entry())
+        || refusesOnceInUse(write.trace().method())
         || (!path.isStatic && writer.name.equals("<init>"))
         || (overwrites
             && storesSetting(writer)
@@ -49,7 +55,7 @@ final class SetUpCode {
         other.trace().step().isTested() && write.trace().passes(other.trace().method());
     return conflict.cause() != Cause.INSTANCE_LOCK
         && !isDoubleCheck
-        && (initializes(other) || initializes(write));
+        && (passes(other, INITIALIZES) || passes(write, INITIALIZES));
   }
 
   /** One setter without synchronization shows that a class is configured before it is shared. */
@@ -66,14 +72,17 @@ final class SetUpCode {
         .anyMatch(field -> field != null && !field.is(Opcodes.ACC_VOLATILE));
   }
 
+  private static boolean refusesOnceInUse(ScannedMethod method) {
+    return storesSetting(method)
+        && method.steps.stream()
+            .anyMatch(step -> step.symbol().owner().equals("java/lang/IllegalStateException"));
+  }
+
   private static boolean storesSetting(ScannedMethod method) {
     return STORES_SETTING.matcher(method.name).matches();
   }
 
-  private static boolean initializes(Side access) {
-    return access
-        .trace()
-        .outwards()
-        .anyMatch(at -> INITIALIZES.matcher(at.method().name).matches());
+  private static boolean passes(Side access, Pattern names) {
+    return access.trace().outwards().anyMatch(at -> names.matcher(at.method().name).matches());
   }
 }

@@ -1,5 +1,7 @@
 package dev.redflag.instrument.effects;
 
+import org.jspecify.annotations.Nullable;
+
 /** A field or method as an instruction names it, or a class if the name is empty. */
 public record CodeSymbol(String owner, String name, String descriptor) {
   static final CodeSymbol NONE = ofClass("");
@@ -19,5 +21,19 @@ public record CodeSymbol(String owner, String name, String descriptor) {
     return descriptor.startsWith("L", start)
         ? descriptor.substring(start + 1, descriptor.length() - 1)
         : "";
+  }
+
+  /** Symbols are hot keys, and a record's generated methods are slow without the optimizing JIT. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof CodeSymbol that
+        && name.equals(that.name)
+        && owner.equals(that.owner)
+        && descriptor.equals(that.descriptor);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * owner.hashCode() + name.hashCode() + descriptor.length();
   }
 }

@@ -15,7 +15,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
 
 /** All scanned classes. It resolves symbols; those of missing classes resolve to nothing. */
 public final class ScannedCode implements ClassFiles {
@@ -98,6 +100,12 @@ public final class ScannedCode implements ClassFiles {
   public byte @Nullable [] read(String path) {
     ScannedClass type = find(path.substring(0, path.length() - ".class".length()));
     return type == null ? null : type.bytes;
+  }
+
+  /** Parses a class without its line numbers, which only the steps need. */
+  @Override
+  public @Nullable ClassNode parse(String name, int flags) {
+    return ClassFiles.super.parse(name, flags | ClassReader.SKIP_DEBUG);
   }
 
   /** Returns a class, its superclasses and then its interfaces, as far as they were scanned. */
