@@ -179,7 +179,7 @@ public final class BuildResult {
     return FailureText.ofRun(run)
         + RaceSummary.wrap(text.clusters())
         + ((passes() && !options.verbose()) ? "" : text.dependencies())
-        + RaceSummary.wrap(text.noticesWithout(partial))
+        + (passes() ? text.noticesWithout(partial) : RaceSummary.wrap(text.notices()))
         + UseReport.text(options.suppressions().uses(run), options.verbose())
         + SharingText.line(run.coverage().sharing(), run.coverage().scan())
         + text.summary(Plural.of(jvms, "JVM"))

@@ -77,13 +77,13 @@ class LateFinalsTest {
   }
 
   private static Set<String> lateFinalsOf(Class<?> type) {
-    ClassReader reader = new ClassReader(read(type.getName().replace('.', '/')));
+    ClassReader reader = new ClassReader(read(type.getName().replace('.', '/') + ".class"));
     ClassShape shape = ClassShape.read(reader, new AnnotatedCode(List.of()));
     return LateFinals.of(reader, shape, null, LateFinalsTest::read).fields();
   }
 
-  private static byte[] read(String name) {
-    try (InputStream in = LateFinalsTest.class.getResourceAsStream("/" + name + ".class")) {
+  private static byte[] read(String path) {
+    try (InputStream in = LateFinalsTest.class.getResourceAsStream("/" + path)) {
       return in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
