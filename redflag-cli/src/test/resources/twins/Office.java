@@ -146,6 +146,8 @@ public class Office {
   public static class Rooms {
     static volatile long opened;
     final Set<String> taken = ConcurrentHashMap.newKeySet();
+    final java.util.concurrent.atomic.AtomicBoolean busy =
+        new java.util.concurrent.atomic.AtomicBoolean();
     volatile int tickets;
     volatile int guarded;
 
@@ -155,6 +157,12 @@ public class Office {
       }
       taken.add("blue");
       taken.remove("blue");
+    }
+
+    public void clean() {
+      if (!busy.get() && busy.compareAndSet(false, true)) {
+        busy.set(false);
+      }
     }
 
     public int draw() {

@@ -187,6 +187,7 @@ class CheckThenActTest {
     rooms.draw();
     Office.Rooms.open();
     rooms.drawWithLock();
+    rooms.clean();
   }
 
   @Test
@@ -194,6 +195,29 @@ class CheckThenActTest {
     Office.Rooms.fill(OF_TESTS);
   }
 }
+
+class HalfSetUpTest {
+  static final Semaphore PORT = new Semaphore(1);
+  final Office.Post post = spy(new Office.Post());
+
+  @BeforeEach
+  void open() {
+    assertTrue(PORT.tryAcquire());
+    doNothing().when(post).deliver();
+  }
+
+  @AfterEach
+  void close() {
+    post.deliver();
+  }
+
+  @Test
+  void delivers() {
+    post.deliver();
+  }
+}
+
+class InheritingTest extends OnceTest {}
 
 class MeterTest {
   @Test

@@ -63,9 +63,10 @@ class TwinDecisionsIT {
   @Tag("full")
   @Test
   void whatIsMockedNeverRuns() throws IOException {
-    Result result = run("--twins", "ClassMockTest FieldMockTest LazyMockTest CommonMockTest");
+    Result result =
+        run("--twins", "ClassMockTest FieldMockTest LazyMockTest CommonMockTest HalfSetUpTest");
 
-    assertThat(result.stdout()).doesNotContain("REAL mail").contains("6 tests successful");
+    assertThat(result.stdout()).doesNotContain("REAL mail").contains("7 tests successful");
     assertThat(result.twins().notTwinned())
         .extracting(Twinning.Entry::name)
         .containsExactlyInAnyOrder(
@@ -101,7 +102,7 @@ class TwinDecisionsIT {
   @Test
   void aGreenRunIsBriefAndSaysWhatWasNotShared() throws IOException {
     Result result =
-        run("--twins --not-twinned **/OnceTest.java,RacyTest.lazily", "MeterTest OnceTest");
+        run("--twins --not-twinned **/OnceTest.java,RacyTest.lazily", "MeterTest InheritingTest");
 
     assertThat(result.status()).isZero();
     assertThat(result.stderr())

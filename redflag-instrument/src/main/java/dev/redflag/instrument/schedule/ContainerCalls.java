@@ -156,6 +156,21 @@ public final class ContainerCalls {
     }
   }
 
+  /**
+   * In {@code !busy.get() && busy.compareAndSet(false, true)}, the first call is only a shortcut.
+   */
+  private static boolean isDecidedAtomically(MethodCode code, int check, int act) {
+    String owner = ((MethodInsnNode) code.original[check]).owner;
+    for (int i = check; owner.contains("/atomic/") && i < act; i++) {
+      if (code.original[i] instanceof MethodInsnNode call
+          && call.owner.equals(owner)
+          && (call.name.startsWith("compareAnd") || call.name.equals("getAndSet"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static List<ContainerCall.Guard> guardsOf(
       MethodCode code, CallDependence dependence, List<Integer> positions, int act, int first) {
     List<ContainerCall.Guard> guards = new ArrayList<>();
@@ -164,7 +179,9 @@ public final class ContainerCalls {
       ContainerMethods.Rule rule =
           ContainerMethods.ruleOf(
               (MethodInsnNode) code.original[check], (MethodInsnNode) code.original[act]);
-      if (rule == null || (rule.onlyRemovals() && dependence.testsForNull(act))) {
+      if (rule == null
+          || isDecidedAtomically(code, check, act)
+          || (rule.onlyRemovals() && dependence.testsForNull(act))) {
         continue;
       }
       boolean passesResult = dependence.passesResult(check, act);

@@ -214,12 +214,24 @@ public final class MethodPurposes {
       return true;
     } else if (!method.desc.endsWith(")V") && !method.desc.endsWith(")L" + type.name + ';')) {
       return false;
+    } else if (isFluentSetter(method)) {
+      return true;
     } else if (parameters == 0) {
       return SETTING_VERBS.matcher(method.name).matches() || isCalledByCallback(type, method);
     }
     return parameters == 1
         && SETTING_VERBS.matcher(method.name).matches()
         && codeOf(method).anyMatch(MethodPurposes::replacesValue);
+  }
+
+  /** The caller has checked that the result is void or of the method's own class. */
+  private static boolean isFluentSetter(MethodNode method) {
+    return !method.desc.endsWith(")V")
+        && codeOf(method).anyMatch(insn -> insn.getOpcode() == Opcodes.PUTFIELD)
+        && codeOf(method)
+            .noneMatch(
+                insn ->
+                    insn.getOpcode() == Opcodes.GETFIELD || insn.getOpcode() == Opcodes.GETSTATIC);
   }
 
   private static boolean replacesValue(AbstractInsnNode insn) {

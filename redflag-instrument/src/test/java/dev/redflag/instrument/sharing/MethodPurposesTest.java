@@ -32,6 +32,11 @@ class MethodPurposesTest {
       return this;
     }
 
+    Bean offset(int hours) {
+      zone = java.time.ZoneOffset.ofHours(hours).getId();
+      return this;
+    }
+
     String greet(String name) {
       zone = name;
       return name;
@@ -103,6 +108,7 @@ class MethodPurposesTest {
     "sweep, SERIAL",
     "setCodes, MAYBE_START_UP",
     "fill, MAYBE_START_UP",
+    "offset, MAYBE_START_UP",
     "register, MAYBE_START_UP"
   })
   void annotationsAndCodeCountBeforeNames(String method, MethodPurposes.Purpose expected) {

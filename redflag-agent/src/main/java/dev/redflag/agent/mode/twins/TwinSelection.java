@@ -17,6 +17,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which tests run as twins, and whose own failures count. */
@@ -124,6 +125,19 @@ public final class TwinSelection {
     boolean excluded = options.excludes(name) || (!mark.isEmpty() && !mark.equals(TWINS));
     for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
       excluded |= options.excludes(outer.getName());
+    }
+    String method = name.substring(name.indexOf('#') + 1);
+    for (Class<?> base = type.getSuperclass();
+        base != null && base.getClassLoader() != null;
+        base = base.getSuperclass()) {
+      boolean declares =
+          !options.notTwinned().isEmpty()
+              && Stream.of(base.getDeclaredMethods())
+                  .anyMatch(inherited -> inherited.getName().equals(method));
+      excluded |=
+          declares
+              && (options.excludes(base.getName())
+                  || options.excludes(base.getName() + '#' + method));
     }
     return excluded;
   }

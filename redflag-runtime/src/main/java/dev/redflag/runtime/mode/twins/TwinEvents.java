@@ -2,7 +2,10 @@ package dev.redflag.runtime.mode.twins;
 
 import org.jspecify.annotations.Nullable;
 
-/** Receives the calls of instrumented code. No method may throw. */
+/**
+ * Receives the calls of instrumented code. No method may throw, and {@link #onObtain} in a twin
+ * whose result does not count.
+ */
 public interface TwinEvents {
 
   /** The project's code is about to write or to call. */

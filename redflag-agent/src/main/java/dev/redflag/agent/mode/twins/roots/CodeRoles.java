@@ -54,6 +54,11 @@ public final class CodeRoles {
     return roles.containsValue(Role.MAIN);
   }
 
+  /** Returns true for a class of main code, and for its spies and proxies. */
+  public boolean extendsMain(@Nullable Class<?> type) {
+    return type != null && (isMain(type.getName()) || extendsMain(type.getSuperclass()));
+  }
+
   public boolean isMain(String className) {
     return roles.get(className) == Role.MAIN;
   }

@@ -62,6 +62,7 @@ public final class CodeEvents implements TwinEvents {
 
   @Override
   public Object onObtain(Object object, int site, boolean isQuery) {
+    stopUnmockedTearDown(object);
     Caller caller = caller();
     Intent intent = caller == null ? Intent.NONE : intentOf(object);
     if (intent == Intent.NONE && !isQuery) {
@@ -76,6 +77,17 @@ public final class CodeEvents implements TwinEvents {
     Instances.Offer chosen = Hidden.get(() -> caller.instances.choose(caller.twin, site, own), own);
     chosen.published().join();
     return chosen.instance();
+  }
+
+  /** A set-up that has failed may not have installed the mocks that its tear-down relies on. */
+  private void stopUnmockedTearDown(Object object) {
+    Round round = rounds.current;
+    if (round != null
+        && round.lacksMocks(Thread.currentThread())
+        && Hidden.get(() -> rounds.roles.extendsMain(object.getClass()), true)) {
+      throw new IllegalStateException(
+          "Redflag has stopped this tear-down, because its set-up failed before it had installed all mocks");
+    }
   }
 
   private void addUnshared(@Nullable Caller caller, Object object) {

@@ -150,6 +150,10 @@ final class Instances {
     counterparts.forEach(Map::clear);
   }
 
+  synchronized boolean hasMocks() {
+    return !mocks.isEmpty() || !sharedSpies.isEmpty();
+  }
+
   /** Returns true if the test has used an instance that is meant to be shared. */
   synchronized boolean hasShared() {
     return !used.isEmpty();

@@ -128,6 +128,19 @@ public final class Round {
     return List.of(first, second);
   }
 
+  /**
+   * Returns true if a thread runs the tear-down after a failed second set-up, in a test that has
+   * mocks.
+   */
+  boolean lacksMocks(Thread thread) {
+    Twin late = replaced;
+    return late != null
+        && thread.equals(late.thread)
+        && late.stage == Twin.Stage.TEAR_DOWN
+        && !late.isSetUp
+        && instances.hasMocks();
+  }
+
   boolean hasOneFixture() {
     return replaced != null;
   }
@@ -152,6 +165,7 @@ public final class Round {
    * @param body runs only the test method, on the instance of this twin
    */
   boolean tryStartBody(Twin twin, Twin.Script body) {
+    twin.isSetUp = true;
     Twin other = otherThan(twin);
     synchronized (this) {
       if (twin.equals(replaced) || twin.stage != Twin.Stage.SET_UP) {

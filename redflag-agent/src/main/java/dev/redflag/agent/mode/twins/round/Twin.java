@@ -43,6 +43,7 @@ public final class Twin {
 
   volatile Stage stage = Stage.SET_UP;
 
+  volatile boolean isSetUp;
   volatile @Nullable Throwable failure;
 
   /**
