@@ -69,7 +69,7 @@ final class UnmatchedTests {
               ? !String.valueOf(System.getenv("JAVA_TOOL_OPTIONS")).contains("redflag")
               : outputs.stream().noneMatch(UnmatchedTests::isNotCompiledYet);
       if (isWholeBuild && files.containsKey(type)) {
-        sentences().forEach(warnings);
+        sentences().forEach(this::warn);
       }
     }
   }
@@ -86,6 +86,15 @@ final class UnmatchedTests {
               + "' matches no test, so it excludes nothing.");
     }
     return sentences;
+  }
+
+  /** Surefire 2 shows only what goes through its own stream. */
+  private void warn(String sentence) {
+    if (System.err.getClass().getName().startsWith("org.apache.maven.")) {
+      System.err.println("Redflag: " + sentence);
+    } else {
+      warnings.accept(sentence);
+    }
   }
 
   private void match(String name) {
