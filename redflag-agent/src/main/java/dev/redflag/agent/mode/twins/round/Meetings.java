@@ -141,6 +141,7 @@ final class Meetings {
       return null;
     }
     if ((other == null ? timeoutsOfOthers : timeoutsOfTwins) >= TIMEOUTS
+        || (!hasDiverged && me.partnerWaits.awaitsDatabase())
         || (partner != null && hasDiverged && !isAheadOf(partner))) {
       pass(site);
       return null;

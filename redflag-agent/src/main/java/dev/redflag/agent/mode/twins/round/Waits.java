@@ -33,9 +33,12 @@ final class Waits {
     }
   }
 
+  private static final long TRUST_MILLIS = 200;
+
   private final CodeRoles roles;
   private Kind last = Kind.OTHER;
   private long since;
+  private long observed;
 
   /** Creates the observer of one thread. */
   Waits(CodeRoles roles) {
@@ -58,7 +61,18 @@ final class Waits {
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     since = kind == last ? since : now;
     last = kind;
+    observed = now;
     return now - since >= kind.millis ? kind : Kind.OTHER;
+  }
+
+  /**
+   * Returns true if the thread was held up by the database a moment ago. Observing it at every site
+   * would keep its row locked until the database's timeout.
+   */
+  boolean awaitsDatabase() {
+    return (last == Kind.ROW_LOCK || last == Kind.DATABASE_SERVER)
+        && observed - since >= last.millis
+        && TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) - observed < TRUST_MILLIS;
   }
 
   /** Returns true if the thread was waiting when it was last observed. */
