@@ -162,7 +162,6 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <exclude>org.ow2.asm:asm-commons</exclude>
                   <exclude>com.google.errorprone:*</exclude>
                 </excludes>
               </artifactSet>
@@ -177,7 +176,6 @@
                     <include>dev/redflag/instrument/config/ObjectsCalls*.class</include>
                     <include>dev/redflag/instrument/config/StateMethods.class</include>
                     <include>dev/redflag/instrument/jdk/JdkStates*.class</include>
-                    <include>dev/redflag/instrument/classfile/RecordedMethod*.class</include>
                     <include>dev/redflag/instrument/mode/sampling/ObjectCalls.class</include>
                     <include>dev/redflag/instrument/flow/*.class</include>
                     <include>dev/redflag/instrument/effects/*.class</include>
