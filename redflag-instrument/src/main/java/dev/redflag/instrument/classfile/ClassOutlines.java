@@ -70,12 +70,12 @@ public final class ClassOutlines {
     return name.startsWith("java/") ? MISSING : of(name);
   }
 
-  /** Adds a class that is at hand, and whose file the source may not have. */
+  /** Adds a class that the caller has read, and whose file the source may not have. */
   public void add(ClassNode type) {
     known.put(type.name, outlineOf(type));
   }
 
-  /** Adds a class file that is at hand. */
+  /** Adds a class file that the caller has read. */
   public void add(ClassReader file) {
     ClassNode type = new ClassNode();
     file.accept(type, FLAGS);
