@@ -228,7 +228,6 @@ public final class Instrumenter {
     ClassPlan plan =
         ClassPlan.ofReference(
             reader,
-            ClassShape.read(reader, annotated),
             host.getClassLoader(),
             record,
             verdict == Scope.Verdict.WHOLE && selection == null,
@@ -241,7 +240,7 @@ public final class Instrumenter {
         SharingWeaver.weaveReference(received, record.use);
       }
       plan.include(received.digest().isEmpty() ? null : received);
-      return link(weave(bytes, plan, false, hiddenUses), record, received.numbers());
+      return link(weave(plan, false, hiddenUses), record, received.numbers());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       coverage.untouched(className, "a method reference could not be instrumented: " + e);
       return null;
@@ -278,9 +277,12 @@ public final class Instrumenter {
     ClassShape shape;
     try {
       reader = reader(bytes);
-      shape = ClassShape.read(reader, annotated);
+      shape = reader.shape();
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("it is cut off or damaged", e);
+    }
+    for (ClassShape.Mark mark : shape.marks) {
+      annotated.note(mark.descriptor(), mark.element());
     }
     if (reader.getSuperName() != null) {
       scope.hidden().loads(shape.className(), reader.getSuperName().replace('/', '.'));
@@ -322,11 +324,11 @@ public final class Instrumenter {
             ? pruning.without(Optimization.COUNTED_LOOPS).without(Optimization.COVERED_ACCESSES)
             : pruning;
     ClassPlan plan =
-        new ClassPlan(reader, shape, loader, record, checks, loggingScope(hiddenUses), allowed);
+        new ClassPlan(reader, loader, record, checks, loggingScope(hiddenUses), allowed);
     plan.include(requests.isEmpty() ? null : received);
     plan.checkAtomicCalls(atomics);
     WovenClass woven =
-        weave(bytes, selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
+        weave(selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
     if (lookup != null) {
       cache.store(lookup, plan.context(), woven);
     }
@@ -358,7 +360,7 @@ public final class Instrumenter {
   }
 
   private ClassRecord record(
-      ClassReader reader,
+      RecordedMethod.Reader reader,
       ClassLoader loader,
       ClassShape shape,
       Class<?> redefined,
@@ -424,22 +426,20 @@ public final class Instrumenter {
   }
 
   /** Weaves as much as the limits of the class file allow. */
-  private WovenClass weave(
-      byte[] bytes, ClassPlan plan, boolean members, List<Integer> hiddenUses) {
+  private WovenClass weave(ClassPlan plan, boolean members, List<Integer> hiddenUses) {
     if (fast) {
       plan.omitInlineWords();
     }
     MethodPlanner planner =
         fast
             ? new FastPlanner()
-            : new Optimizer(plan.context(), bytes, plan.pruning(), plan.isSelective());
+            : new Optimizer(plan.context(), plan.reader(), plan.pruning(), plan.isSelective());
     UnaryOperator<MethodVisitor> output = fast ? FastHookCalls::new : UnaryOperator.identity();
     String reason = null;
     for (ClassWeaver.Amount amount : ClassWeaver.Amount.values()) {
       List<Coverage.Lightened> lightened = new ArrayList<>();
       try {
-        byte[] woven =
-            ClassWeaver.weave(bytes, plan, planner, output, members, amount, tables, lightened);
+        byte[] woven = ClassWeaver.weave(plan, planner, output, members, amount, tables, lightened);
         RelocatableClass code =
             woven == null ? RelocatableClass.UNCHANGED : plan.placeholders().collect(woven);
         return new WovenClass(code, reason, lightened, hiddenUses);

@@ -1,8 +1,8 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.analysis.finding.Frames;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.runtime.work.ToolPackages;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +78,7 @@ public final class ClassRoles implements Predicate<@Nullable ProtectionDomain> {
 
   /** Returns the role of a class, and asks its loader for the jar if the domain names no source. */
   public ClassRole of(String className, ProtectionDomain domain, ClassLoader loader) {
-    ClassRole role = Frames.isTool(className) ? ClassRole.FRAMEWORK : of(className, domain);
+    ClassRole role = ToolPackages.contains(className) ? ClassRole.FRAMEWORK : of(className, domain);
     URL file =
         (role == ClassRole.MAIN && locationOf(domain).path() == null)
             ? loader.getResource(className.replace('.', '/') + ".class")

@@ -1,5 +1,6 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,9 +48,7 @@ enum ThreadSafety {
   private static void addSimpleNames(@Nullable List<AnnotationNode> annotations, List<String> to) {
     if (annotations != null) {
       for (AnnotationNode annotation : annotations) {
-        String descriptor = annotation.desc;
-        int start = Math.max(0, Math.max(descriptor.lastIndexOf('/'), descriptor.lastIndexOf('$')));
-        to.add(descriptor.substring(start + 1, descriptor.length() - 1));
+        to.add(AnnotatedCode.simpleName(annotation.desc));
       }
     }
   }

@@ -59,7 +59,7 @@ public final class LoadedProjectClasses implements Feature {
         || (record.use == null && isGenerated(root, received.reader.getClassName()))) {
       return;
     }
-    ClassSummary summary = ClassSummary.of(definition.bytes(), designOf(root));
+    ClassSummary summary = ClassSummary.of(received.reader, designOf(root));
     boolean hasUserField =
         redefined == null
             ? summary.isForSeveralThreads()

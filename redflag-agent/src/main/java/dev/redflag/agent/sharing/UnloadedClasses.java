@@ -2,6 +2,7 @@ package dev.redflag.agent.sharing;
 
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.sharing.ClassSummary;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import java.io.File;
@@ -83,7 +84,7 @@ final class UnloadedClasses {
 
   private void add(String name, byte[] bytes) {
     try {
-      ClassSummary summary = ClassSummary.of(bytes, design);
+      ClassSummary summary = ClassSummary.of(new RecordedMethod.Reader(bytes), design);
       if (summary.name().equals(name)) {
         found.add(summary);
       }

@@ -142,7 +142,8 @@ public final class HookTransformer implements ClassFileTransformer {
   private byte[] weave(
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
     jarRules.of(domain);
-    Instrumenter chosen = ownRules.concerns(name, bytes) ? unpruned : instrumenter;
+    boolean hasRules = ownRules.concerns(name, bytes);
+    Instrumenter chosen = hasRules ? unpruned : instrumenter;
     boolean dependency = isDependency.test(domain);
     NearbyClassFiles files = checksLateFinals ? new NearbyClassFiles(loader, domain) : null;
     byte[] woven =
@@ -156,7 +157,7 @@ public final class HookTransformer implements ClassFileTransformer {
             bytes,
             pipeline.featuresOf(
                 new Feature.Definition(loader, name.replace('/', '.'), redefined, domain, bytes)));
-    byte[] ruled = ownRules.weave(name, woven == null ? bytes : woven);
+    byte[] ruled = hasRules ? ownRules.weave(name, bytes, woven == null ? bytes : woven) : null;
     return ruled == null ? woven : ruled;
   }
 

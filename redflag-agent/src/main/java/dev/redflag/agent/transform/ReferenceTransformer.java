@@ -2,7 +2,7 @@ package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
-import dev.redflag.instrument.reflect.ConstantPools;
+import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.runtime.hook.HiddenClasses;
 import org.objectweb.asm.ClassReader;
 

@@ -1,30 +1,13 @@
 package dev.redflag.analysis.finding;
 
 import dev.redflag.runtime.thread.Prefixes;
+import dev.redflag.runtime.work.ToolPackages;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads frames of stack traces, given as {@code com.acme.Cart.add(Cart.java:12)}. */
 @NullMarked
 public final class Frames {
   private static final Prefixes JDK = Prefixes.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
-
-  /** Test frameworks, build tools and other agents. */
-  private static final Prefixes TOOLS =
-      Prefixes.of(
-          "org.junit.",
-          "junit.",
-          "org.testng.",
-          "org.spockframework.",
-          "org.mockito.",
-          "org.assertj.",
-          "org.awaitility.",
-          "net.bytebuddy.",
-          "org.jacoco.",
-          "org.apache.maven.",
-          "org.gradle.",
-          "worker.org.gradle.",
-          "com.intellij.",
-          "org.eclipse.jdt.internal.junit");
 
   /** Frameworks that call the application's code. */
   private static final Prefixes CONTAINERS =
@@ -55,7 +38,7 @@ public final class Frames {
 
   /** Returns true if a frame belongs to a test framework, a build tool or another agent. */
   public static boolean isTool(String frame) {
-    return TOOLS.match(frame);
+    return ToolPackages.contains(frame);
   }
 
   /** Returns true if a frame rarely helps to understand a race, so that reports can fold it. */

@@ -36,7 +36,7 @@ public final class ClassContext {
       return ownFields;
     }
     ownFields = new HashMap<>();
-    for (ClassShape.Field declared : shape.fields) {
+    for (ClassShape.Member declared : shape.fields) {
       FieldRecord field = record.field(declared.name(), declared.descriptor());
       if (field != null && field.access() == declared.access()) {
         boolean overloaded = ownFields.containsKey(declared.name());

@@ -1,104 +1,54 @@
 package dev.redflag.instrument.classfile;
 
-import java.util.ArrayList;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AnnotationNode;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Reads and remembers what classes declare, without their code. Safe for use by several threads.
  */
 @NullMarked
 public final class ClassOutlines {
-  /**
-   * The declarations of one class.
-   *
-   * @param supertypes the superclass, and then the interfaces; empty if the class cannot be read
-   * @param members the access flags of fields and methods, by name and descriptor
-   * @param hasInstanceCode whether it declares a method that is neither abstract nor static
-   */
-  public record Outline(
-      int access,
-      List<String> supertypes,
-      List<AnnotationNode> annotations,
-      Map<String, Integer> members,
-      boolean hasInstanceCode) {
-    public boolean isInterface() {
-      return (access & Opcodes.ACC_INTERFACE) != 0;
-    }
-
-    public boolean hasInitializer() {
-      return members.containsKey("<clinit>()V");
-    }
-  }
-
-  private static final Outline MISSING = new Outline(0, List.of(), List.of(), Map.of(), false);
-  private static final int FLAGS = ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG;
 
   private final ClassFiles files;
-  private final Map<String, Outline> known = Collections.synchronizedMap(new HashMap<>());
+  private final Map<String, ClassShape> known = Collections.synchronizedMap(new HashMap<>());
 
   public ClassOutlines(ClassFiles files) {
     this.files = files;
   }
 
-  /** Returns the outline of a class, given its internal name. */
-  public Outline of(String name) {
-    Outline outline = known.get(name);
-    if (outline == null) {
-      ClassNode type =
+  /** Returns the shape of a class by its internal name. It is empty if the file cannot be read. */
+  public ClassShape of(String name) {
+    ClassShape shape = known.get(name);
+    if (shape == null) {
+      shape =
           (name.startsWith("[") || name.equals("java/lang/Object"))
-              ? null
-              : files.parse(name, FLAGS);
-      outline = type == null ? MISSING : outlineOf(type);
-      known.put(name, outline);
+              ? ClassShape.MISSING
+              : read(name);
+      known.put(name, shape);
     }
-    return outline;
+    return shape;
   }
 
-  /** Returns the outline of a class, but that of a missing one for the packages {@code java.*}. */
-  public Outline outsideJdk(String name) {
-    return name.startsWith("java/") ? MISSING : of(name);
+  /** Returns the shape of a class, but an empty one for the packages {@code java.*}. */
+  public ClassShape outsideJdk(String name) {
+    return ClassShape.isJdk(name) ? ClassShape.MISSING : of(name);
   }
 
   /** Adds a class that the caller has read, and whose file the source may not have. */
-  public void add(ClassNode type) {
-    known.put(type.name, outlineOf(type));
+  public void add(ClassShape shape) {
+    known.put(shape.internalName, shape);
   }
 
-  /** Adds a class file that the caller has read. */
-  public void add(ClassReader file) {
-    ClassNode type = new ClassNode();
-    file.accept(type, FLAGS);
-    add(type);
-  }
-
-  private static Outline outlineOf(ClassNode type) {
-    List<String> supertypes = new ArrayList<>(type.interfaces);
-    if (type.superName != null) {
-      supertypes.add(0, type.superName);
+  private ClassShape read(String name) {
+    try {
+      byte[] bytes = files.read(name + ".class");
+      return bytes == null ? ClassShape.MISSING : ClassShape.read(new ClassReader(bytes));
+    } catch (IOException | RuntimeException e) {
+      return ClassShape.MISSING; // The loader is closed, or no JVM could load this file.
     }
-    List<AnnotationNode> annotations =
-        new ArrayList<>(Objects.requireNonNullElse(type.visibleAnnotations, List.of()));
-    annotations.addAll(Objects.requireNonNullElse(type.invisibleAnnotations, List.of()));
-    Map<String, Integer> members = new HashMap<>();
-    for (FieldNode field : type.fields) {
-      members.put(field.name + field.desc, field.access);
-    }
-    boolean hasInstanceCode = false;
-    for (MethodNode method : type.methods) {
-      hasInstanceCode |= (method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_STATIC)) == 0;
-      members.put(method.name + method.desc, method.access);
-    }
-    return new Outline(type.access, supertypes, annotations, members, hasInstanceCode);
   }
 }

@@ -5,6 +5,7 @@ import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.hook.ReflectionHooks;
 import dev.redflag.runtime.site.ClassRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,21 +15,38 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AnnotationNode;
 
-/** What a class file declares, read before its code is woven. */
+/** What a class file declares, without its code. It is the one reader of class outlines. */
 public final class ClassShape {
-  /** A field as declared. */
-  record Field(int access, String name, String descriptor) {}
+  /** A field or a method as declared. */
+  public record Member(int access, String name, String descriptor) {}
+
+  /** An annotation's descriptor, and the class, field or method that bears it. */
+  public record Mark(String descriptor, String element) {}
+
+  /** Stands for a class that cannot be read. It has no supertypes. */
+  static final ClassShape MISSING = new ClassShape(0, 0, "", null, 0);
 
   /** Prefix of the names of the members that we weave in. */
   static final String MEMBER_PREFIX = ReflectionHooks.MEMBER_PREFIX;
 
-  final int version;
-  final int access;
-  final String internalName;
-  final String superName;
-  final String[] interfaces;
-  final List<Field> fields = new ArrayList<>();
+  public final int version;
+  public final int access;
+  public final String internalName;
+  public final String superName;
+
+  /** The superclass, and then the interfaces. */
+  public final List<String> supertypes = new ArrayList<>();
+
+  public final List<Member> fields = new ArrayList<>();
+  public final List<Member> methods = new ArrayList<>();
+
+  /** The annotations of the class itself, with their values. */
+  public final List<AnnotationNode> annotations = new ArrayList<>();
+
+  /** The annotations of the class and of its members, named as in {@link AnnotatedCode}. */
+  public final List<Mark> marks = new ArrayList<>();
 
   /** Number of constant pool entries. */
   final int constants;
@@ -45,80 +63,73 @@ public final class ClassShape {
 
   private static final int BOTH = 2;
 
-  private ClassShape(ClassReader reader, int version) {
-    this.version = version & 0xffff;
-    this.access = reader.getAccess();
-    this.internalName = reader.getClassName();
-    this.superName = reader.getSuperName();
-    this.interfaces = reader.getInterfaces();
-    this.constants = reader.getItemCount();
+  private ClassShape(int version, int access, String name, String superName, int constants) {
+    this.version = version;
+    this.access = access;
+    this.internalName = name;
+    this.superName = superName;
+    this.constants = constants;
   }
 
-  /**
-   * Reads the shape of a class.
-   *
-   * @param annotated notes its annotations
-   */
-  public static ClassShape read(ClassReader reader, AnnotatedCode annotated) {
-    ClassShape shape = new ClassShape(reader, reader.readInt(4));
-    reader.accept(
-        shape.new Scan(annotated),
-        ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+  /** Reads the shape of a class. */
+  static ClassShape read(ClassReader reader) {
+    ClassShape shape =
+        new ClassShape(
+            reader.readUnsignedShort(6),
+            reader.getAccess(),
+            reader.getClassName(),
+            reader.getSuperName(),
+            reader.getItemCount());
+    if (shape.superName != null) {
+      shape.supertypes.add(shape.superName);
+    }
+    Collections.addAll(shape.supertypes, reader.getInterfaces());
+    reader.accept(shape.new Scan(), ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
     return shape;
   }
 
   private final class Scan extends ClassVisitor {
-    private final AnnotatedCode annotated;
-    private final FieldAnnotations ofField = new FieldAnnotations();
-    private final MethodAnnotations ofMethod = new MethodAnnotations();
+    /** The name of the field or method that was visited last. */
+    private String member;
 
-    Scan(AnnotatedCode annotated) {
+    private final FieldVisitor ofField =
+        new FieldVisitor(Opcodes.ASM9) {
+          @Override
+          public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            marks.add(new Mark(descriptor, className() + "." + member));
+            return null;
+          }
+        };
+
+    private final MethodVisitor ofMethod =
+        new MethodVisitor(Opcodes.ASM9) {
+          @Override
+          public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            marks.add(new Mark(descriptor, className() + "." + member + "()"));
+            return null;
+          }
+        };
+
+    Scan() {
       super(Opcodes.ASM9);
-      this.annotated = annotated;
     }
 
     @Override
     public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-      annotated.note(descriptor, className());
-      return null;
-    }
-
-    /** Notes the annotations of the field that was visited last. */
-    private final class FieldAnnotations extends FieldVisitor {
-      private String field;
-
-      FieldAnnotations() {
-        super(Opcodes.ASM9);
+      marks.add(new Mark(descriptor, className()));
+      if (descriptor.startsWith("Lkotlin/") || descriptor.startsWith("Lscala/")) {
+        return null; // These compilers store long texts in their annotations.
       }
-
-      @Override
-      public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-        annotated.note(descriptor, className() + "." + field);
-        return null;
-      }
-    }
-
-    /** Notes the annotations of the method that was visited last. */
-    private final class MethodAnnotations extends MethodVisitor {
-      private String method;
-
-      MethodAnnotations() {
-        super(Opcodes.ASM9);
-      }
-
-      @Override
-      public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-        annotated.note(descriptor, className() + "." + method + "()");
-        return null;
-      }
+      annotations.add(new AnnotationNode(descriptor));
+      return annotations.get(annotations.size() - 1);
     }
 
     @Override
     public FieldVisitor visitField(
         int fieldAccess, String name, String descriptor, String signature, Object value) {
-      fields.add(new Field(fieldAccess, name, descriptor));
+      fields.add(new Member(fieldAccess, name, descriptor));
       synchronizes |= isInstanceMember(fieldAccess, Opcodes.ACC_VOLATILE);
-      ofField.field = name;
+      member = name;
       return ofField;
     }
 
@@ -136,7 +147,8 @@ public final class ClassShape {
         nativeMethods.add(name);
       }
       synchronizes |= isInstanceMember(methodAccess, Opcodes.ACC_SYNCHRONIZED);
-      ofMethod.method = name;
+      methods.add(new Member(methodAccess, name, descriptor));
+      member = name;
       return ofMethod;
     }
   }
@@ -150,8 +162,27 @@ public final class ClassShape {
     return (access & Opcodes.ACC_MODULE) != 0;
   }
 
-  boolean isInterface() {
+  public boolean isInterface() {
     return (access & Opcodes.ACC_INTERFACE) != 0;
+  }
+
+  public boolean hasInitializer() {
+    return initializer;
+  }
+
+  /** Returns true for an interface that is initialized with the classes that implement it. */
+  public boolean hasDefaultMethod() {
+    return defaultMethod;
+  }
+
+  /** Returns a field or a method that the class declares, or null. */
+  public Member member(String name, String descriptor) {
+    for (Member member : descriptor.startsWith("(") ? methods : fields) {
+      if (member.name.equals(name) && member.descriptor.equals(descriptor)) {
+        return member;
+      }
+    }
+    return null;
   }
 
   /** Whether the class declares how its objects are finalized. */
@@ -185,7 +216,7 @@ public final class ClassShape {
    * Whether the class went through the weaver already, and comes again by another agent's hands.
    */
   public boolean isWoven(ClassReader reader) {
-    for (Field field : fields) {
+    for (Member field : fields) {
       if (field.name().startsWith(MEMBER_PREFIX)) {
         return true;
       }
@@ -223,8 +254,8 @@ public final class ClassShape {
    * The names of the fields that refer to objects, of those that {@code equals} and {@code
    * hashCode} compare; null where these may do something else, or the class does not declare both.
    */
-  public String[] comparedFields(ClassReader reader) {
-    return comparing == BOTH ? ComparedFields.of(reader, this) : null;
+  public String[] comparedFields(RecordedMethod.Reader reader) {
+    return comparing == BOTH ? ComparedFields.of(reader) : null;
   }
 
   /** Whether its initialization may need that of another class outside {@code java.*}. */
@@ -232,10 +263,8 @@ public final class ClassShape {
     if (isInterface()) {
       return false;
     }
-    if (superName != null && !isJdk(superName)) {
-      return true;
-    }
-    for (String name : interfaces) {
+
+    for (String name : supertypes) {
       if (!isJdk(name)) {
         return true;
       }

@@ -9,8 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -68,24 +66,16 @@ final class ComparedFields {
    * The names of the fields that are compared and refer to objects; null where a class declares not
    * both methods, or they may do something else.
    */
-  static String[] of(ClassReader reader, ClassShape shape) {
+  static String[] of(RecordedMethod.Reader reader) {
+    ClassShape shape = reader.shape();
     List<MethodNode> methods = new ArrayList<>();
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            int special = Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE | Opcodes.ACC_STATIC;
-            if (!isComparing(name, descriptor) || (access & special) != 0) {
-              return null;
-            }
-            MethodNode method =
-                new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions);
-            methods.add(method);
-            return method;
-          }
-        },
-        ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    int flags = ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES;
+    int special = Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE | Opcodes.ACC_STATIC;
+    for (MethodNode method : reader.decode(Set.of("equals", "hashCode"), flags).methods) {
+      if (isComparing(method.name, method.desc) && (method.access & special) == 0) {
+        methods.add(method);
+      }
+    }
     ComparedFields fields = new ComparedFields(shape);
     if (methods.size() != 2) {
       return null;
@@ -210,19 +200,15 @@ final class ComparedFields {
   }
 
   private boolean isCompared(FieldInsnNode insn) {
-    if (!insn.owner.equals(shape.internalName)) {
+    ClassShape.Member field = shape.member(insn.name, insn.desc);
+    if (field == null || !insn.owner.equals(shape.internalName)) {
       return false;
     }
-    for (ClassShape.Field field : shape.fields) {
-      if (field.name().equals(insn.name) && field.descriptor().equals(insn.desc)) {
-        note(field);
-        return (field.access() & (Opcodes.ACC_VOLATILE | Opcodes.ACC_STATIC)) == 0;
-      }
-    }
-    return false;
+    note(field);
+    return (field.access() & (Opcodes.ACC_VOLATILE | Opcodes.ACC_STATIC)) == 0;
   }
 
-  private void note(ClassShape.Field field) {
+  private void note(ClassShape.Member field) {
     if (Type.getType(field.descriptor()).getSort() >= Type.ARRAY) {
       found.add(field.name());
     }
@@ -233,7 +219,7 @@ final class ComparedFields {
     if (!insn.bsm.getOwner().equals("java/lang/runtime/ObjectMethods")) {
       return false;
     }
-    for (ClassShape.Field field : shape.fields) {
+    for (ClassShape.Member field : shape.fields) {
       if ((field.access() & Opcodes.ACC_STATIC) == 0) {
         note(field);
       }

@@ -28,7 +28,7 @@ public record LateFinals(Set<String> fields, boolean leaksThis) {
   public static LateFinals of(
       ClassReader reader, ClassShape shape, @Nullable ClassLoader loader, ClassFiles files) {
     Set<String> finals = new HashSet<>();
-    for (ClassShape.Field field : shape.fields) {
+    for (ClassShape.Member field : shape.fields) {
       if ((field.access() & (Opcodes.ACC_STATIC | Opcodes.ACC_FINAL)) == Opcodes.ACC_FINAL) {
         finals.add(field.name());
       }

@@ -73,7 +73,7 @@ public final class Members {
       int ordinal) {
     FieldRecord[] fields = new FieldRecord[shape.fields.size()];
     boolean side = false;
-    for (ClassShape.Field f : shape.fields) {
+    for (ClassShape.Member f : shape.fields) {
       String write = null;
       String read = null;
       int exempt = Opcodes.ACC_STATIC | (lateFinals.contains(f.name()) ? 0 : Opcodes.ACC_FINAL);

@@ -1,10 +1,17 @@
 package dev.redflag.instrument.classfile;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.JSRInlinerAdapter;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** A method as read, with the bytecode indices that its instructions had in the class file. */
@@ -12,9 +19,41 @@ public class RecordedMethod extends MethodNode {
   /** A reader that tells at which bytecode index it is. */
   public static final class Reader extends ClassReader {
     private int index;
+    private ClassShape shape;
 
     public Reader(byte[] bytes) {
       super(bytes);
+    }
+
+    /** Returns what the class declares, which is read at the first call. */
+    public ClassShape shape() {
+      if (shape == null) {
+        shape = ClassShape.read(this);
+      }
+      return shape;
+    }
+
+    /**
+     * Decodes the class into a tree of recorded methods, which the caller may change.
+     *
+     * @param names the names of the methods to decode, or null for all. The others are left out.
+     */
+    public ClassNode decode(Set<String> names, int flags) {
+      ClassNode tree =
+          new ClassNode(Opcodes.ASM9) {
+            @Override
+            public MethodVisitor visitMethod(
+                int modifiers, String method, String type, String generics, String[] thrown) {
+              if (names != null && !names.contains(method)) {
+                return null;
+              }
+              methods.add(
+                  new RecordedMethod(Reader.this, modifiers, method, type, generics, thrown));
+              return methods.get(methods.size() - 1);
+            }
+          };
+      accept(tree, flags);
+      return tree;
     }
 
     @Override
@@ -58,6 +97,14 @@ public class RecordedMethod extends MethodNode {
             null, access, name, desc, signature, exceptions.toArray(new String[0]));
     accept(inlined);
     return inlined;
+  }
+
+  /** Returns the annotations of a method, including those that reflection does not show. */
+  public static List<AnnotationNode> annotationsOf(MethodNode method) {
+    List<AnnotationNode> all = new ArrayList<>();
+    all.addAll(Objects.requireNonNullElse(method.visibleAnnotations, List.of()));
+    all.addAll(Objects.requireNonNullElse(method.invisibleAnnotations, List.of()));
+    return all;
   }
 
   private void note() {

@@ -31,8 +31,7 @@ public final class AnnotatedCode {
    * @param element what bears it
    */
   public void note(String descriptor, String element) {
-    int from = Math.max(descriptor.lastIndexOf('/'), descriptor.lastIndexOf('$')) + 1;
-    String name = descriptor.substring(Math.max(from, 1), descriptor.length() - 1);
+    String name = simpleName(descriptor);
     if (wanted.contains(name)) {
       synchronized (byElement) {
         List<String> there = byElement.computeIfAbsent(element, key -> new ArrayList<>());
@@ -48,5 +47,11 @@ public final class AnnotatedCode {
     synchronized (byElement) {
       return List.copyOf(byElement.getOrDefault(element, List.of()));
     }
+  }
+
+  /** Returns the simple name of an annotation, given its descriptor. */
+  public static String simpleName(String descriptor) {
+    int from = Math.max(descriptor.lastIndexOf('/'), descriptor.lastIndexOf('$')) + 1;
+    return descriptor.substring(Math.max(from, 1), descriptor.length() - 1);
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.instrument.config;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.UnmodelledMethods;
 import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.runtime.work.ToolPackages;
 import dev.redflag.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,19 +32,6 @@ public final class Scope {
    * any two threads that call mocks, and hide the races between them.
    */
   private static final String MOCKITO_COUNTER = "org.mockito.internal.progress.SequenceNumber";
-
-  /** Excluded from checking unless an include names them: test frameworks, build tools, agents. */
-  private static final NamePattern FRAMEWORKS =
-      NamePattern.of(
-          "org.junit.*:junit.*:org.testng.*:org.mockito.*:org.hamcrest.*:org.assertj.*"
-              + ":org.opentest4j.*:org.apiguardian.*:org.easymock.*:org.powermock.*:org.spockframework.*"
-              + ":org.apache.maven.*:org.codehaus.plexus.*:org.gradle.*:worker.org.gradle.*"
-              + ":com.intellij.rt.*:com.intellij.junit*:org.eclipse.jdt.internal.junit*"
-              + ":net.bytebuddy.*:org.jacoco.*:org.objenesis.*:com.vladium.emma.*"
-              + ":net.sourceforge.cobertura.*:io.opentelemetry.javaagent.*:com.newrelic.*"
-              + ":co.elastic.apm.*:datadog.*:com.dynatrace.*:org.aspectj.weaver.*"
-              // JOL derives the layout of objects from its own classes, which must get no fields.
-              + ":org.openjdk.jol.*");
 
   /** Generated proxies: their fields are the generator's, their accesses nobody's code. */
   private static final NamePattern PROXIES =
@@ -149,7 +137,7 @@ public final class Scope {
       return Verdict.UNTOUCHED;
     }
     boolean included =
-        includes.isEmpty() ? !FRAMEWORKS.matches(className) : includes.selects(className);
+        includes.isEmpty() ? !ToolPackages.isUnchecked(className) : includes.selects(className);
     boolean excluded = excludes.selects(className);
     return included && !excluded && !isProxy(className) ? Verdict.WHOLE : Verdict.SYNC_ONLY;
   }

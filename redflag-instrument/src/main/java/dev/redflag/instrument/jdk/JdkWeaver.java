@@ -4,6 +4,7 @@ import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.QuietClasses;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.ArrayMethods;
 import dev.redflag.instrument.config.CallTables;
@@ -87,7 +88,7 @@ public final class JdkWeaver {
    * @param bytes the class file
    */
   public boolean waits(byte[] bytes) {
-    return WaitPoints.waits(bytes);
+    return ConstantPools.hasText(bytes, "wait");
   }
 
   private ClassRules rulesOf(String internalName) {

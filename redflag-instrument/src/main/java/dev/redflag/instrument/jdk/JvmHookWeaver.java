@@ -1,77 +1,44 @@
 package dev.redflag.instrument.jdk;
 
+import dev.redflag.instrument.classfile.MethodPatch;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Inserts the calls of {@code JvmHook} into {@link Runtime#halt} and {@code
  * System.getSecurityManager}. Neither call needs a larger operand stack.
  */
 @NullMarked
-public final class JvmHookWeaver extends ClassVisitor {
+public final class JvmHookWeaver extends MethodPatch {
   private static final String HOOK = "java/redflag/JvmHook";
 
-  private JvmHookWeaver(ClassVisitor next) {
-    super(Opcodes.ASM9, next);
+  private JvmHookWeaver() {
+    super("halt", "getSecurityManager");
   }
 
   /** Returns {@link Runtime} or {@link System} with its hook. */
-  public static byte[] weave(byte[] bytes) {
-    ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new JvmHookWeaver(writer), 0);
-    return writer.toByteArray();
+  public static byte @Nullable [] weave(byte[] bytes) {
+    return new JvmHookWeaver().applyTo(bytes);
   }
 
   @Override
-  public MethodVisitor visitMethod(
-      int access,
-      String name,
-      String descriptor,
-      @Nullable String signature,
-      String @Nullable [] exceptions) {
-    MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-    return switch (name) {
-      case "halt" -> new Halt(next);
-      case "getSecurityManager" -> new SecurityManagerResult(next);
-      default -> next;
-    };
-  }
-
-  private static final class Halt extends MethodVisitor {
-    Halt(MethodVisitor next) {
-      super(Opcodes.ASM9, next);
-    }
-
-    @Override
-    public void visitMethodInsn(
-        int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      if (name.equals("beforeHalt")) {
-        super.visitVarInsn(Opcodes.ILOAD, 1);
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "onHalt", "(I)V", false);
-      }
-      super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-    }
-  }
-
-  private static final class SecurityManagerResult extends MethodVisitor {
-    SecurityManagerResult(MethodVisitor next) {
-      super(Opcodes.ASM9, next);
-    }
-
-    @Override
-    public void visitInsn(int opcode) {
-      if (opcode == Opcodes.ARETURN) {
+  protected boolean tryPatch(MethodNode method) {
+    for (AbstractInsnNode insn : method.instructions.toArray()) {
+      MethodNode hook = new MethodNode();
+      if (insn instanceof MethodInsnNode call && call.name.equals("beforeHalt")) {
+        hook.visitVarInsn(Opcodes.ILOAD, 1);
+        hook.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "onHalt", "(I)V", false);
+      } else if (insn.getOpcode() == Opcodes.ARETURN) { // security manager
         String descriptor = "(Ljava/lang/Object;)Ljava/lang/Object;";
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "applicable", descriptor, false);
-        super.visitTypeInsn(Opcodes.CHECKCAST, "java/lang/SecurityManager");
+        hook.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "applicable", descriptor, false);
+        hook.visitTypeInsn(Opcodes.CHECKCAST, "java/lang/SecurityManager");
       }
-      super.visitInsn(opcode);
+      method.instructions.insertBefore(insn, hook.instructions);
     }
+    return true;
   }
 }

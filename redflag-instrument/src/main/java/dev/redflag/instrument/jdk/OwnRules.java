@@ -4,6 +4,7 @@ import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleSyntaxException;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.StateMethods;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
-import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Weaves rules into classes outside the JDK: those of a file that the user gives, those that a jar
@@ -76,20 +76,15 @@ public final class OwnRules {
   }
 
   /**
-   * Weaves a class outside the JDK.
+   * Weaves a class for which {@link #concerns} is true. Rules have other numbers in each JVM, so
+   * their hooks are added to what the class cache keeps.
    *
-   * @param bytes the class file, perhaps woven already
+   * @param bytes the class file as it was received, which alone decides what rules apply
+   * @param woven the class file with all other hooks
    * @return the woven class file; null where there is no rule for it
    */
-  public byte[] weave(String internalName, byte[] bytes) {
+  public byte[] weave(String internalName, byte[] bytes, byte[] woven) {
     List<Row> found = rowsOf(internalName);
-    boolean annotated = isMarked(bytes);
-    if (found.isEmpty() && !annotated) {
-      return null;
-    }
-    ClassReader reader = new ClassReader(bytes);
-    Methods methods = new Methods();
-    reader.accept(methods, ClassReader.SKIP_CODE);
     List<Row> all = new ArrayList<>(found);
     if (!found.isEmpty()) {
       markSeen(internalName);
@@ -97,8 +92,9 @@ public final class OwnRules {
         warnings.accept(missing.sentence());
       }
     }
-    if (annotated && methods.rules.length() > 0) {
-      all.addAll(stated(internalName.replace('/', '.'), methods.rules.toString()));
+    String annotations = isMarked(bytes) ? annotationsAsRules(bytes) : "";
+    if (!annotations.isEmpty()) {
+      all.addAll(stated(internalName.replace('/', '.'), annotations));
     }
     if (all.isEmpty()) {
       return null;
@@ -107,6 +103,7 @@ public final class OwnRules {
     for (Row row : all) {
       rules.add(row);
     }
+    ClassReader reader = new ClassReader(woven);
     WovenClassWriter writer = new WovenClassWriter(reader);
     RuleClassVisitor visitor = new RuleClassVisitor(writer, rules, internalName, StateMethods.NONE);
     reader.accept(visitor, 0);
@@ -136,54 +133,23 @@ public final class OwnRules {
     return new String(bytes, StandardCharsets.ISO_8859_1).contains(MARK); // a JIT intrinsic
   }
 
-  /** Reads the methods of a class, and the rows that annotations on them state. */
-  private static final class Methods extends ClassVisitor {
-    private final StringBuilder rules = new StringBuilder();
-
-    Methods() {
-      super(Opcodes.ASM9);
+  /** Returns the text of the rows that the annotations on the methods of a class state. */
+  private static String annotationsAsRules(byte[] bytes) {
+    StringBuilder rules = new StringBuilder();
+    for (MethodNode method :
+        new RecordedMethod.Reader(bytes).decode(null, ClassReader.SKIP_CODE).methods) {
+      StringJoiner actions = new StringJoiner("; ");
+      for (AnnotationNode mark : RecordedMethod.annotationsOf(method)) {
+        if (mark.desc.equals(RELEASES) || mark.desc.equals(ACQUIRES)) {
+          Object object = mark.values == null ? "this" : mark.values.get(1);
+          actions.add((mark.desc.equals(RELEASES) ? "release " : "acquire ") + object);
+        }
+      }
+      if (actions.length() > 0) {
+        String parameters = MethodPattern.parametersOf(method.desc);
+        rules.append("  " + method.name + "(" + parameters + ") : " + actions + "\n");
+      }
     }
-
-    @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] exceptions) {
-      String method = name + "(" + MethodPattern.parametersOf(descriptor) + ")";
-      return new MethodVisitor(Opcodes.ASM9) {
-        private final StringBuilder actions = new StringBuilder();
-
-        @Override
-        public AnnotationVisitor visitAnnotation(String type, boolean visible) {
-          return switch (type) {
-            case RELEASES -> action("release");
-            case ACQUIRES -> action("acquire");
-            default -> null;
-          };
-        }
-
-        private AnnotationVisitor action(String verb) {
-          return new AnnotationVisitor(Opcodes.ASM9) {
-            private String object = "this";
-
-            @Override
-            public void visit(String element, Object value) {
-              object = String.valueOf(value);
-            }
-
-            @Override
-            public void visitEnd() {
-              actions.append(actions.length() == 0 ? "" : "; ");
-              actions.append(verb).append(' ').append(object);
-            }
-          };
-        }
-
-        @Override
-        public void visitEnd() {
-          if (actions.length() > 0) {
-            rules.append("  ").append(method).append(" : ").append(actions).append('\n');
-          }
-        }
-      };
-    }
+    return rules.toString();
   }
 }

@@ -42,97 +42,53 @@ final class RuleClassVisitor extends ClassVisitor {
     WovenRule rule = bridge ? null : rules.ruleOf(name, descriptor, special);
     List<ClassRules.PointRule> points = rules.pointsIn(name, descriptor);
     ArrayEffect locked = bridge ? null : rules.lockedArray(name, descriptor);
-    if (rules.monitors() && !special) {
-      woven = true;
-      return new Synchronized(
-          access, name, descriptor, exceptions, next, className, states, locked);
-    }
-    if (locked != null) {
-      return new Locked(access, name, descriptor, exceptions, next, locked);
-    }
-    if (rule == null && points.isEmpty() && !rules.callsBack()) {
-      return next;
-    }
-    woven |= rule != null || !points.isEmpty();
+    boolean monitors = rules.monitors() && !special;
     boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
     MethodVisitor v = next;
-    if (rule != null) {
-      v =
-          rule.cell() != null
-              ? new CellWeaver(v, isStatic, descriptor, rule)
-              : new RuleWeaver(v, isStatic, name.equals("<init>"), descriptor, rule);
-    }
-    if (!points.isEmpty() || rules.callsBack()) {
-      return new WholeMethod(access, name, descriptor, exceptions, isStatic, v, rules, points);
-    }
-    return v;
-  }
-
-  /** Reads a method whole, since the weaver of its inside must know how many locals it has. */
-  private static final class WholeMethod extends MethodNode {
-    private final boolean isStatic;
-    private final MethodVisitor next;
-    private final ClassRules rules;
-    private final List<ClassRules.PointRule> points;
-
-    WholeMethod(
-        int access,
-        String name,
-        String descriptor,
-        String[] exceptions,
-        boolean isStatic,
-        MethodVisitor next,
-        ClassRules rules,
-        List<ClassRules.PointRule> points) {
-      super(Opcodes.ASM9, access, name, descriptor, null, exceptions);
-      this.isStatic = isStatic;
-      this.next = next;
-      this.rules = rules;
-      this.points = points;
-    }
-
-    @Override
-    public void visitEnd() {
-      MethodVisitor out = SpareLocals.clearing(this, MonitorRanges.correcting(this, next));
-      accept(new PointWeaver(out, isStatic, maxLocals, rules, points));
-    }
-  }
-
-  /** Reads a method of a synchronized class whole, for the same reason. */
-  private static final class Synchronized extends MethodNode {
-    private final MethodVisitor next;
-    private final String className;
-    private final StateMethods states;
-    private final ArrayEffect locked;
-
-    Synchronized(
-        int access,
-        String name,
-        String descriptor,
-        String[] exceptions,
-        MethodVisitor next,
-        String className,
-        StateMethods states,
-        ArrayEffect locked) {
-      super(Opcodes.ASM9, access, name, descriptor, null, exceptions);
-      this.locked = locked;
-      this.next = next;
-      this.className = className;
-      this.states = states;
-    }
-
-    @Override
-    public void visitEnd() {
-      boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
-      boolean locks = (access & Opcodes.ACC_SYNCHRONIZED) != 0;
-      MethodVisitor out = SpareLocals.clearing(this, MonitorRanges.correcting(this, next));
-      MonitorPoints points = new MonitorPoints(out, isStatic, locks, maxLocals, className, states);
-      points.given(name, desc);
-      if (locked != null) {
-        weaveLocked(this, locked, className);
+    if (!monitors && locked == null) {
+      woven |= rule != null || !points.isEmpty();
+      if (rule != null) {
+        v =
+            rule.cell() != null
+                ? new CellWeaver(v, isStatic, descriptor, rule)
+                : new RuleWeaver(v, isStatic, name.equals("<init>"), descriptor, rule);
       }
-      accept(points);
+      if (points.isEmpty() && !rules.callsBack()) {
+        return v;
+      }
     }
+    MethodVisitor to = v;
+    // Reads a method whole, since the weaver of its inside must know how many locals it has.
+    return new MethodNode(Opcodes.ASM9, access, name, descriptor, null, exceptions) {
+      @Override
+      public void visitEnd() {
+        if (monitors) {
+          weaveSynchronized(this, locked, to);
+        } else if (locked != null) { // It accesses an array under a lock, and has no other rule.
+          woven |= weaveLocked(this, locked, className);
+          SpareLocals.clear(this, maxLocals);
+          accept(MonitorRanges.correcting(this, to));
+        } else {
+          MethodVisitor out = SpareLocals.clearing(this, MonitorRanges.correcting(this, to));
+          accept(new PointWeaver(out, isStatic, maxLocals, rules, points));
+        }
+      }
+    };
+  }
+
+  /** Weaves a method of a synchronized class. */
+  private void weaveSynchronized(MethodNode method, ArrayEffect locked, MethodVisitor next) {
+    woven = true;
+    boolean isStatic = (method.access & Opcodes.ACC_STATIC) != 0;
+    boolean locks = (method.access & Opcodes.ACC_SYNCHRONIZED) != 0;
+    MethodVisitor out = SpareLocals.clearing(method, MonitorRanges.correcting(method, next));
+    MonitorPoints points =
+        new MonitorPoints(out, isStatic, locks, method.maxLocals, className, states);
+    points.given(method.name, method.desc);
+    if (locked != null) {
+      weaveLocked(method, locked, className);
+    }
+    method.accept(points);
   }
 
   private static boolean weaveLocked(MethodNode method, ArrayEffect effect, String className) {
@@ -141,30 +97,5 @@ final class RuleClassVisitor extends ClassVisitor {
       LockedArrays.add(className.replace('/', '.'));
     }
     return woven;
-  }
-
-  /** Reads a method whole that accesses an array under a lock, and has no other rule. */
-  private final class Locked extends MethodNode {
-    private final MethodVisitor next;
-    private final ArrayEffect effect;
-
-    Locked(
-        int access,
-        String name,
-        String descriptor,
-        String[] exceptions,
-        MethodVisitor next,
-        ArrayEffect effect) {
-      super(Opcodes.ASM9, access, name, descriptor, null, exceptions);
-      this.next = next;
-      this.effect = effect;
-    }
-
-    @Override
-    public void visitEnd() {
-      woven |= weaveLocked(this, effect, className);
-      SpareLocals.clear(this, maxLocals);
-      accept(MonitorRanges.correcting(this, next));
-    }
   }
 }

@@ -2,13 +2,14 @@ package dev.redflag.instrument.jdk;
 
 import dev.redflag.instrument.classfile.WovenClassWriter;
 import dev.redflag.instrument.config.UnsafeModes;
+import dev.redflag.instrument.flow.Operands;
 import dev.redflag.runtime.handle.AccessModes;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -37,7 +38,7 @@ final class SegmentWeaver {
         if (insn instanceof MethodInsnNode call
             && call.getOpcode() == Opcodes.INVOKEVIRTUAL
             && call.owner.equals(MEMORY)) {
-          method.instructions.insertBefore(call, hook(call, method.maxLocals).instructions);
+          method.instructions.insertBefore(call, hook(call, method.maxLocals));
         }
       }
     }
@@ -47,23 +48,14 @@ final class SegmentWeaver {
   }
 
   /** The arguments of the call begin with the session, the base object and the offset. */
-  private static MethodNode hook(MethodInsnNode call, int firstFree) {
+  private static InsnList hook(MethodInsnNode call, int firstFree) {
     MethodNode hook = new MethodNode();
-    Type[] arguments = Type.getArgumentTypes(call.desc);
-    for (int i = arguments.length - 1; i >= 0; i--) {
-      hook.visitVarInsn(arguments[i].getOpcode(Opcodes.ISTORE), firstFree + 2 * i);
-    }
-    load(hook, arguments, 3, firstFree);
+    hook.visitVarInsn(Opcodes.ALOAD, firstFree);
+    hook.visitVarInsn(Opcodes.ALOAD, firstFree + 1);
+    hook.visitVarInsn(Opcodes.LLOAD, firstFree + 2);
     int mode = UnsafeModes.of(call.name.replace("Unaligned", ""));
     HookCalls.push(hook, mode >> AccessModes.WIDTH_SHIFT);
     HookCalls.hook(hook, "segmentResolved", "(Ljava/lang/Object;Ljava/lang/Object;JI)V");
-    load(hook, arguments, arguments.length, firstFree);
-    return hook;
-  }
-
-  private static void load(MethodNode hook, Type[] arguments, int count, int firstFree) {
-    for (int i = 0; i < count; i++) {
-      hook.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), firstFree + 2 * i);
-    }
+    return Operands.below(Operands.aboveTarget(call), firstFree, hook.instructions.toArray());
   }
 }

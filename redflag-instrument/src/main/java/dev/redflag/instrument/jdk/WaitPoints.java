@@ -16,51 +16,7 @@ final class WaitPoints {
 
   private static final String HOOK = "jdkWaits";
 
-  /** Where the constants of a class file begin, behind their number (JVMS 4.1). */
-  private static final int CONSTANTS = 10;
-
-  private static final byte[] WAIT = {'w', 'a', 'i', 't'};
-
   private WaitPoints() {}
-
-  /**
-   * Whether a class file may call {@code Object.wait}: the name is among its constants, which are
-   * looked through in place. Each class of the JDK that is loaded is asked, few have it, and no
-   * class may be needed here that is not there yet.
-   */
-  static boolean waits(byte[] bytes) {
-    int count = bytes.length < CONSTANTS ? 0 : unsigned(bytes, CONSTANTS - 2);
-    int at = CONSTANTS;
-    for (int i = 1; i < count && at + 2 < bytes.length; i++) {
-      switch (bytes[at]) {
-        case 1 -> { // Utf8
-          int length = unsigned(bytes, at + 1);
-          at += 3;
-          if (length == WAIT.length && isWait(bytes, at)) {
-            return true;
-          }
-          at += length;
-        }
-        case 5, 6 -> { // Long, Double: of two entries
-          at += 9;
-          i++;
-        }
-        case 7, 8, 16, 19, 20 -> at += 3;
-        case 15 -> at += 4;
-        default -> at += 5;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isWait(byte[] bytes, int at) {
-    for (int i = 0; i < WAIT.length; i++) {
-      if (at + i >= bytes.length || bytes[at + i] != WAIT[i]) {
-        return false;
-      }
-    }
-    return true;
-  }
 
   /** Whether a method of {@link #PARKING} parks or unparks a thread. */
   static boolean parks(String method) {
@@ -152,9 +108,5 @@ final class WaitPoints {
     return opcode == Opcodes.INVOKEVIRTUAL
         && owner.equals("java/lang/Object")
         && (called.equals("notify") || called.equals("notifyAll"));
-  }
-
-  private static int unsigned(byte[] bytes, int at) {
-    return (bytes[at] & 0xff) << 8 | bytes[at + 1] & 0xff;
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.optimize;
 
 import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.flow.AccessShapes;
@@ -31,7 +32,8 @@ public final class Optimizer implements MethodPlanner {
    * @param selective whether only selected accesses are checked, so that no check can stand in for
    *     another
    */
-  public Optimizer(ClassContext context, byte[] classFile, Pruning pruning, boolean selective) {
+  public Optimizer(
+      ClassContext context, RecordedMethod.Reader classFile, Pruning pruning, boolean selective) {
     this.context = context;
     this.pruning = pruning;
     this.selective = selective;

@@ -3,12 +3,13 @@ package dev.redflag.instrument.optimize;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.FieldKind;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -38,7 +39,7 @@ final class QuietCode {
           "java/lang/Character");
 
   private final ClassContext context;
-  private final byte[] bytes;
+  private final RecordedMethod.Reader reader;
 
   /** The methods that nothing can override, by name and descriptor; null until one is called. */
   private Map<String, MethodNode> methods;
@@ -47,9 +48,9 @@ final class QuietCode {
   private final Map<String, Boolean> quiet = new HashMap<>();
 
   /** Of a class by its file, which is read only where a method of it is called. */
-  QuietCode(ClassContext context, byte[] bytes) {
+  QuietCode(ClassContext context, RecordedMethod.Reader reader) {
     this.context = context;
-    this.bytes = bytes;
+    this.reader = reader;
   }
 
   /** Whether an instruction of a method is quiet. */
@@ -158,24 +159,20 @@ final class QuietCode {
       return methods;
     }
     methods = new HashMap<>();
-    ClassReader reader = new ClassReader(bytes);
     boolean sealed = (reader.getAccess() & Opcodes.ACC_FINAL) != 0;
     int fixed = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_FINAL;
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            if (!sealed && (access & fixed) == 0) {
-              return null;
-            }
-            MethodNode method =
-                new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions);
-            methods.put(name + descriptor, method);
-            return method;
-          }
-        },
-        ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    Set<String> names = new HashSet<>();
+    for (ClassShape.Member method : reader.shape().methods) {
+      if (sealed || (method.access() & fixed) != 0) {
+        names.add(method.name());
+      }
+    }
+    int flags = ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES;
+    for (MethodNode method : reader.decode(names, flags).methods) {
+      if (sealed || (method.access & fixed) != 0) {
+        methods.put(method.name + method.desc, method);
+      }
+    }
     return methods;
   }
 }

@@ -1,17 +1,15 @@
 package dev.redflag.instrument.pipeline;
 
+import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.flow.ProbeStores;
 import dev.redflag.instrument.pipeline.MethodHooks.Layer;
 import dev.redflag.instrument.pipeline.MethodHooks.Position;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
@@ -49,6 +47,10 @@ public final class MethodCode {
   /** Returns a view with its own local variables, whose hooks go into a layer. */
   public MethodCode in(Layer other) {
     return new MethodCode(received, method, other);
+  }
+
+  public ClassShape shape() {
+    return received.reader.shape();
   }
 
   public String className() {
@@ -128,50 +130,6 @@ public final class MethodCode {
       local += operand.getSize();
     }
     before(insn, around.toArray());
-  }
-
-  /**
-   * Shows the method to a visitor, without coverage probes, and requests what the visitor adds.
-   *
-   * @param sink the empty method to which the visitor passes its output
-   */
-  public void rewrite(MethodVisitor visitor, MethodNode sink) {
-    visitAnnotations(visitor, method.visibleAnnotations, true);
-    visitAnnotations(visitor, method.invisibleAnnotations, false);
-    visitor.visitCode();
-    atEntry(sink.instructions.toArray());
-    for (int i = 0; i < original.length; i++) {
-      if (i + 3 < original.length
-          && original[i].getOpcode() == Opcodes.ALOAD
-          && isProbe(original[i + 3])) {
-        i += 3; // array, index, true, store
-        continue;
-      }
-      sink.instructions.clear();
-      original[i].accept(visitor);
-      AbstractInsnNode[] output = sink.instructions.toArray();
-      int at = 0;
-      while (at < output.length
-          && MethodHooks.digestOf(output[at]) != MethodHooks.digestOf(original[i])) {
-        at++;
-      }
-      if (at == output.length) {
-        replace(original[i], output);
-      } else {
-        before(original[i], Arrays.copyOf(output, at));
-        after(original[i], Arrays.copyOfRange(output, at + 1, output.length));
-      }
-    }
-    visitor.visitEnd();
-    method.instructions.resetLabels();
-  }
-
-  private static void visitAnnotations(
-      MethodVisitor visitor, @Nullable List<AnnotationNode> annotations, boolean visible) {
-    for (AnnotationNode annotation :
-        annotations == null ? List.<AnnotationNode>of() : annotations) {
-      annotation.accept(visitor.visitAnnotation(annotation.desc, visible));
-    }
   }
 
   /** Keeps this method's new hooks and returns true if they fit. Otherwise it withdraws them. */

@@ -136,7 +136,7 @@ public final class MethodHooks {
     return digest;
   }
 
-  static long digestOf(AbstractInsnNode insn) {
+  private static long digestOf(AbstractInsnNode insn) {
     long operands = 0;
     if (insn instanceof MethodInsnNode call) {
       operands = Objects.hash(call.owner, call.name, call.desc);

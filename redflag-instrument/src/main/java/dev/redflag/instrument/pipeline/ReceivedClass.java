@@ -9,7 +9,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
@@ -35,23 +34,10 @@ public final class ReceivedClass {
   /** Returns the class, which is parsed at the first call. */
   public ClassNode tree() {
     if (tree == null) {
-      tree =
-          new ClassNode(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(
-                int flags,
-                String method,
-                String descriptor,
-                @Nullable String generics,
-                String @Nullable [] exceptions) {
-              methods.add(
-                  new RecordedMethod(reader, flags, method, descriptor, generics, exceptions));
-              return methods.get(methods.size() - 1);
-            }
-          };
+
       boolean hasFrames =
           reader.readUnsignedShort(6) >= Opcodes.V1_6; // The JVM ignores older ones.
-      reader.accept(tree, hasFrames ? ClassReader.EXPAND_FRAMES : ClassReader.SKIP_FRAMES);
+      tree = reader.decode(null, hasFrames ? ClassReader.EXPAND_FRAMES : ClassReader.SKIP_FRAMES);
       for (int i = 0; i < tree.methods.size(); i++) {
         MethodNode method = ((RecordedMethod) tree.methods.get(i)).withoutSubroutines();
         tree.methods.set(i, method);

@@ -1,16 +1,16 @@
 package dev.redflag.instrument.reflect;
 
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
+import dev.redflag.instrument.classfile.MethodPatch;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Weaves the one method of the JDK through which all reflection gets a class's fields: it hands its
  * result to a hook that leaves out the members of ours.
  */
-public final class MemberFilterWeaver {
+public final class MemberFilterWeaver extends MethodPatch {
   private static final String CLASS = "jdk/internal/reflect/Reflection";
   private static final String METHOD = "filterFields";
   private static final String DESCRIPTOR =
@@ -20,7 +20,9 @@ public final class MemberFilterWeaver {
   private static final String HOOK_DESCRIPTOR =
       "([Ljava/lang/reflect/Field;)[Ljava/lang/reflect/Field;";
 
-  private MemberFilterWeaver() {}
+  private MemberFilterWeaver() {
+    super(METHOD);
+  }
 
   /** Whether a class is the one that is woven here. */
   public static boolean concerns(String internalName) {
@@ -29,37 +31,20 @@ public final class MemberFilterWeaver {
 
   /** Weaves it. Where the method is not there the class is left as it is, and null returned. */
   public static byte[] weave(byte[] bytes) {
-    ClassReader reader = new ClassReader(bytes);
-    ClassWriter writer = new ClassWriter(reader, 0);
-    FilteredMethod visitor = new FilteredMethod(writer);
-    reader.accept(visitor, 0);
-    return visitor.found ? writer.toByteArray() : null;
+    return new MemberFilterWeaver().applyTo(bytes);
   }
 
-  private static final class FilteredMethod extends ClassVisitor {
-    private boolean found;
-
-    FilteredMethod(ClassVisitor next) {
-      super(Opcodes.ASM9, next);
+  @Override
+  protected boolean tryPatch(MethodNode method) {
+    if (!method.desc.equals(DESCRIPTOR)) {
+      return false;
     }
-
-    @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] exceptions) {
-      MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-      if (!name.equals(METHOD) || !descriptor.equals(DESCRIPTOR)) {
-        return next;
+    for (AbstractInsnNode insn : method.instructions.toArray()) {
+      if (insn.getOpcode() == Opcodes.ARETURN) { // fields
+        method.instructions.insertBefore(
+            insn, new MethodInsnNode(Opcodes.INVOKESTATIC, HOOK, HOOK_METHOD, HOOK_DESCRIPTOR));
       }
-      found = true;
-      return new MethodVisitor(Opcodes.ASM9, next) {
-        @Override
-        public void visitInsn(int opcode) {
-          if (opcode == Opcodes.ARETURN) { // fields
-            visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, HOOK_METHOD, HOOK_DESCRIPTOR, false);
-          }
-          super.visitInsn(opcode);
-        }
-      };
     }
+    return true;
   }
 }

@@ -46,7 +46,9 @@ public record ScheduleWeaver(
         || !(unobserved != null
             || isSteered(className)
             || needHooks(references(received.reader, ofInterest))
-            || (containers != null && checked && VolatileUpdates.mayOccurIn(received.reader)))) {
+            || (containers != null
+                && checked
+                && VolatileUpdates.mayOccurIn(received.reader.shape())))) {
       return;
     }
     for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.ArrayList;
@@ -8,12 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /** Finds the arithmetic updates of a class's own volatile fields, such as {@code count++}. */
@@ -25,27 +23,25 @@ final class VolatileUpdates {
   private VolatileUpdates() {}
 
   /** Returns true if a class declares a volatile number. It parses no code. */
-  static boolean mayOccurIn(ClassReader reader) {
-    ClassNode type = new ClassNode();
-    reader.accept(type, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+  static boolean mayOccurIn(ClassShape type) {
     return !namesIn(type).isEmpty();
   }
 
   /** The hook names a class by a constant, which the oldest class files cannot have. */
-  private static Set<String> namesIn(ClassNode type) {
+  private static Set<String> namesIn(ClassShape type) {
     Set<String> names = new HashSet<>();
-    for (FieldNode field : type.fields) {
-      if ((field.access & Opcodes.ACC_VOLATILE) != 0
-          && field.desc.length() == 1
-          && (type.version & 0xFFFF) >= Opcodes.V1_5) {
-        names.add(field.name);
+    for (ClassShape.Member field : type.fields) {
+      if ((field.access() & Opcodes.ACC_VOLATILE) != 0
+          && field.descriptor().length() == 1
+          && type.version >= Opcodes.V1_5) {
+        names.add(field.name());
       }
     }
     return names;
   }
 
   static List<Update> in(MethodCode code) throws AnalyzerException {
-    Set<String> names = namesIn(code.owner);
+    Set<String> names = namesIn(code.shape());
     List<Update> updates = new ArrayList<>();
     ValueSources sources = null;
     for (int i = 0; i < code.original.length; i++) {

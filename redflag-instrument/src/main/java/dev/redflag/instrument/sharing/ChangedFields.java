@@ -1,8 +1,10 @@
 package dev.redflag.instrument.sharing;
 
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.JdkEffects;
 import dev.redflag.instrument.effects.StepReader;
+import dev.redflag.instrument.flow.ProbeStores;
 import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +20,11 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
 final class ChangedFields {
   private ChangedFields() {}
 
-  static List<String> in(ClassReader file) {
-    ClassNode type = new ClassNode();
-    file.accept(type, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG);
+  static List<String> in(RecordedMethod.Reader file) {
+    ClassNode type = file.decode(null, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG);
+    for (MethodNode method : type.methods) {
+      ProbeStores.removeFrom(method.instructions); // With probes, no method is a plain setter.
+    }
     Set<String> changed = new TreeSet<>();
     for (MethodNode method : type.methods) {
       if ((type.access & Opcodes.ACC_INTERFACE) == 0 && !method.name.startsWith("<")) {

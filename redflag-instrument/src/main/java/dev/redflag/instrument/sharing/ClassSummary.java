@@ -1,5 +1,6 @@
 package dev.redflag.instrument.sharing;
 
+import dev.redflag.instrument.classfile.RecordedMethod;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
@@ -33,15 +34,10 @@ public record ClassSummary(
     List<String> sharedState) {
 
   /** Reads a class file. */
-  public static ClassSummary of(byte[] bytes, SharedByDesign design) {
-    SummaryReader reader = new SummaryReader();
-    ClassReader file = new ClassReader(bytes);
+  public static ClassSummary of(RecordedMethod.Reader file, SharedByDesign design) {
+    SummaryReader reader = new SummaryReader(file.shape());
     file.accept(reader, ClassReader.SKIP_FRAMES);
-    boolean isShared =
-        reader.mayBeSharedByDesign
-            ? design.intentOf(file) != SharedByDesign.Intent.NONE
-            : design.isDeclared(file.getClassName());
-    return reader.summary(isShared ? ChangedFields.in(file) : List.of());
+    return reader.summary(design.isShared(file.shape()) ? ChangedFields.in(file) : List.of());
   }
 
   /** Returns true if a test with two threads should use this class. */

@@ -2,6 +2,7 @@ package dev.redflag.instrument.sharing;
 
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.classfile.ClassOutlines;
+import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.ArrayDeque;
@@ -10,7 +11,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AnnotationNode;
@@ -86,13 +86,13 @@ public final class SharedByDesign {
             && SERVLETS.contains(type.substring(type.lastIndexOf('/') + 1)))) {
       return Intent.SHARED;
     }
-    Set<String> marks = marksOf(outlines.outsideJdk(type).annotations());
+    Set<String> marks = marksOf(outlines.outsideJdk(type).annotations);
     if (forbidsSharing(marks)) {
       return Intent.NONE;
     } else if (!Collections.disjoint(marks, ANNOTATIONS)) {
       return marks.contains(IMMUTABLE) ? Intent.IMMUTABLE : Intent.SHARED;
     }
-    for (String supertype : outlines.outsideJdk(type).supertypes()) {
+    for (String supertype : outlines.outsideJdk(type).supertypes) {
       Intent inherited = intentOf(supertype);
       if (inherited != Intent.NONE) {
         return inherited;
@@ -101,9 +101,13 @@ public final class SharedByDesign {
     return Intent.NONE;
   }
 
-  Intent intentOf(ClassReader file) {
-    outlines.add(file);
-    return intentOf(file.getClassName());
+  /** Returns true if a class that the caller has read is meant to be shared. */
+  boolean isShared(ClassShape shape) {
+    if (shape.annotations.isEmpty() && shape.supertypes.equals(List.of("java/lang/Object"))) {
+      return isDeclared(shape.internalName);
+    }
+    outlines.add(shape);
+    return intentOf(shape.internalName) != Intent.NONE;
   }
 
   /** Returns true if one of the user's patterns names a class. */
@@ -125,7 +129,7 @@ public final class SharedByDesign {
    * instance.
    */
   public boolean hasScopedProxy(String type) {
-    return !Collections.disjoint(marksOf(outlines.outsideJdk(type).annotations()), PROXIED_SCOPES);
+    return !Collections.disjoint(marksOf(outlines.outsideJdk(type).annotations), PROXIED_SCOPES);
   }
 
   private static boolean forbidsSharing(Set<String> marks) {
@@ -134,12 +138,12 @@ public final class SharedByDesign {
 
   /** Returns true if there is a file for a class. */
   public boolean canRead(String type) {
-    return !outlines.outsideJdk(type).supertypes().isEmpty();
+    return !outlines.outsideJdk(type).supertypes.isEmpty();
   }
 
   /** Returns true if a class is known to be public. */
   public boolean isPublic(String type) {
-    return (outlines.outsideJdk(type).access() & Opcodes.ACC_PUBLIC) != 0;
+    return (outlines.outsideJdk(type).access & Opcodes.ACC_PUBLIC) != 0;
   }
 
   /** Returns the simple names of some annotations, and of the annotations on those. */
@@ -152,7 +156,7 @@ public final class SharedByDesign {
       String type = Type.getType(annotation.desc).getInternalName();
       marks.add(markOf(type, annotation));
       if (seen.add(type)) {
-        left.addAll(outlines.outsideJdk(type).annotations());
+        left.addAll(outlines.outsideJdk(type).annotations);
       }
     }
     return marks;

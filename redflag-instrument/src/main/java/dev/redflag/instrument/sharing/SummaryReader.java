@@ -1,41 +1,49 @@
 package dev.redflag.instrument.sharing;
 
+import dev.redflag.instrument.classfile.ClassShape;
+import dev.redflag.instrument.config.AnnotatedCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Builds a {@link ClassSummary}. */
+/** Builds a {@link ClassSummary} from the shape of a class and from its code. */
 final class SummaryReader extends ClassVisitor {
   private final List<String> fields = new ArrayList<>();
   private final Set<String> staticState = new HashSet<>();
   private final Set<String> declared = new HashSet<>();
-  private String name = "";
-  private String parent = "java/lang/Object";
+  private final String name;
+  private final String parent;
   private String file = "Unknown Source";
   private String location = "";
   private int locationRank;
-  private boolean isInterface;
+  private final boolean isInterface;
   private boolean isNamed;
-  private boolean isContinuation;
-
-  /** False if the class has neither annotations nor supertypes that could declare it as shared. */
-  boolean mayBeSharedByDesign;
 
   private boolean synchronizes;
   private boolean usesOthers;
   private boolean hasInstanceFields;
 
-  SummaryReader() {
+  SummaryReader(ClassShape shape) {
     super(Opcodes.ASM9);
+    name = shape.internalName;
+    parent = Objects.requireNonNullElse(shape.superName, "java/lang/Object");
+    isInterface = shape.isInterface();
+    isNamed = (shape.access & Opcodes.ACC_SYNTHETIC) == 0;
+    for (ClassShape.Mark mark : shape.marks) {
+      String annotation = AnnotatedCode.simpleName(mark.descriptor());
+      synchronizes |= annotation.equals("ThreadSafe") || annotation.equals("GuardedBy");
+    }
+    for (ClassShape.Member field : shape.fields) {
+      addField(field.access(), field.name(), field.descriptor());
+    }
   }
 
   ClassSummary summary(List<String> sharedState) {
@@ -54,24 +62,6 @@ final class SummaryReader extends ClassVisitor {
   }
 
   @Override
-  public void visit(
-      int version,
-      int access,
-      String className,
-      @Nullable String signature,
-      @Nullable String superName,
-      String @Nullable [] interfaces) {
-    name = className;
-    parent = superName == null ? parent : superName;
-    isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
-    isNamed = (access & Opcodes.ACC_SYNTHETIC) == 0;
-    isContinuation = superName != null && superName.startsWith("kotlin/coroutines/jvm/internal/");
-    mayBeSharedByDesign =
-        (superName != null && !superName.startsWith("java/"))
-            || (interfaces != null && interfaces.length > 0);
-  }
-
-  @Override
   public void visitSource(@Nullable String source, @Nullable String debug) {
     file = source == null ? file : source;
   }
@@ -82,31 +72,11 @@ final class SummaryReader extends ClassVisitor {
     isNamed &= !(inner.equals(name) && outer == null);
   }
 
-  @Override
-  public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-    mayBeSharedByDesign = true;
-    return onAnnotation(descriptor);
-  }
-
-  private @Nullable AnnotationVisitor onAnnotation(String descriptor) {
-    synchronizes |=
-        descriptor.endsWith("/ThreadSafe;")
-            || descriptor.endsWith("/GuardedBy;")
-            || descriptor.equals("LThreadSafe;")
-            || descriptor.equals("LGuardedBy;");
-    return null;
-  }
-
-  @Override
-  public @Nullable FieldVisitor visitField(
-      int access,
-      String field,
-      String descriptor,
-      @Nullable String signature,
-      @Nullable Object value) {
+  private void addField(int access, String field, String descriptor) {
+    boolean isContinuation = parent.startsWith("kotlin/coroutines/jvm/internal/");
     declared.add(field);
     if ((access & Opcodes.ACC_SYNTHETIC) != 0 || isContinuation) {
-      return null;
+      return;
     }
     hasInstanceFields |= (access & Opcodes.ACC_STATIC) == 0;
     boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
@@ -119,12 +89,6 @@ final class SummaryReader extends ClassVisitor {
         && (concurrent || (access & Opcodes.ACC_VOLATILE) != 0)) {
       staticState.add(field);
     }
-    return new FieldVisitor(Opcodes.ASM9) {
-      @Override
-      public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-        return onAnnotation(annotation);
-      }
-    };
   }
 
   @Override
@@ -159,11 +123,6 @@ final class SummaryReader extends ClassVisitor {
       this.method = method;
       // An exception that overrides this method only repeats its modifier.
       this.locks = (access & Opcodes.ACC_SYNCHRONIZED) != 0 && !method.equals("fillInStackTrace");
-    }
-
-    @Override
-    public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-      return onAnnotation(descriptor);
     }
 
     @Override

@@ -13,8 +13,8 @@ import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.ClassPlan;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -50,7 +50,8 @@ public final class ClassWeaver extends ClassVisitor {
   private final UnaryOperator<MethodVisitor> output;
   private final CallTables tables;
   private final List<Coverage.Lightened> lightened;
-  private final boolean expanded;
+  private WovenClassWriter writer;
+  private boolean expanded;
   private boolean wantsFrames;
   private boolean woven;
 
@@ -68,18 +69,14 @@ public final class ClassWeaver extends ClassVisitor {
   }
 
   private ClassWeaver(
-      RecordedMethod.Reader reader,
       ClassPlan plan,
       MethodPlanner planner,
       UnaryOperator<MethodVisitor> output,
       Amount amount,
       CallTables tables,
-      List<Coverage.Lightened> lightened,
-      boolean expanded,
-      WovenClassWriter writer) {
-    super(Opcodes.ASM9, writer);
-    this.expanded = expanded;
-    this.reader = reader;
+      List<Coverage.Lightened> lightened) {
+    super(Opcodes.ASM9);
+    this.reader = plan.reader();
     this.plan = plan;
     this.amount = amount;
     this.planner = planner;
@@ -98,7 +95,6 @@ public final class ClassWeaver extends ClassVisitor {
    * @return the woven bytes with placeholders, or null where there was nothing to weave
    */
   public static byte[] weave(
-      byte[] bytes,
       ClassPlan plan,
       MethodPlanner planner,
       UnaryOperator<MethodVisitor> output,
@@ -106,56 +102,31 @@ public final class ClassWeaver extends ClassVisitor {
       Amount amount,
       CallTables tables,
       List<Coverage.Lightened> lightened) {
-    int flags = (plan.isOptimized() || plan.received() != null) ? ClassReader.EXPAND_FRAMES : 0;
-    byte[] woven = pass(bytes, plan, planner, output, members, amount, tables, lightened, flags);
-    if (woven != WANTS_FRAMES) {
-      return woven;
-    }
-    lightened.clear();
-    return pass(
-        bytes,
-        plan,
-        planner,
-        output,
-        members,
-        amount,
-        tables,
-        lightened,
-        ClassReader.EXPAND_FRAMES);
-  }
-
-  /** Says that the frames must be expanded, see {@link ExitWeaver} and {@link HookLocals}. */
-  private static final byte[] WANTS_FRAMES = {};
-
-  private static byte[] pass(
-      byte[] bytes,
-      ClassPlan plan,
-      MethodPlanner planner,
-      UnaryOperator<MethodVisitor> output,
-      boolean members,
-      Amount amount,
-      CallTables tables,
-      List<Coverage.Lightened> lightened,
-      int flags) {
-    RecordedMethod.Reader reader = plan.reader();
-    WovenClassWriter writer = new WovenClassWriter(reader);
-    ClassWeaver weaver =
-        new ClassWeaver(
-            reader, plan, planner, output, amount, tables, lightened, flags != 0, writer);
-    if (plan.received() == null) {
-      reader.accept(weaver, flags);
-    } else {
-      plan.received().accept(weaver, writer);
-      weaver.woven = true;
-    }
-    if (weaver.wantsFrames && flags == 0) {
-      return WANTS_FRAMES;
+    boolean expanded = plan.isOptimized() || plan.received() != null;
+    ClassWeaver weaver = new ClassWeaver(plan, planner, output, amount, tables, lightened);
+    weaver.pass(expanded);
+    if (weaver.wantsFrames && !expanded) { // see ExitWeaver and HookLocals
+      lightened.clear();
+      weaver.pass(true);
     }
     if (members) {
-      weaver.woven = weaver.woven || !Members.names(plan.context().record()).isEmpty();
-      Members.declare(plan.context().record(), writer);
+      weaver.woven |= !Members.names(plan.context().record()).isEmpty();
+      Members.declare(plan.context().record(), weaver.writer);
     }
-    return weaver.woven ? writer.toByteArray() : null;
+    return weaver.woven ? weaver.writer.toByteArray() : null;
+  }
+
+  /** Weaves all methods into a new writer. */
+  private void pass(boolean expandsFrames) {
+    expanded = expandsFrames;
+    writer = new WovenClassWriter(reader);
+    cv = writer;
+    woven = plan.received() != null;
+    if (plan.received() == null) {
+      reader.accept(this, expanded ? ClassReader.EXPAND_FRAMES : 0);
+    } else {
+      plan.received().accept(this, writer);
+    }
   }
 
   @Override
@@ -265,21 +236,13 @@ public final class ClassWeaver extends ClassVisitor {
 
   /** Returns a method without its hooks. That is so rarely needed that no copy is kept for it. */
   private MethodNode readAgain(MethodNode woven) {
-    List<RecordedMethod> found = new ArrayList<>();
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            if (!name.equals(woven.name) || !descriptor.equals(woven.desc)) {
-              return null;
-            }
-            found.add(new RecordedMethod(reader, access, name, descriptor, signature, exceptions));
-            return found.get(found.size() - 1);
-          }
-        },
-        expanded ? ClassReader.EXPAND_FRAMES : 0);
-    return found.get(0).withoutSubroutines();
+    int flags = expanded ? ClassReader.EXPAND_FRAMES : 0;
+    for (MethodNode method : reader.decode(Set.of(woven.name), flags).methods) {
+      if (method.desc.equals(woven.desc)) {
+        return ((RecordedMethod) method).withoutSubroutines();
+      }
+    }
+    throw new IllegalStateException("no method " + woven.name);
   }
 
   private static MethodNode copy(MethodNode method) {

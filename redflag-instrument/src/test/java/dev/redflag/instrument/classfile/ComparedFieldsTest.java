@@ -2,21 +2,19 @@ package dev.redflag.instrument.classfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.instrument.config.AnnotatedCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
 
 /** Which classes compare their fields and do nothing else. */
 class ComparedFieldsTest {
   private static List<String> of(Class<?> c) {
     try (InputStream in = c.getResourceAsStream("/" + c.getName().replace('.', '/') + ".class")) {
-      ClassReader reader = new ClassReader(in);
-      String[] found = ClassShape.read(reader, new AnnotatedCode(List.of())).comparedFields(reader);
+      RecordedMethod.Reader reader = new RecordedMethod.Reader(in.readAllBytes());
+      String[] found = reader.shape().comparedFields(reader);
       return found == null ? null : List.of(found);
     } catch (IOException e) {
       throw new AssertionError(e);

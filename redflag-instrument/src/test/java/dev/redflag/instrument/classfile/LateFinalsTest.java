@@ -2,7 +2,6 @@ package dev.redflag.instrument.classfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.instrument.config.AnnotatedCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -78,7 +77,7 @@ class LateFinalsTest {
 
   private static Set<String> lateFinalsOf(Class<?> type) {
     ClassReader reader = new ClassReader(read(type.getName().replace('.', '/') + ".class"));
-    ClassShape shape = ClassShape.read(reader, new AnnotatedCode(List.of()));
+    ClassShape shape = ClassShape.read(reader);
     return LateFinals.of(reader, shape, null, LateFinalsTest::read).fields();
   }
 

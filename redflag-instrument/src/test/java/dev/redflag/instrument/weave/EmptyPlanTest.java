@@ -3,9 +3,7 @@ package dev.redflag.instrument.weave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.instrument.Instrumenter;
-import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.RecordedMethod;
-import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
@@ -20,7 +18,6 @@ import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,13 +81,11 @@ class EmptyPlanTest {
     new Instrumenter(scope, ShadowLayout.WORDS, new Coverage())
         .instrument(loader, name.replace('.', '/'), null, true, original);
     ClassRecord record = ClassRecords.classRecord(name, loader);
-    ClassShape shape = ClassShape.read(new ClassReader(original), new AnnotatedCode(List.of()));
+
     ClassPlan plan =
-        new ClassPlan(
-            new RecordedMethod.Reader(original), shape, loader, record, true, scope, Pruning.ON);
+        new ClassPlan(new RecordedMethod.Reader(original), loader, record, true, scope, Pruning.ON);
     byte[] woven =
         ClassWeaver.weave(
-            original,
             plan,
             (facts, compact) -> MethodPlan.EMPTY,
             UnaryOperator.identity(),

@@ -4,18 +4,14 @@ import dev.redflag.runtime.thread.Activity;
 import dev.redflag.runtime.thread.Activity.Role;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.work.ToolPackages;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which threads belong to the program, and whether all of them are idle. */
 public final class OtherThreads {
-  /** The code that starts threads for a test runner's own purposes. */
-  private static final String[] RUNNERS = {
-    "org.apache.maven.surefire.",
-    "org.gradle.",
-    "worker.org.gradle.",
-    "com.intellij.rt.",
-    "org.junit.jupiter.engine.extension.SameThreadTimeoutInvocation"
-  };
+  /** The part of Jupiter that starts a thread only to watch a timeout. */
+  private static final String TIMEOUTS =
+      "org.junit.jupiter.engine.extension.SameThreadTimeoutInvocation";
 
   /** The part of Surefire whose threads run tests in parallel. */
   private static final String PARALLEL_RUNNER = "org.apache.maven.surefire.junitcore.";
@@ -46,12 +42,9 @@ public final class OtherThreads {
     if (caller == null || caller.startsWith(PARALLEL_RUNNER)) {
       return false;
     }
-    for (String runner : RUNNERS) {
-      if (caller.startsWith(runner)) {
-        return true;
-      }
-    }
-    return caller.startsWith(KEEP_ALIVE);
+    return ToolPackages.RUNNERS.match(caller)
+        || caller.startsWith(TIMEOUTS)
+        || caller.startsWith(KEEP_ALIVE);
   }
 
   /** Returns the innermost class that is outside the JDK or in its HTTP cache, if there is one. */

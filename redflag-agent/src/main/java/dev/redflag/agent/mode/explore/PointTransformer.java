@@ -12,9 +12,9 @@ import dev.redflag.instrument.mode.explore.ExploreWeaver;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.thread.OwnPackages;
-import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.work.ToolPackages;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
 import java.util.Collections;
@@ -28,10 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Passes classes to the {@link ExploreWeaver}: the JDK's as a transformer, and others as a feature.
  */
 final class PointTransformer implements ClassFileTransformer, Feature {
-  /** Their threads are outside control, and they measure the real duration of each test. */
-  private static final Prefixes BUILD_TOOLS =
-      Prefixes.of(
-          "org.apache.maven.surefire.", "org.gradle.", "worker.org.gradle.", "com.intellij.");
 
   /** The classes whose synchronized methods can no longer be rewritten. */
   private final Set<Class<?>> loadedBefore = new HashSet<>();
@@ -91,7 +87,8 @@ final class PointTransformer implements ClassFileTransformer, Feature {
     } else {
       ScheduleLoader.onDefinition(loader, className);
     }
-    if (OwnPackages.contains(className) || BUILD_TOOLS.match(className)) {
+    // The threads of a runner are outside control, and measure the real duration of each test.
+    if (OwnPackages.contains(className) || ToolPackages.RUNNERS.match(className)) {
       return;
     }
     Declarations known = declarations.get(loader);

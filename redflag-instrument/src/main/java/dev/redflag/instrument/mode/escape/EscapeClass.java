@@ -1,12 +1,8 @@
 package dev.redflag.instrument.mode.escape;
 
-import java.util.HashSet;
-import java.util.Set;
+import dev.redflag.instrument.classfile.ClassShape;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -17,9 +13,6 @@ final class EscapeClass {
   /** The injected field that is true while an object is local to one thread. */
   static final String MARK = "$redflag$local";
 
-  /** The offset of the major version in a class file (JVMS 4.1). */
-  private static final int VERSION_OFFSET = 6;
-
   /** The internal name. */
   final String name;
 
@@ -28,33 +21,18 @@ final class EscapeClass {
 
   final boolean isFinal;
 
-  private final Set<String> ownMethods = new HashSet<>();
-  private boolean hasFinalizer;
+  private final ClassShape shape;
+  private final boolean hasFinalizer;
   private boolean alwaysTracked;
 
-  EscapeClass(ClassReader reader, EscapeWeaver.Kind kind) {
-    name = reader.getClassName();
-    isFinal = (reader.getAccess() & Opcodes.ACC_FINAL) != 0;
-    marked =
-        kind == EscapeWeaver.Kind.MARKED
-            && isRoot(reader.getSuperName())
-            && (reader.getAccess() & (Opcodes.ACC_INTERFACE | Opcodes.ACC_MODULE)) == 0;
-    boolean isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public @Nullable MethodVisitor visitMethod(
-              int access, String method, String descriptor, String signature, String[] exceptions) {
-            if ((access & Opcodes.ACC_STATIC) != 0 || !isInterface) {
-              ownMethods.add(method + descriptor);
-            }
-            hasFinalizer |= method.equals("finalize") && descriptor.equals("()V");
-            return null;
-          }
-        },
-        ClassReader.SKIP_CODE);
-    boolean hasClassConstants = reader.readUnsignedShort(VERSION_OFFSET) >= Opcodes.V1_5;
-    alwaysTracked = isMarkSufficient() && hasClassConstants && reader.getInterfaces().length == 0;
+  EscapeClass(ClassShape shape, EscapeWeaver.Kind kind) {
+    this.shape = shape;
+    name = shape.internalName;
+    isFinal = (shape.access & Opcodes.ACC_FINAL) != 0;
+    marked = kind == EscapeWeaver.Kind.MARKED && isRoot(shape.superName) && !shape.isInterface();
+    hasFinalizer = shape.member("finalize", "()V") != null;
+    boolean hasClassConstants = shape.version >= Opcodes.V1_5;
+    alwaysTracked = isMarkSufficient() && hasClassConstants && shape.supertypes.size() == 1;
   }
 
   /** Whether a superclass has no fields and never publishes its instances. */
@@ -89,6 +67,7 @@ final class EscapeClass {
    * inherited method may be the JDK's, and so may the implementation of an interface method.
    */
   boolean declaresTarget(MethodInsnNode call) {
-    return call.owner.equals(name) && ownMethods.contains(call.name + call.desc);
+    ClassShape.Member own = call.owner.equals(name) ? shape.member(call.name, call.desc) : null;
+    return own != null && ((own.access() & Opcodes.ACC_STATIC) != 0 || !shape.isInterface());
   }
 }

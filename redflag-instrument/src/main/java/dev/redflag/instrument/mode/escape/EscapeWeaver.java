@@ -112,7 +112,7 @@ public final class EscapeWeaver {
       super(Opcodes.ASM9, writer);
       this.reader = reader;
       this.kind = kind;
-      this.owner = new EscapeClass(reader, kind);
+      this.owner = new EscapeClass(reader.shape(), kind);
       this.probes = new SiteProbes(reader, owner, chosen, counted, kind != Kind.SITES_ONLY);
     }
 

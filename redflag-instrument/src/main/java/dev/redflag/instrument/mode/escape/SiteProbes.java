@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.escape;
 
 import static dev.redflag.instrument.mode.escape.EscapeHooks.hook;
 
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Operands;
 import dev.redflag.runtime.site.SiteName;
@@ -12,9 +13,6 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -22,6 +20,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -44,7 +43,7 @@ final class SiteProbes {
   private int sitesFound;
 
   SiteProbes(
-      ClassReader reader,
+      RecordedMethod.Reader reader,
       EscapeClass owner,
       EscapeWeaver.Chosen chosen,
       @Nullable Map<SiteName, Integer> counted,
@@ -200,34 +199,23 @@ final class SiteProbes {
   }
 
   /** A site name omits parameter types, so accesses in overloads on one line may share a name. */
-  private static Set<String> findAmbiguousLines(ClassReader reader) {
+  private Set<String> findAmbiguousLines(RecordedMethod.Reader reader) {
     Set<String> all = new HashSet<>();
     Set<String> ambiguous = new HashSet<>();
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            Set<String> own = new HashSet<>();
-            own.add(lineKey(name, -1)); // for code that has no line number
-            return new MethodVisitor(Opcodes.ASM9) {
-              @Override
-              public void visitLineNumber(int line, Label start) {
-                own.add(lineKey(name, line));
-              }
-
-              @Override
-              public void visitEnd() {
-                for (String key : own) {
-                  if (!all.add(key)) {
-                    ambiguous.add(key);
-                  }
-                }
-              }
-            };
-          }
-        },
-        ClassReader.SKIP_FRAMES);
+    for (MethodNode method : reader.decode(methods, ClassReader.SKIP_FRAMES).methods) {
+      Set<String> own = new HashSet<>();
+      own.add(lineKey(method.name, -1)); // for code that has no line number
+      for (AbstractInsnNode insn : method.instructions) {
+        if (insn instanceof LineNumberNode number) {
+          own.add(lineKey(method.name, number.line));
+        }
+      }
+      for (String key : own) {
+        if (!all.add(key)) {
+          ambiguous.add(key);
+        }
+      }
+    }
     return ambiguous;
   }
 }

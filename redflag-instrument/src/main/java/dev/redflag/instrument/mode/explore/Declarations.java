@@ -2,12 +2,11 @@ package dev.redflag.instrument.mode.explore;
 
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.classfile.ClassOutlines;
-import dev.redflag.instrument.classfile.ClassOutlines.Outline;
+import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.runtime.mode.explore.schedule.Initializers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Resolves fields and methods from the class files that a loader can find, without loading a class.
@@ -25,18 +24,18 @@ public final class Declarations {
   }
 
   /** Adds a class whose file the loader may not find. */
-  void add(ClassNode type) {
+  void add(ClassShape type) {
     outlines.add(type);
   }
 
   /** Returns the declaration of a field, if the class files can be read. */
   @Nullable Field field(String owner, String name, String descriptor) {
-    Outline outline = outlines.of(owner);
+    ClassShape outline = outlines.of(owner);
 
-    Integer access = outline.members().get(name + descriptor);
-    Field found = access == null ? null : new Field(owner, access);
-    for (int i = 0; found == null && i < outline.supertypes().size(); i++) {
-      found = field(outline.supertypes().get(i), name, descriptor);
+    ClassShape.Member member = outline.member(name, descriptor);
+    Field found = member == null ? null : new Field(owner, member.access());
+    for (int i = 0; found == null && i < outline.supertypes.size(); i++) {
+      found = field(outline.supertypes.get(i), name, descriptor);
     }
     return found;
   }
@@ -45,11 +44,11 @@ public final class Declarations {
   String jdkOwner(String owner, String name, String descriptor) {
     String type = owner;
     while (!type.startsWith("java/")) {
-      Outline outline = outlines.of(type);
-      if (outline.supertypes().isEmpty() || outline.members().containsKey(name + descriptor)) {
+      ClassShape outline = outlines.of(type);
+      if (outline.supertypes.isEmpty() || outline.member(name, descriptor) != null) {
         return owner;
       }
-      type = outline.supertypes().get(0);
+      type = outline.supertypes.get(0);
     }
     return type;
   }
@@ -57,8 +56,8 @@ public final class Declarations {
   /** Returns the JDK types that a type extends or implements, directly or through other types. */
   List<String> jdkSupertypes(String type) {
     List<String> found = new ArrayList<>();
-    Outline outline = outlines.outsideJdk(type);
-    for (String supertype : outline.supertypes()) {
+    ClassShape outline = outlines.outsideJdk(type);
+    for (String supertype : outline.supertypes) {
       found.addAll(supertype.startsWith("java/") ? List.of(supertype) : jdkSupertypes(supertype));
     }
     return found;
@@ -78,27 +77,27 @@ public final class Declarations {
     StringBuilder chain = new StringBuilder();
     boolean initializes = false;
     String name = type;
-    Outline outline = outlines.outsideJdk(name);
-    while (!outline.supertypes().isEmpty()) {
+    ClassShape outline = outlines.outsideJdk(name);
+    while (!outline.supertypes.isEmpty()) {
       chain.append(name.replace('/', '.')).append(';');
       int length = chain.length();
       if (!outline.isInterface()) {
         appendInterfaces(outline, chain);
       }
       initializes |= outline.hasInitializer() || chain.length() > length;
-      name = outline.supertypes().get(0);
+      name = outline.supertypes.get(0);
       outline = outlines.outsideJdk(name);
     }
     return initializes ? chain.toString() : "";
   }
 
   /** Appends the superinterfaces that are initialized with a class, the last one first. */
-  private void appendInterfaces(Outline type, StringBuilder chain) {
-    for (int i = type.supertypes().size() - 1; i > 0; i--) {
-      String name = type.supertypes().get(i);
-      Outline outline = outlines.outsideJdk(name);
+  private void appendInterfaces(ClassShape type, StringBuilder chain) {
+    for (int i = type.supertypes.size() - 1; i > 0; i--) {
+      String name = type.supertypes.get(i);
+      ClassShape outline = outlines.outsideJdk(name);
 
-      if (outline.hasInitializer() && outline.hasInstanceCode()) {
+      if (outline.hasInitializer() && outline.hasDefaultMethod()) {
         chain.append(Initializers.INTERFACE).append(name.replace('/', '.')).append(';');
       }
       appendInterfaces(outline, chain);

@@ -61,7 +61,7 @@ public final class ExploreWeaver {
   public static Role weave(
       ReceivedClass received, Role wanted, Declarations declarations, boolean weakMemory) {
     ClassNode owner = received.tree();
-    declarations.add(owner);
+    declarations.add(received.reader.shape());
     if (wanted.hasPoints()) {
       MethodReferences.expand(owner, wanted.isProject(), weakMemory && wanted.isProject());
       received.requireChecksInPlace();

@@ -1,19 +1,26 @@
 package dev.redflag.instrument.mode.twins;
 
 import dev.redflag.runtime.mode.twins.TwinSites;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Emits the calls of {@code TwinHook} in one method, and numbers their sites. */
 final class HookCalls {
   private static final String HOOK = "java/redflag/TwinHook";
 
-  private final MethodVisitor out;
+  private final MethodNode out = new MethodNode();
   private int nextSite;
 
-  HookCalls(MethodVisitor out, String method) {
-    this.out = out;
+  HookCalls(String method) {
     this.nextSite = (method.hashCode() * 0x9E3779B9) >>> 12;
+  }
+
+  /** Returns the instructions that were emitted since the last call. */
+  AbstractInsnNode[] take() {
+    AbstractInsnNode[] emitted = out.instructions.toArray();
+    out.instructions.clear();
+    return emitted;
   }
 
   /** Calls a hook that takes only its site. */

@@ -1,13 +1,14 @@
 package dev.redflag.instrument.mode.twins;
 
-import org.objectweb.asm.MethodVisitor;
+import dev.redflag.instrument.pipeline.MethodCode;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
 
 /**
  * Reports the singletons of containers and the mocks of Mockito, and routes each twin to its own
  * mocks.
  */
-final class LibraryHooks extends MethodVisitor {
+final class LibraryHooks {
   private static final String SPRING =
       "org/springframework/beans/factory/support/DefaultSingletonBeanRegistry";
   private static final String GUICE = "com/google/inject/internal/SingletonScope$1";
@@ -25,8 +26,8 @@ final class LibraryHooks extends MethodVisitor {
   private final String method;
   private final int firstParameter;
 
-  LibraryHooks(MethodVisitor next, HookCalls hooks, String className, int access, String name) {
-    super(Opcodes.ASM9, next);
+  LibraryHooks(HookCalls hooks, String className, int access, String name) {
+
     this.hooks = hooks;
     this.firstParameter = (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
     this.className = className;
@@ -40,9 +41,18 @@ final class LibraryHooks extends MethodVisitor {
     };
   }
 
-  @Override
-  public void visitCode() {
-    super.visitCode();
+  void weave(MethodCode code) {
+    emitEntry();
+    code.atEntry(hooks.take());
+    for (AbstractInsnNode insn : code.original) {
+      if (insn.getOpcode() == Opcodes.ARETURN || insn.getOpcode() == Opcodes.RETURN) {
+        emitExit();
+        code.before(insn, hooks.take());
+      }
+    }
+  }
+
+  private void emitEntry() {
     if (method.equals(SPRING + ".addSingleton")) {
       hooks.reportLocal("singleton", 2);
     } else if (method.equals(INTERCEPTOR + ".doIntercept")) {
@@ -55,17 +65,13 @@ final class LibraryHooks extends MethodVisitor {
     }
   }
 
-  @Override
-  public void visitInsn(int opcode) {
-    if (opcode == Opcodes.ARETURN || opcode == Opcodes.RETURN) {
-      switch (method) {
-        case GUICE + ".get" -> hooks.reportTop("singleton");
-        case MOCKS + ".createMock" -> hooks.mock(firstParameter);
-        case INTERCEPTOR + ".<init>" -> hooks.reportLocal("interceptor", 0);
-        case HANDLER + ".<init>" -> hooks.handler();
-        default -> {}
-      }
+  private void emitExit() {
+    switch (method) {
+      case GUICE + ".get" -> hooks.reportTop("singleton");
+      case MOCKS + ".createMock" -> hooks.mock(firstParameter);
+      case INTERCEPTOR + ".<init>" -> hooks.reportLocal("interceptor", 0);
+      case HANDLER + ".<init>" -> hooks.handler();
+      default -> {}
     }
-    super.visitInsn(opcode);
   }
 }

@@ -1,73 +1,66 @@
 package dev.redflag.instrument.mode.twins;
 
+import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.HashSet;
 import java.util.Set;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Adds a meeting before each write and each call, unless nothing can have synchronized since the
  * last one.
  */
-final class MeetingSites extends MethodVisitor {
+final class MeetingSites {
   /** Bounds the growth of generated methods, which the detector's hooks must still fit into. */
   private static final int MAX_SITES = 200;
 
   private final HookCalls hooks;
-  private final String className;
-  private final boolean isConstructor;
+  private final MethodCode code;
   private final boolean isMain;
   private final Set<String> readStatics = new HashSet<>();
   private boolean hasMet;
   private int sites;
 
-  MeetingSites(
-      MethodVisitor next, HookCalls hooks, String className, String method, TwinWeaver.Role role) {
-    super(Opcodes.ASM9, next);
+  MeetingSites(MethodCode code, HookCalls hooks, TwinWeaver.Role role) {
+    this.code = code;
     this.hooks = hooks;
-    this.className = className;
-    this.isConstructor = method.equals("<init>");
     this.isMain = role == TwinWeaver.Role.MAIN;
   }
 
-  @Override
-  public void visitLabel(Label label) {
-    hasMet = false;
-    super.visitLabel(label);
-  }
-
-  @Override
-  public void visitInsn(int opcode) {
-    if (isMain && opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-      meet();
-    }
-    super.visitInsn(opcode);
-  }
-
-  @Override
-  public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-    boolean initializes = opcode == Opcodes.PUTFIELD && isConstructor && owner.equals(className);
-    if (opcode == Opcodes.GETSTATIC) {
-      readStatics.add(name);
-    } else if (isMain && opcode == Opcodes.PUTSTATIC && readStatics.contains(name)) {
-      hooks.atSite("update");
-    } else if (isMain && opcode != Opcodes.GETFIELD && !initializes) {
-      meet();
-    }
-    super.visitFieldInsn(opcode, owner, name, descriptor);
-  }
-
-  @Override
-  public void visitMethodInsn(
-      int opcode, String owner, String name, String descriptor, boolean isInterface) {
-    if (!isOnValue(owner)) {
-      if (!name.equals("<init>") && !owner.equals(className)) {
+  void weave() {
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof LabelNode) {
+        hasMet = false;
+      } else if (insn instanceof MethodInsnNode call && !isOnValue(call.owner)) {
+        if (!call.name.equals("<init>") && !call.owner.equals(code.owner.name)) {
+          meet();
+        }
+        hasMet = false;
+      } else if (isMain && insn instanceof FieldInsnNode field) {
+        emitField(field);
+      } else if (isMain && Elements.isStore(insn.getOpcode()) && !code.isProbe(insn)) {
         meet();
       }
-      hasMet = false;
+      code.before(insn, hooks.take());
     }
-    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+  }
+
+  private void emitField(FieldInsnNode field) {
+    int opcode = field.getOpcode();
+    boolean isConstructor = code.method.name.equals("<init>");
+    boolean initializes =
+        opcode == Opcodes.PUTFIELD && isConstructor && field.owner.equals(code.owner.name);
+    if (opcode == Opcodes.GETSTATIC) {
+      readStatics.add(field.name);
+    } else if (opcode == Opcodes.PUTSTATIC && readStatics.contains(field.name)) {
+      hooks.atSite("update");
+    } else if (opcode != Opcodes.GETFIELD && !initializes) {
+      meet();
+    }
   }
 
   /** Returns true for a class whose methods only compute or check values. */
@@ -84,7 +77,7 @@ final class MeetingSites extends MethodVisitor {
           "java/util/Objects",
           "kotlin/jvm/internal/Intrinsics" ->
           true;
-      default -> owner.startsWith("java/redflag/");
+      default -> false;
     };
   }
 

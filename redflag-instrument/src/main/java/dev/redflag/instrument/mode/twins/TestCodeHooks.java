@@ -1,13 +1,15 @@
 package dev.redflag.instrument.mode.twins;
 
+import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import dev.redflag.runtime.thread.Prefixes;
+import dev.redflag.runtime.work.ToolPackages;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.AnalyzerAdapter;
+import org.objectweb.asm.tree.AbstractInsnNode;
 
 /**
  * Reports each object that test code obtains from a constructor, a call or a field, so that it can
@@ -19,35 +21,34 @@ final class TestCodeHooks extends AnalyzerAdapter {
 
   private static final Prefixes FACTORIES =
       Prefixes.of("build", "create", "new", "make", "getInstance", "getBean");
-  private static final Prefixes TOOLS =
-      Prefixes.of(
-          "java/redflag/",
-          "org/junit/",
-          "org/mockito/",
-          "org/assertj/",
-          "org/hamcrest/",
-          "org/testng/");
 
   private static final Pattern JDK_OBJECTS =
       Pattern.compile("\\)Ljava/(util|text|security|nio)/\\w+;");
 
   private final HookCalls hooks;
-  private final String className;
+  private final MethodCode code;
   private final SharedByDesign types;
   private int sites;
 
-  TestCodeHooks(
-      MethodVisitor next,
-      HookCalls hooks,
-      String className,
-      int access,
-      String name,
-      String descriptor,
-      SharedByDesign types) {
-    super(Opcodes.ASM9, className, access, name, descriptor, next);
+  TestCodeHooks(MethodCode code, HookCalls hooks, SharedByDesign types) {
+    super(
+        Opcodes.ASM9,
+        code.owner.name,
+        code.method.access,
+        code.method.name,
+        code.method.desc,
+        null);
+    this.code = code;
     this.hooks = hooks;
-    this.className = className;
     this.types = types;
+  }
+
+  void weave() {
+    for (AbstractInsnNode insn : code.original) {
+      insn.accept(this);
+      code.after(insn, hooks.take());
+    }
+    code.method.instructions.resetLabels();
   }
 
   /** A field covers what a framework injects, such as the instance of {@code @InjectMocks}. */
@@ -71,7 +72,7 @@ final class TestCodeHooks extends AnalyzerAdapter {
       }
     } else if (creates) {
       obtain(Type.getObjectType(owner), false);
-    } else if ((!TOOLS.match(owner) || name.equals("spy"))
+    } else if ((!ToolPackages.TEST_LIBRARIES.match(owner.replace('/', '.')) || name.equals("spy"))
         && (!owner.startsWith("java/util/") || owner.startsWith("java/util/function/"))) {
       obtain(Type.getReturnType(descriptor), !isFactory);
     }
@@ -109,7 +110,7 @@ final class TestCodeHooks extends AnalyzerAdapter {
   private boolean canCastTo(String type) {
     return type.equals("java/lang/Object")
         || type.startsWith("java/util/function/")
-        || packageOf(type).equals(packageOf(className))
+        || packageOf(type).equals(packageOf(code.owner.name))
         || types.isPublic(type);
   }
 

@@ -1,12 +1,12 @@
 package dev.redflag.instrument.mode.twins;
 
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.instrument.sharing.SharedByDesign;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.AbstractInsnNode;
 
 /** Requests the hooks of twins. They add no branch, so the stack map frames stay valid. */
 public final class TwinWeaver {
@@ -34,23 +34,39 @@ public final class TwinWeaver {
     for (MethodCode code : received.methods(MethodHooks.Layer.OUTER)) {
       int access = code.method.access;
       String name = code.method.name;
-      String descriptor = code.method.desc;
       if (name.equals("<clinit>") || name.startsWith("$") || (access & Opcodes.ACC_BRIDGE) != 0) {
         continue;
       }
-      MethodNode out = new MethodNode();
-      HookCalls hooks = new HookCalls(out, owner + name + descriptor);
-      MethodVisitor next = meets ? new MeetingSites(out, hooks, owner, name, role) : out;
-      code.rewrite(
-          switch (role) {
-            case LIBRARY -> new LibraryHooks(out, hooks, owner, access, name);
-            case TEST -> new TestCodeHooks(next, hooks, owner, access, name, descriptor, types);
-            case MAIN -> new MainCodeHooks(next, hooks, access, name, types);
-          },
-          out);
+      HookCalls hooks = new HookCalls(owner + name + code.method.desc);
+      if (role == Role.LIBRARY) {
+        new LibraryHooks(hooks, owner, access, name).weave(code);
+        continue;
+      } else if (role == Role.MAIN) {
+        weaveMain(code, hooks, types);
+      } else {
+        new TestCodeHooks(code, hooks, types).weave();
+      }
+      if (meets) {
+        new MeetingSites(code, hooks, role).weave();
+      }
     }
     if (role == Role.TEST) {
       received.requireChecksInPlace(); // Its hooks replace objects.
+    }
+  }
+
+  /** Reports the instances that main code runs on, and the singletons that it produces. */
+  private static void weaveMain(MethodCode code, HookCalls hooks, SharedByDesign types) {
+    if ((code.method.access & Opcodes.ACC_STATIC) == 0 && !code.method.name.equals("<init>")) {
+      hooks.use();
+      code.atEntry(hooks.take());
+    }
+    for (AbstractInsnNode insn : code.original) {
+      if (insn.getOpcode() == Opcodes.ARETURN
+          && types.producesSingleton(RecordedMethod.annotationsOf(code.method))) {
+        hooks.reportTop("singleton");
+        code.before(insn, hooks.take());
+      }
     }
   }
 }

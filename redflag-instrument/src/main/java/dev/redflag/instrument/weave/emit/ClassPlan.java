@@ -1,7 +1,6 @@
 package dev.redflag.instrument.weave.emit;
 
 import dev.redflag.instrument.classfile.ClassContext;
-import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
@@ -39,13 +38,12 @@ public final class ClassPlan {
   /** A plan for a class, in which accesses are checked or not. */
   public ClassPlan(
       RecordedMethod.Reader reader,
-      ClassShape shape,
       ClassLoader loader,
       ClassRecord record,
       boolean checked,
       Scope scope,
       Pruning pruning) {
-    this(reader, shape, loader, record, checked, scope, pruning, null);
+    this(reader, loader, record, checked, scope, pruning, null);
   }
 
   /**
@@ -57,18 +55,16 @@ public final class ClassPlan {
    */
   public static ClassPlan ofReference(
       RecordedMethod.Reader reader,
-      ClassShape shape,
       ClassLoader loader,
       ClassRecord host,
       boolean checked,
       Scope scope,
       StackTraceElement reference) {
-    return new ClassPlan(reader, shape, loader, host, checked, scope, Pruning.OFF, reference);
+    return new ClassPlan(reader, loader, host, checked, scope, Pruning.OFF, reference);
   }
 
   private ClassPlan(
       RecordedMethod.Reader reader,
-      ClassShape shape,
       ClassLoader loader,
       ClassRecord record,
       boolean checked,
@@ -80,7 +76,7 @@ public final class ClassPlan {
     this.scope = scope;
     this.pruning = pruning;
     this.checked = checked;
-    this.context = new ClassContext(shape, loader, record);
+    this.context = new ClassContext(reader.shape(), loader, record);
     this.placeholders = new Placeholders(reader);
     this.sites = new ClassSites(record, placeholders, reference);
   }

@@ -1,0 +1,67 @@
+package dev.redflag.runtime.work;
+
+import dev.redflag.runtime.thread.Prefixes;
+import org.jspecify.annotations.NullMarked;
+
+/** The one list of the tools that run beside the program. All names are binary class names. */
+@NullMarked
+public final class ToolPackages {
+  /** The parts of build tools and IDEs that run inside a test JVM. */
+  public static final Prefixes RUNNERS =
+      Prefixes.of(
+          "org.apache.maven.surefire.",
+          "org.gradle.",
+          "worker.org.gradle.",
+          "com.intellij.rt.",
+          "com.intellij.junit");
+
+  /** The libraries that tests are written with. */
+  public static final Prefixes TEST_LIBRARIES =
+      Prefixes.of(
+          "org.junit.",
+          "junit.",
+          "org.testng.",
+          "org.spockframework.",
+          "org.opentest4j.",
+          "org.apiguardian.",
+          "org.hamcrest.",
+          "org.assertj.",
+          "org.mockito.",
+          "org.easymock.",
+          "org.powermock.");
+
+  /** The remaining build tools, code generators and agents. */
+  private static final Prefixes OTHERS =
+      Prefixes.of(
+          "org.apache.maven.",
+          "org.codehaus.plexus.",
+          "org.eclipse.jdt.internal.junit",
+          "net.bytebuddy.",
+          "org.objenesis.",
+          "org.jacoco.",
+          "com.vladium.emma.",
+          "net.sourceforge.cobertura.",
+          "io.opentelemetry.javaagent.",
+          "com.newrelic.",
+          "co.elastic.apm.",
+          "datadog.",
+          "com.dynatrace.",
+          "org.aspectj.weaver.",
+          // JOL derives the layout of objects from its own classes, which must get no fields.
+          "org.openjdk.jol.");
+
+  /** The tools whose accesses are checked like those of any dependency. */
+  private static final Prefixes CHECKED = Prefixes.of("org.awaitility.", "com.intellij.");
+
+  private ToolPackages() {}
+
+  /** Returns true if a class is checked only when the option {@code includes} names it. */
+  public static boolean isUnchecked(String className) {
+    return TEST_LIBRARIES.match(className) || RUNNERS.match(className) || OTHERS.match(className);
+  }
+
+  /** Returns true if a class, or a stack frame, belongs to any tool. */
+  public static boolean contains(String className) {
+    return isUnchecked(className) || CHECKED.match(className);
+  }
+}
