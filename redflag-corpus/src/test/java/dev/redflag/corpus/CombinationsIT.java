@@ -7,6 +7,7 @@ import dev.redflag.testkit.jvm.CorpusProgram;
 import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +16,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import org.jacoco.agent.rt.RT;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -59,6 +63,9 @@ class CombinationsIT {
     }
   }
 
+  /** All pairs share one class cache, so a key that omits a feature shows as a wrong verdict. */
+  @TempDir static Path cache;
+
   @TempDir Path directory;
 
   static List<Set<Feature>> pairs() {
@@ -90,6 +97,7 @@ class CombinationsIT {
     return all.stream().filter(p -> slice.contains(p) || p.mainClass().matches(IDIOMS)).toList();
   }
 
+  @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @MethodSource("pairs")
   void everyProgramKeepsItsVerdict(Set<Feature> features) throws Exception {
@@ -97,11 +105,26 @@ class CombinationsIT {
     Path json = directory.resolve("findings.json");
     Batch batch = Batch.run(jvmWith(features, json), programs, Corpus.CLASSES);
 
-    Findings report = Findings.read(json);
+    List<String> complaints = complaints(features, programs, batch::of, Findings.read(json));
+    if (!SELECTED.isEmpty()) {
+      for (CorpusProgram program : Corpus.alone(Jdk.running())) {
+        Path own = directory.resolve(program + ".json");
+        Outcome outcome = jvmWith(features, own).classPath(Corpus.CLASSES).run(program.mainClass());
+        complaints.addAll(complaints(features, List.of(program), p -> outcome, Findings.read(own)));
+      }
+    }
+    assertThat(complaints).as("%s", features).isEmpty();
+  }
+
+  private static List<String> complaints(
+      Set<Feature> features,
+      List<CorpusProgram> programs,
+      Function<CorpusProgram, Outcome> outcomes,
+      Findings report) {
     List<String> complaints = new ArrayList<>();
     for (CorpusProgram program : programs) {
-      if (batch.of(program).status() != 0) {
-        complaints.add(program + " failed: " + batch.of(program).stderr());
+      if (outcomes.apply(program).status() != 0) {
+        complaints.add(program + " failed: " + outcomes.apply(program).stderr());
       }
       // Prediction adds the races of other schedules, which a program's header does not list.
       List<Findings.Finding> own =
@@ -115,13 +138,16 @@ class CombinationsIT {
               .toList();
       program.complaints(own).forEach(complaint -> complaints.add(program + ": " + complaint));
     }
-    assertThat(complaints).as("%s", features).isEmpty();
+    report.findings().stream()
+        .filter(f -> programs.stream().noneMatch(program -> f.isOf(program.mainClass())))
+        .forEach(f -> complaints.add("a finding of no program: " + f.variable()));
     assertThat(report.coverage().untouched())
         .allMatch(gap -> gap.reason().contains("compilers.hidden"));
+    return complaints;
   }
 
   private ForkedJvm jvmWith(Set<Feature> features, Path json) throws Exception {
-    List<String> options = new ArrayList<>(List.of("json=" + json, "quiet"));
+    List<String> options = new ArrayList<>(List.of("json=" + json, "quiet", "cacheDir=" + cache));
     for (Feature feature : features) {
       switch (feature) {
         case TWINS -> options.add("twins");

@@ -39,6 +39,11 @@ final class Corpus {
         .toList();
   }
 
+  /** Returns the compiled programs that need their own JVM. */
+  static List<CorpusProgram> alone(Jdk jdk) {
+    return CorpusProgram.in(SOURCES).stream().filter(p -> p.runsOn(jdk) && p.alone()).toList();
+  }
+
   /** The programs that the build does not compile, since its JDK may be too old. */
   static List<CorpusProgram> newerPrograms() {
     return CorpusProgram.in(NEWER_SOURCES);
