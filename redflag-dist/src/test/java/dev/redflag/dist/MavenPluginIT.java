@@ -115,6 +115,23 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
+  void theReadmesCommandFindsARaceWithoutAChangeToThePom() throws Exception {
+    Sample sample = Sample.copy("junit5");
+    sample.write(
+        "src/main/java/com/acme/Ids.java",
+        "package com.acme; class Ids { static int last; static int next() { return ++last; } }");
+    sample.write(
+        "src/test/java/com/acme/IdsTest.java",
+        "package com.acme; class IdsTest { @org.junit.jupiter.api.Test void next() { Ids.next(); } }");
+    String command = Manual.block("README.md", "sh", ":prepare-agent").strip() + " -Dtest=IdsTest";
+
+    assertThat(Maven.run(sample, command.substring("mvn ".length()).split(" ", -1)).failed())
+        .contains("Variable: com.acme.Ids.last", "ran as twins");
+    assertThat(sample.file("target/redflag/index.html")).exists();
+  }
+
+  @Test
+  @Tag("full")
   void worksFromTheCommandLineInADirectoryWithSpecialCharacters() throws Exception {
     Sample sample = Sample.copy("junit5", "it's a,b=c");
     Maven.run(sample, Maven.PLUGIN + ":prepare-agent", "test", Maven.PLUGIN + ":check").failed();
