@@ -43,10 +43,16 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     try {
       Map<Option, String> texts = OptionReader.read(argument, System::getProperty, System::getenv);
       Options options = Options.of(texts);
-      if (!skipBuildTool(options)) {
+      BuildToolMark.Role tool = options.launch() == null ? null : buildToolRole();
+      if (tool != null && !options.reporting().checkBuildTool()) {
+        BuildToolMark.leave(options.launch(), tool); // Notifies the launcher.
+      } else {
         ModuleAccess.open(instrumentation);
-        EndReport report = AgentRun.start(mode(options, texts), options, instrumentation);
-        JvmEnd.beforeReport(new IdleOptions(options, texts, report.explorations()));
+        AgentMode mode = mode(options, texts);
+        EndReport report = AgentRun.start(mode, options, instrumentation);
+        boolean inBackground = AgentRun.reportsInBackground(mode, options);
+        JvmEnd.beforeReport(
+            new IdleOptions(options, texts, report.explorations(), tool != null, inBackground));
         requests.serveDumpsFrom(report);
       }
     } catch (OptionException | SuppressionException e) {
@@ -69,17 +75,8 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
         : new TestJvmMode(options, texts);
   }
 
-  /** Returns whether this JVM is a build tool that stays unchecked, and notifies the launcher. */
-  private static boolean skipBuildTool(Options options) throws IOException {
-    if (options.launch() == null || options.reporting().checkBuildTool()) {
-      return false;
-    }
-    BuildToolMark.Role role =
-        BuildTools.roleOf(
-            System.getProperty("sun.java.command", ""), System.getProperty("java.class.path", ""));
-    if (role != null) {
-      BuildToolMark.leave(options.launch(), role);
-    }
-    return role != null;
+  private static BuildToolMark.@Nullable Role buildToolRole() {
+    return BuildTools.roleOf(
+        System.getProperty("sun.java.command", ""), System.getProperty("java.class.path", ""));
   }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -227,6 +228,8 @@ class IneffectiveInputIT {
             "--not-twinned=A",
             "--fail-tests=on",
             "--disabled-tests=A",
+            "--check-build-tool=true",
+            "--prune=no-footprints",
             "--source-root=.");
     List<String> options = new ArrayList<>(idle);
     options.add("--weak-memory=false");
@@ -238,6 +241,28 @@ class IneffectiveInputIT {
           .contains(option.replaceAll("--(.*)=.*", "option '$1' had no effect"));
     }
     assertThat(outcome.stderr()).doesNotContain("weak-memory");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --cache=off             | --cache-dir=DIR
+          --detector=datacollider | --cache=on --cache-dir=DIR --background-reports=on
+          --deadlocks             | --thread-safe=programs --background-reports=on
+          """)
+  void anOptionThatAnotherOneMakesIdleIsReported(String cause, String idle) throws Exception {
+    List<String> options = new ArrayList<>();
+    for (String option : idle.split(" ", -1)) {
+      options.add(option.replace("DIR", directory.resolve("cache").toString()));
+    }
+    assertThat(run(options.toArray(new String[0])).stderr()).doesNotContain("had no effect");
+
+    List<String> expected =
+        options.stream().map(o -> o.replaceAll("--(.*?)=.*", "option '$1' had no effect")).toList();
+    options.add(cause);
+    assertThat(run(options.toArray(new String[0])).stderr()).contains(expected);
   }
 
   @Test

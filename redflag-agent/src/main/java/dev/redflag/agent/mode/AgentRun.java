@@ -56,8 +56,8 @@ public final class AgentRun {
     }
   }
 
-  /** A halt and a debugger must stop the racing thread at its access. */
-  private static boolean reportsInBackground(AgentMode mode, Options options) {
+  /** Returns true if an agent thread reports. A halt and a debugger must stop the racing thread. */
+  public static boolean reportsInBackground(AgentMode mode, Options options) {
     return options.reporting().background()
         && mode.allowsBackgroundReports()
         && !options.haltOnRace()

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.config;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -41,5 +42,19 @@ public enum Optimization {
   /** Returns the word of the option {@code prune} that turns it on. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns true if only the switch of this optimization is left. */
+  public boolean isRemoved() {
+    return List.of(
+            LOCAL_ITERATORS,
+            FOOTPRINTS,
+            ARRAY_FIELDS,
+            FIRST_WRITES,
+            YOUNG_OBJECTS,
+            SETTLED_CLASSES,
+            CALLS_IN_PLACE,
+            PUT_OFF_RELEASES)
+        .contains(this);
   }
 }

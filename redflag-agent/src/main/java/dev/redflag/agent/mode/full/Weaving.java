@@ -8,8 +8,10 @@ import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.frameworks.TestFrameworks;
 import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.mode.twins.TwinMode;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.CoverageReport;
+import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.sharing.LoadedProjectClasses;
@@ -172,9 +174,21 @@ record Weaving(
                   "class cache: " + cache.hits() + " found, " + cache.misses() + " not found."));
     }
     UnusedPatterns.reportAtEnd(scope, instrumentation);
+    if (noSharing != null && exploration == null && !options.twins().threadSafe().isEmpty()) {
+      JvmEnd.beforeReport(() -> reportIdlePatterns(twins));
+    }
     boolean isPlainPreciseMode = noSharing == null;
     if (isPlainPreciseMode && options.includes().isEmpty()) {
       JvmEnd.beforeReport(new CostHint());
+    }
+  }
+
+  /** Under a build plugin, which alone names modules, the scan may have used the patterns. */
+  private void reportIdlePatterns(TwinMode twins) {
+    boolean inBuild =
+        options.reporting().layout().outputs().stream().anyMatch(output -> output.module() != null);
+    if (!inBuild && twins.summary() == null) {
+      IdleOptions.add(Option.THREAD_SAFE, "no test ran as twins, and sharing was not recorded");
     }
   }
 
