@@ -22,14 +22,11 @@ final class SarifCandidate {
   }
 
   static JsonObject rule() {
-    JsonObject rule = new JsonObject();
-    rule.addProperty("id", RULE);
-    rule.add("shortDescription", SarifResult.message("Candidate of the scan"));
-    rule.add(
-        "fullDescription",
-        SarifResult.message("Two threads may use this variable without a common lock."));
-    rule.add("help", SarifResult.message("Prove it with a test, fix it, or suppress it."));
-    return rule;
+    return SarifResult.rule(
+        RULE,
+        "Candidate of the scan",
+        "Two threads may use this variable without a common lock.",
+        "Prove it with a test, fix it, or suppress it.");
   }
 
   static JsonObject of(Candidate candidate, SourceRoots sources) {

@@ -19,14 +19,11 @@ final class SarifFailure {
 
   /** Returns the rule, which follows those of the race patterns. */
   static JsonObject rule() {
-    JsonObject rule = new JsonObject();
-    rule.addProperty("id", RULE);
-    rule.add("shortDescription", SarifResult.message("Failed schedule"));
-    rule.add(
-        "fullDescription",
-        SarifResult.message("A program or test fails under one interleaving of its threads."));
-    rule.add("help", SarifResult.message("Replay the schedule, and fix the order that it shows."));
-    return rule;
+    return SarifResult.rule(
+        RULE,
+        "Failed schedule",
+        "A program or test fails under one interleaving of its threads.",
+        "Replay the schedule, and fix the order that it shows.");
   }
 
   static JsonObject of(Failure failure, SourceRoots sources) {

@@ -52,6 +52,16 @@ final class SarifResult {
     return new SarifResult(finding, sources).result();
   }
 
+  /** Returns the rule for results that have no race pattern. */
+  static JsonObject rule(String id, String title, String description, String help) {
+    JsonObject rule = new JsonObject();
+    rule.addProperty("id", id);
+    rule.add("shortDescription", message(title));
+    rule.add("fullDescription", message(description));
+    rule.add("help", message(help));
+    return rule;
+  }
+
   private JsonObject result() {
     JsonObject result = new JsonObject();
     result.addProperty("ruleId", SarifReport.ruleId(finding.raceClass()));
