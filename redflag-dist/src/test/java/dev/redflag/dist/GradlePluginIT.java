@@ -102,6 +102,9 @@ class GradlePluginIT {
         .contains("new candidate");
     assertThat(run(shop, "redflagScan", ":app:test").failed()).contains("Findings proved 1 of");
     assertThat(shop.read(REPORT)).contains("\"provedBy\": \"");
+    run(shop, "redflagScan", "redflagBaseline", "-Predflag.stableRuns=0").passed();
+    assertThat(shop.read("redflag-baseline.txt")).contains("Candidate com.acme.Cart.total");
+    run(shop, "redflagScan", "-Predflag.failOnCandidates").passed();
   }
 
   @Test

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,7 +93,7 @@ class LanguagesIT {
   @ParameterizedTest
   @EnumSource
   void onlyTheProgramsOwnRaceIsFound(Language language) throws IOException {
-    Path classes = compile(language);
+    Path classes = compile(language, language.source);
     String main = language.qualified(language.main);
     Outcome plain = program(language, Jdk.running(), classes).run(main);
     assertThat(plain.status()).as(plain.stderr()).isZero();
@@ -109,6 +111,23 @@ class LanguagesIT {
     }
   }
 
+  @Test
+  void theScanListsExactlyTheMarkedVariablesOfKotlinCode() throws IOException {
+    Path classes = compile(Language.KOTLIN, "Scanned.kt");
+    Outcome scan =
+        ForkedJvm.of(Jdk.running())
+            .run("-jar", "../redflag-cli/target/redflag-cli.jar", "scan", classes.toString());
+    String source = Files.readString(DRIVERS.resolve("kotlin/Scanned.kt"));
+    assertThat(matches("Candidate \\d+: \\S+\\.(\\w+) ", scan.stdout()))
+        .as(scan.stderr())
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(matches("(\\w+) = .* // candidate", source));
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
   private static ForkedJvm program(Language language, Jdk jdk, Path classes) {
     return ForkedJvm.of(jdk)
         .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
@@ -116,14 +135,14 @@ class LanguagesIT {
         .classPath(classes, language.libraries().resolve("*"));
   }
 
-  private Path compile(Language language) throws IOException {
+  private Path compile(Language language, String file) throws IOException {
     Path target = Files.createDirectory(folder.resolve("classes"));
     List<String> arguments = new ArrayList<>(language.options);
     if (Files.isDirectory(language.libraries()) && language != Language.GROOVY) {
       arguments.addAll(List.of("-cp", jars(language.libraries())));
     }
     arguments.addAll(List.of("-d", target.toString()));
-    Path source = DRIVERS.resolve(language.directory()).resolve(language.source);
+    Path source = DRIVERS.resolve(language.directory()).resolve(file);
     arguments.add(source.toString());
     Outcome compiled =
         ForkedJvm.of(Jdk.running())
