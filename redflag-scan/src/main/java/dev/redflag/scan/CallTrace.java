@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 
 /** A step, and the calls that lead to it from an entry. */
 record CallTrace(ScannedMethod method, CodeStep step, @Nullable CallTrace caller) {
@@ -19,6 +20,26 @@ record CallTrace(ScannedMethod method, CodeStep step, @Nullable CallTrace caller
 
   boolean passes(ScannedMethod other) {
     return outwards().anyMatch(at -> at.method.equals(other));
+  }
+
+  /** Returns true if this method itself has taken a lock around the step. */
+  boolean locks() {
+    return method.is(Opcodes.ACC_SYNCHRONIZED) || !step.locks().isEmpty();
+  }
+
+  /** Returns the number of methods on the way, without private and generated helpers. */
+  long hops() {
+    return outwards()
+        .filter(at -> !at.method.is(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC))
+        .count();
+  }
+
+  /** Returns true if this method takes a lock, or is a private helper of one that does. */
+  boolean isNearLock() {
+    return locks()
+        || (caller != null
+            && method.is(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)
+            && caller.locks());
   }
 
   int depth() {

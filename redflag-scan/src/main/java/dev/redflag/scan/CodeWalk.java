@@ -77,14 +77,7 @@ final class CodeWalk {
                 entries.phaseOf(method)));
       }
     }
-    entryContexts.stream()
-        .filter(entry -> !entry.method.owner.isCallback())
-        .forEach(this::visitFully);
-    for (Context entry : entryContexts) {
-      if (entry.phase == Phase.TASK || !isCreatedUnderLock(entry.method.owner)) {
-        visitFully(entry);
-      }
-    }
+    entryContexts.forEach(this::visitFully);
     // Nothing shows when a stored callback runs, so only what is never a setting counts in it.
     for (ScannedClass type : code.classes()) {
       for (ScannedMethod method : type.methods.values()) {
@@ -99,17 +92,6 @@ final class CodeWalk {
     return limited.stream().map(ScannedMethod::toString).distinct().toList();
   }
 
-  /**
-   * A callback that is created under a lock is assumed to run under it, like a parser's handler.
-   */
-  private boolean isCreatedUnderLock(ScannedClass type) {
-    return type.isCallback()
-        && type.methods.values().stream()
-            .filter(ScannedMethod::isInitializer)
-            .flatMap(constructor -> visited.getOrDefault(constructor, Map.of()).keySet().stream())
-            .anyMatch(creation -> !creation.guards.locks().isEmpty());
-  }
-
   private void visitFully(Context context) {
     visit(context, null);
     while (!deferred.isEmpty()) {
@@ -121,13 +103,14 @@ final class CodeWalk {
   Referent instanceOf(@Nullable ScannedClass type) {
     return (type == null || shared.signOf(type) == Sign.NONE)
         ? Untracked.UNKNOWN
-        : instances.computeIfAbsent(type, key -> new ObjectPath(key, false));
+        : instances.computeIfAbsent(
+            type, key -> new ObjectPath(key, false, shared.signOf(key).isByDesign()));
   }
 
   Referent classObject(@Nullable ScannedClass type) {
     return type == null
         ? Untracked.UNKNOWN
-        : statics.computeIfAbsent(type, key -> new ObjectPath(key, true));
+        : statics.computeIfAbsent(type, key -> new ObjectPath(key, true, true));
   }
 
   /** Returns a context without the details that make no difference to the method. */
@@ -174,8 +157,7 @@ final class CodeWalk {
     exit = new MethodWalk(this, context, isEntry ? null : caller).run();
     nesting--;
     known.put(context, exit);
-    if (effects == before + 1
-        && !(context.method.isInitializer() && context.method.owner.isCallback())) {
+    if (effects == before + 1) {
       effects = before;
       inert.computeIfAbsent(context.method, key -> new HashMap<>(2)).put(context.arguments, exit);
     }

@@ -6,10 +6,10 @@ import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.JdkEffects;
+import dev.redflag.instrument.effects.Sources;
 import dev.redflag.scan.AccessLog.Manner;
 import dev.redflag.scan.AccessLog.Variable;
 import dev.redflag.scan.code.ScannedField;
-import dev.redflag.scan.code.SharedClasses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -48,6 +48,7 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
           .min(
               Comparator.comparing(Side::isDiagnostic)
                   .thenComparing(side -> !side.updates())
+                  .thenComparing(Side::storesConstant)
                   .thenComparingInt(side -> side.trace.depth()))
           .orElseThrow();
     }
@@ -59,6 +60,14 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
 
     boolean updates() {
       return trace.step().kind() == CodeStep.Kind.WRITE && trace.method().updates(trace.step());
+    }
+
+    /** Returns true for a write that resets a field, or switches something on. */
+    boolean storesConstant() {
+      CodeStep step = trace.step();
+      return step.kind() == CodeStep.Kind.WRITE
+          && Set.of(Sources.NULL, Sources.CONSTANT).containsAll(step.stored().ids())
+          && !trace.method().initializes(step);
     }
 
     boolean handsOut() {
@@ -102,6 +111,11 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
     return variable.object() != null
         && JdkEffects.isUnsafe(variable.object())
         && !JdkEffects.isCollection(variable.object());
+  }
+
+  /** Returns true if the other access is a test that decides whether to go on to the write. */
+  boolean isDoubleCheck() {
+    return other.trace.step().isTested() && write.trace.passes(other.trace.method());
   }
 
   RaceClass pattern() {
@@ -183,18 +197,15 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
             + ((object == null && !other.manner.isWrite()) ? ", or make the field volatile" : "");
   }
 
-  Candidate describe(SharedClasses shared, double weight) {
+  Candidate describe(double weight) {
     ObjectPath path = variable.path();
     String object = variable.object() == null ? null : variable.object().replace('/', '.');
-    String undeclared =
-        (path.isStatic || shared.signOf(path.rootClass).isByDesign())
-            ? null
-            : path.rootClass.toString();
+
     return new Candidate(
         path.last().toString(),
         object,
         path.fields.stream().map(ScannedField::toString).toList(),
-        undeclared,
+        path.isKnownShared ? null : path.rootClass.toString(),
         pattern(),
         (int) (score() * weight),
         cause.reason,

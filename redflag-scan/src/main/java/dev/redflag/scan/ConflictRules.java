@@ -55,12 +55,14 @@ final class ConflictRules {
       for (Conflict.Side other : sides) {
         Cause cause = causeOf(write.manner(), other.manner(), share);
         if (cause != null) {
-          conflicts.add(new Conflict(variable, cause, write, other, isKnownShared() ? 1 : share));
+          conflicts.add(
+              new Conflict(variable, cause, write, other, path.isKnownShared ? 1 : share));
         }
       }
     }
     return conflicts.stream()
-        .filter(conflict -> !SetUpCode.explains(conflict, walk) && !isReadByItsWriter(conflict))
+        .filter(conflict -> !SetUpCode.explains(conflict, walk))
+        .filter(conflict -> path.isKnownShared || !new IncidentalLocks(conflict, walk).explain())
         .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
   }
 
@@ -70,13 +72,10 @@ final class ConflictRules {
    */
   private boolean isLockedByChance(Conflict.Side write) {
     boolean isUnrelated =
-        isKnownShared() || !write.trace().method().owner.nest.equals(path.rootClass.nest);
-    return !write.manner().guards().locks().isEmpty()
+        path.isKnownShared || !write.trace().method().owner.nest.equals(path.rootClass.nest);
+    return write.manner().isLocked()
         && accesses.entrySet().stream()
-            .filter(
-                like ->
-                    like.getKey().guards().locks().isEmpty()
-                        && like.getKey().phase() == Phase.OPERATION)
+            .filter(like -> !like.getKey().isLocked() && like.getKey().phase() == Phase.OPERATION)
             .anyMatch(
                 like ->
                     like.getValue().stream()
@@ -84,19 +83,6 @@ final class ConflictRules {
                             trace ->
                                 trace.step().equals(write.trace().step())
                                     && (isUnrelated || write.trace().passes(trace.entry()))));
-  }
-
-  /** A background task needs no lock to read what it has written itself. */
-  private boolean isReadByItsWriter(Conflict conflict) {
-    CallTrace read = conflict.other().trace();
-    return !isKnownShared()
-        && !conflict.other().manner().isWrite()
-        && read.entry().symbol.signature().equals("run()V")
-        && read.passes(conflict.write().trace().entry());
-  }
-
-  private boolean isKnownShared() {
-    return path.isStatic || walk.shared.signOf(path.rootClass).isByDesign();
   }
 
   /**
@@ -109,10 +95,9 @@ final class ConflictRules {
         && SENTINEL.matcher(path.fields.get(0).name).matches()) {
       return false;
     }
-    return isKnownShared()
+    return path.isKnownShared
         || path.fields.size() == 1
-        || (path.fields.size() == 2
-            && !path.passesElement
+        || (!path.passesElement
             && !walk.contents
                 .of(path.fields.get(0), false)
                 .traits()
@@ -127,18 +112,18 @@ final class ConflictRules {
     }
     List<Held> locks = ownLocks(write);
     if (locks.isEmpty()) {
-      return (isKnownShared()
+      return (path.isKnownShared
               && overlapsOperations(write)
               && write.guards().locks().stream().noneMatch(this::canGuard))
-          ? (write.guards().locks().isEmpty() ? Cause.NO_LOCK : Cause.INSTANCE_LOCK)
+          ? (write.isLocked() ? Cause.INSTANCE_LOCK : Cause.NO_LOCK)
           : null;
     } else if (write.guards().locks().stream().allMatch(Held::isRead)) {
       return Cause.READ_LOCK;
     } else if ((write.guards().publishes() && other.guards().hasAcquired() && !other.isWrite())
-        || (!isKnownShared() && share < MIN_LOCKED_SHARE && !isDoubleChecked(write))) {
+        || (!path.isKnownShared && share < MIN_LOCKED_SHARE && !isDoubleChecked(write))) {
       return null;
     }
-    return other.guards().locks().isEmpty() ? Cause.MISSING_LOCK : Cause.OTHER_LOCK;
+    return other.isLocked() ? Cause.OTHER_LOCK : Cause.MISSING_LOCK;
   }
 
   private boolean isDoubleChecked(Manner write) {
@@ -200,7 +185,7 @@ final class ConflictRules {
             lock ->
                 lock.path() != null
                     && canGuard(lock)
-                    && (isKnownShared()
+                    && (path.isKnownShared
                         ? lock.path().rootClass.nest.equals(path.rootClass.nest)
                         : lock.path().root.equals(path.root)))
         .toList();
@@ -212,11 +197,9 @@ final class ConflictRules {
     Set<String> unlocked = new HashSet<>();
     accesses.forEach(
         (manner, traces) -> {
-          if (manner.guards().locks().isEmpty() || !ownLocks(manner).isEmpty()) {
+          if (!manner.isLocked() || !ownLocks(manner).isEmpty()) {
             traces.forEach(
-                trace ->
-                    (manner.guards().locks().isEmpty() ? unlocked : locked)
-                        .add(trace.method().name));
+                trace -> (manner.isLocked() ? locked : unlocked).add(trace.method().name));
           }
         });
     return (double) locked.size() / Math.max(1, locked.size() + unlocked.size());

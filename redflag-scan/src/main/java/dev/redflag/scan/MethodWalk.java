@@ -218,7 +218,9 @@ final class MethodWalk {
             && method.producers(step.stored()).stream()
                 .anyMatch(made -> made.symbol().owner().equals("java/util/Collections"));
     returned = isEmptyDefault ? returned : Referent.either(returned, value);
-    if (caller == null && !guards.locks().contains(Held.UNKNOWN)) {
+    if (caller == null
+        && walk.code.find(method.symbol.valueClass()) == null
+        && !guards.locks().contains(Held.UNKNOWN)) {
       new LibraryCalls(at(step).under(Guards.NONE.acquired())).handOut(value);
     }
   }

@@ -17,10 +17,16 @@ import org.objectweb.asm.Opcodes;
 final class ObjectPath implements Referent {
   private static final int MAX_LENGTH = 4;
 
+  /** A class's lock is a sign of sharing only for its own fields, and for those of its parts. */
+  private static final int MAX_GUARDED_LENGTH = 2;
+
   final ScannedClass rootClass;
   final boolean isStatic;
   final ObjectPath root;
   final List<ScannedField> fields;
+
+  /** Whether the root is static or meant to be shared. Otherwise, only its locks suggest that. */
+  final boolean isKnownShared;
 
   /** Whether this is an element of the array or collection in the last field. */
   final boolean isElement;
@@ -31,7 +37,8 @@ final class ObjectPath implements Referent {
   private final Map<@Nullable ScannedField, ObjectPath> children = new HashMap<>();
 
   /** Creates the path of a class object, or of the shared instance of a class. */
-  ObjectPath(ScannedClass rootClass, boolean isStatic) {
+  ObjectPath(ScannedClass rootClass, boolean isStatic, boolean isKnownShared) {
+    this.isKnownShared = isKnownShared;
     this.rootClass = rootClass;
     this.isStatic = isStatic;
     root = this;
@@ -44,13 +51,15 @@ final class ObjectPath implements Referent {
     rootClass = parent.rootClass;
     isStatic = parent.isStatic;
     root = parent.root;
+    isKnownShared = parent.isKnownShared;
     fields = Stream.concat(parent.fields.stream(), Stream.ofNullable(field)).toList();
     isElement = field == null;
     passesElement = isElement || parent.passesElement;
   }
 
   Referent field(ScannedField field) {
-    return (fields.size() == MAX_LENGTH || fields.contains(field))
+    return (fields.size() == (isKnownShared ? MAX_LENGTH : MAX_GUARDED_LENGTH)
+            || fields.contains(field))
         ? Untracked.UNKNOWN
         : children.computeIfAbsent(field, key -> new ObjectPath(this, key));
   }

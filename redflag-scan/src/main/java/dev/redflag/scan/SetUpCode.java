@@ -19,7 +19,9 @@ final class SetUpCode {
       Pattern.compile(
           "(init|initiali[sz]e|configure|start(up)?|set[uU]p)([A-Z].*)?|deserialize|readFields");
 
-  private static final Pattern ENDS = Pattern.compile("close|stop|shutdown|destroy|dispose");
+  private static final Pattern ENDS = Pattern.compile("close|stop|shut[dD]own|destroy|dispose");
+
+  private static final int MAX_HOPS = 4;
 
   private SetUpCode() {}
 
@@ -34,8 +36,15 @@ final class SetUpCode {
       return false;
     }
     boolean overwrites = conflict.variable().object() == null && !write.updates();
+    if (path.isStatic
+        && (overwrites || AccessLog.ARRAY.equals(conflict.variable().object()))
+        && isPartOfCommand(writer)) {
+      return true;
+    }
     if (conflict.cause() == Cause.NO_LOCK) {
-      if (path.fields.size() > 1 && passes(write, ENDS)) {
+      if ((path.fields.size() > 1 && (passes(write, ENDS) || isRemote(conflict)))
+          || (overwrites
+              && (write.storesConstant() || other.manner().phase() == Phase.REGISTRATION))) {
         return true;
       }
       return write.manner().phase() == Phase.REGISTRATION
@@ -43,6 +52,7 @@ final class SetUpCode {
           : (overwrites && path.fields.size() == 1 && storesSetting(write.trace().method()));
     }
     if ((writer.name.equals("reset") && !other.manner().isWrite())
+        || releasesState(conflict)
         || storesSetting(other.trace().entry())
         || refusesOnceInUse(write.trace().method())
         || (!path.isStatic && writer.name.equals("<init>"))
@@ -51,11 +61,39 @@ final class SetUpCode {
             && (path.isStatic || hasUnlockedSetter(path, walk)))) {
       return true;
     }
-    boolean isDoubleCheck =
-        other.trace().step().isTested() && write.trace().passes(other.trace().method());
+
     return conflict.cause() != Cause.INSTANCE_LOCK
-        && !isDoubleCheck
+        && !conflict.isDoubleCheck()
         && (passes(other, INITIALIZES) || passes(write, INITIALIZES));
+  }
+
+  /** Only the flag that says so is meant to be used while an object is being closed. */
+  private static boolean releasesState(Conflict conflict) {
+    return conflict
+            .write()
+            .trace()
+            .outwards()
+            .map(CallTrace::method)
+            .anyMatch(
+                method ->
+                    method.symbol.descriptor().startsWith("()")
+                        && ENDS.matcher(method.name).matches())
+        && !conflict.variable().path().last().symbol.valueClass().isEmpty();
+  }
+
+  /** A command-line tool keeps its options in static fields, and has one thread. */
+  private static boolean isPartOfCommand(ScannedMethod method) {
+    ScannedMethod main = method.owner.methods.get("main([Ljava/lang/String;)V");
+    return main != null
+        && main.steps.stream()
+            .anyMatch(
+                step -> step.kind() == CodeStep.Kind.CALL && step.symbol().equals(method.symbol));
+  }
+
+  /** Deep inside a library, conditions usually keep a global object from being changed. */
+  private static boolean isRemote(Conflict conflict) {
+    return conflict.write().trace().hops() > MAX_HOPS
+        && !Conflict.isScratchObject(conflict.variable());
   }
 
   /** One setter without synchronization shows that a class is configured before it is shared. */

@@ -80,9 +80,13 @@ public final class StaticScan {
   /** Keeps the worst conflict of each field, and of all that lies behind the same two fields. */
   private static List<Candidate> candidates(CodeWalk walk) {
     List<Conflict> conflicts = new ArrayList<>();
+    Set<ObjectPath> forOneThread = walk.log.mostlyUnguarded();
     walk.log.accesses.forEach(
-        (variable, accesses) ->
-            new ConflictRules(walk, variable, accesses).worstConflict().ifPresent(conflicts::add));
+        (variable, accesses) -> {
+          if (variable.path().isKnownShared || !forOneThread.contains(variable.path().root)) {
+            new ConflictRules(walk, variable, accesses).worstConflict().ifPresent(conflicts::add);
+          }
+        });
     conflicts.sort(
         Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity).reversed());
     HiddenState ofCompilers = HiddenState.ofTools();
@@ -102,7 +106,6 @@ public final class StaticScan {
             path.last(),
             key ->
                 conflict.describe(
-                    walk.shared,
                     0.5
                         + 0.5
                             * Math.pow(

@@ -35,9 +35,13 @@ class StaticScanTest {
   @TempDir Path classes;
 
   private void compile(Path source) {
+    String processors =
+        source.endsWith("Lombok.java")
+            ? "--processor-path=" + System.getProperty("java.class.path")
+            : "-proc:none";
     assertThat(
             ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
+                .run(null, null, null, processors, "-d", classes.toString(), source.toString()))
         .isZero();
   }
 
@@ -56,7 +60,7 @@ class StaticScanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Post", "Statics", "Locks", "Beans", "Libraries"})
+  @ValueSource(strings = {"Post", "Statics", "Locks", "Beans", "Libraries", "Incidental", "Lombok"})
   void findsExactlyTheMarkedVariables(String name) throws Exception {
     Path source = PROGRAMS.resolve(name + ".java");
     compile(source);

@@ -26,6 +26,13 @@ public final class EntryMethods {
   private static final Pattern CONFIGURES =
       Pattern.compile(
           "set[A-Z]\\w*\\(\\[*(\\w|L[^;]+;)\\)V|(init|initiali[sz]e|configure|preDestroy)\\(.*V");
+  private static final Pattern CALLER_LOCKS =
+      Pattern.compile("(?!is|[gs]etLocked).+(Locked|Unlocked|NoLock|Unsafe|Unsynchronized)");
+
+  /** One event thread runs the components, models and listeners of a user interface. */
+  private static final Pattern USER_INTERFACE =
+      Pattern.compile("(javax/swing|java/awt/event|javafx/scene)/.*");
+
   private static final Pattern INTERNAL = Pattern.compile("/internals?/");
   private static final Pattern STARTS =
       Pattern.compile("start|init|initiali[sz]e|afterPropertiesSet");
@@ -63,6 +70,8 @@ public final class EntryMethods {
   private final Map<ScannedMethod, Set<ScannedMethod>> callers = new HashMap<>();
   private final Map<ScannedMethod, Phase> phases = new HashMap<>();
 
+  private final Set<ScannedClass> userInterface = new HashSet<>();
+
   /** The top-level classes that contain a call of each symbol. */
   private final Map<CodeSymbol, Set<String>> calledIn = new HashMap<>();
 
@@ -76,6 +85,9 @@ public final class EntryMethods {
     this.purposes = new MethodPurposes(code);
 
     for (ScannedClass type : code.classes()) {
+      if (code.inherits(type, USER_INTERFACE)) {
+        userInterface.add(type);
+      }
       for (ScannedMethod method : type.methods.values()) {
         for (CodeStep step : method.steps) {
           if ((step.kind() == CodeStep.Kind.CALL || step.kind() == CodeStep.Kind.LAMBDA)
@@ -119,7 +131,7 @@ public final class EntryMethods {
     } else if (method.annotations.stream().anyMatch(CALLED_BY_CONTAINER.asMatchPredicate())) {
       return true;
     } else if (method.is(Opcodes.ACC_PRIVATE)
-        || (lockedByClients.contains(method) && shared.signOf(type) == Sign.LOCKS)) {
+        || (shared.signOf(type) == Sign.LOCKS && expectsLock(method))) {
       return false;
     } else if (shared.signOf(type) == Sign.BEAN
         && (hasOutsideCaller(method) || isOnlyCalledAtStartUp(method, 0))) {
@@ -145,6 +157,10 @@ public final class EntryMethods {
                                 && !other.isInitializer()
                                 && !other.name.equals("main")));
     return mayBeUsed && !callers.containsKey(method) && !isCalledInternally(type, method);
+  }
+
+  private boolean expectsLock(ScannedMethod method) {
+    return lockedByClients.contains(method) || CALLER_LOCKS.matcher(method.name).matches();
   }
 
   /** Nested classes are inside. One of them resumes each of Kotlin's suspending functions. */
@@ -178,19 +194,21 @@ public final class EntryMethods {
 
   /** Returns true if the scanned code calls a method other than through a public interface. */
   private boolean isCalledInternally(ScannedClass type, ScannedMethod method) {
-    return !method.isInitializer()
-        && code.ancestors(type.name).stream()
-            .flatMap(above -> Stream.concat(Stream.of(above.name), above.supertypes.stream()))
-            .anyMatch(
-                owner -> {
-                  Set<String> nests =
-                      calledIn.get(new CodeSymbol(owner, method.name, method.symbol.descriptor()));
-                  ScannedClass named = code.find(owner);
-                  return nests != null
-                      && (!isPublic(method)
-                          || (named != null && !named.is(Opcodes.ACC_PUBLIC))
-                          || (nests.contains(type.nest) && !type.nest.equals(type.name)));
-                });
+    if (method.isInitializer()) {
+      return callers.containsKey(method);
+    }
+    return code.ancestors(type.name).stream()
+        .flatMap(above -> Stream.concat(Stream.of(above.name), above.supertypes.stream()))
+        .anyMatch(
+            owner -> {
+              Set<String> nests =
+                  calledIn.get(new CodeSymbol(owner, method.name, method.symbol.descriptor()));
+              ScannedClass named = code.find(owner);
+              return nests != null
+                  && (!isPublic(method)
+                      || (named != null && !named.is(Opcodes.ACC_PUBLIC))
+                      || (nests.contains(type.nest) && !type.nest.equals(type.name)));
+            });
   }
 
   /** Returns the phase in which an entry is called. */
@@ -231,6 +249,8 @@ public final class EntryMethods {
         || CALLED_ALONE.contains(method.name)
         || method.annotations.contains("PostConstruct")) {
       return Phase.ALONE;
+    } else if (!method.is(Opcodes.ACC_STATIC) && userInterface.contains(method.owner)) {
+      return Phase.TASK;
     } else if (method.isInitializer()) {
       return shared.signOf(method.owner) == Sign.BEAN ? Phase.ALONE : Phase.OPERATION;
     }

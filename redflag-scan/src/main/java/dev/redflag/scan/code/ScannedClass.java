@@ -64,14 +64,6 @@ public final class ScannedClass extends Declaration {
     return node;
   }
 
-  /** Returns true for a hidden inner class that is neither a task nor the view of a collection. */
-  public boolean isCallback() {
-    return !is(Opcodes.ACC_PUBLIC)
-        && fields.containsKey("this$0")
-        && supertypes.stream()
-            .noneMatch(above -> above.matches("java/util/(?!Comparator|function).*"));
-  }
-
   @Override
   public String toString() {
     return name.replace('/', '.');

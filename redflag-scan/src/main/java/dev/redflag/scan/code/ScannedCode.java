@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -113,6 +114,13 @@ public final class ScannedCode implements ClassFiles {
     return ancestors.getOrDefault(name, Set.of());
   }
 
+  /** Returns true if the name of a class's supertype matches, whether or not that was scanned. */
+  boolean inherits(ScannedClass type, Pattern names) {
+    return ancestors(type.name).stream()
+        .flatMap(above -> above.supertypes.stream())
+        .anyMatch(names.asMatchPredicate());
+  }
+
   /** Returns the first class that was not scanned among a class and its superclasses. */
   String externalBase(String name) {
     ScannedClass type = find(name);
@@ -181,7 +189,7 @@ public final class ScannedCode implements ClassFiles {
                 ? owner.methods.values().stream()
                 : owner.fields.values().stream();
     return declared
-        .filter(d -> d.toString().equals(element.replace("()", "")))
+        .filter(d -> !d.annotations.isEmpty() && d.toString().equals(element.replace("()", "")))
         .flatMap(d -> d.annotations.stream())
         .toList();
   }

@@ -30,6 +30,13 @@ public final class ScannedMethod extends Declaration {
     return name.startsWith("<");
   }
 
+  /** Returns true for an instance method that takes a lock itself. */
+  public boolean locks() {
+    return !is(Opcodes.ACC_STATIC)
+        && (is(Opcodes.ACC_SYNCHRONIZED)
+            || steps.stream().anyMatch(step -> step.kind() == CodeStep.Kind.LOCK));
+  }
+
   /** Returns the steps that may produce a value. */
   public List<CodeStep> producers(Sources value) {
     return value.ids().stream().filter(id -> id >= 0).map(steps::get).toList();

@@ -1,19 +1,27 @@
 package dev.redflag.scan.code;
 
 import dev.redflag.instrument.config.NamePattern;
-import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
 /** Finds the classes whose code shows that several threads use one instance. */
 public final class SharedClasses {
   private static final Set<String> PROMISES = Set.of("ThreadSafe", "Immutable", "Sharable");
+
+  /**
+   * One thread at a time uses such an object. It locks by tradition, or so that others can close
+   * it.
+   */
+  private static final Pattern FOR_ONE_THREAD =
+      Pattern.compile(
+          "java/(io|nio|sql|lang)/.*(InputStream|Reader|Channel|Statement|ResultSet|Exception|Error)");
 
   /** Why a class is taken to be shared. */
   public enum Sign {
@@ -39,7 +47,7 @@ public final class SharedClasses {
     SharedByDesign design = new SharedByDesign(code, threadSafe);
     Set<String> locking = new HashSet<>();
     for (ScannedClass type : code.classes()) {
-      boolean locks = type.methods.values().stream().anyMatch(SharedClasses::locks);
+      boolean locks = type.methods.values().stream().anyMatch(ScannedMethod::locks);
       for (ScannedField field : type.fields.values()) {
         if (field.is(Opcodes.ACC_STATIC)) {
           inStaticFields.add(field.symbol.valueClass());
@@ -68,22 +76,11 @@ public final class SharedClasses {
                             || !Collections.disjoint(above.annotations, PROMISES));
         signs.put(type, declared ? Sign.DECLARED : Sign.BEAN);
       } else if (!type.annotations.contains("NotThreadSafe")
-          && ancestors.stream().anyMatch(above -> locking.contains(above.name))) {
+          && ancestors.stream().anyMatch(above -> locking.contains(above.name))
+          && !code.inherits(type, FOR_ONE_THREAD)) {
         signs.put(type, Sign.LOCKS);
       }
     }
-  }
-
-  private static boolean locks(ScannedMethod method) {
-    // Streams and exceptions copy the modifier of these methods from the JDK.
-    boolean isCopied =
-        method.name.equals("fillInStackTrace")
-            || (method.owner.methods.containsKey("read()I")
-                && (method.name.equals("mark") || method.name.equals("reset")));
-    return !isCopied
-        && !method.is(Opcodes.ACC_STATIC)
-        && (method.is(Opcodes.ACC_SYNCHRONIZED)
-            || method.steps.stream().anyMatch(step -> step.kind() == CodeStep.Kind.LOCK));
   }
 
   /** Returns the sign of a class, which is null if it was not scanned. */
