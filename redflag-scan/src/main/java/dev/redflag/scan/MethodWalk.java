@@ -123,6 +123,11 @@ final class MethodWalk {
   }
 
   private Referent accessField(CodeStep step, int index) {
+    if (step.symbol().name().startsWith("L$")) {
+      // A resumed Kotlin function restores a variable, whose first value is known from the other
+      // path.
+      return Untracked.NULL;
+    }
     if (!step.operands().isEmpty()
         && step.opcode() != Opcodes.PUTSTATIC
         && first(step) == Untracked.UNKNOWN

@@ -68,7 +68,7 @@ public final class StaticScan {
       throw new IOException(
           "the scan read no class; "
               + (code.skipped().isEmpty()
-                  ? "it needs compiled classes, in directories or jars"
+                  ? "it needs compiled classes, in directories or jars, and does not look for jars inside those"
                   : "it skipped " + FirstNames.of(code.skipped())));
     }
     CodeWalk walk = new CodeWalk(code, declared);
