@@ -29,6 +29,26 @@ class ThroughTheJdk {
         });
   }
 
+  void behindAnInheritedMethod() throws Exception {
+    Map<String, String> jobs = new ConcurrentHashMap<>(Map.of("job", ""));
+    Set<Map.Entry<String, String>> entries = jobs.entrySet();
+    Map<String, String> view =
+        new AbstractMap<>() {
+          public Set<Map.Entry<String, String>> entrySet() {
+            return entries;
+          }
+        };
+    Stale.both(
+        () -> {
+          result = 42;
+          jobs.remove("job");
+        },
+        () -> {
+          while (!view.isEmpty()) Thread.yield();
+          Stale.check(result == 42);
+        });
+  }
+
   static void throughASupertype(ToLongFunction<Number> read) throws Exception {
     AtomicLong count = new AtomicLong();
     Stale.both(
@@ -41,6 +61,7 @@ class ThroughTheJdk {
 
   public static void main(String[] args) throws Exception {
     new ThroughTheJdk().afterACount();
+    new ThroughTheJdk().behindAnInheritedMethod();
     new ThroughTheJdk().behindAView(Set::isEmpty);
     new ThroughTheJdk().behindAView(jobs -> new ArrayList<>(jobs).isEmpty());
     throughASupertype(gauge -> gauge.longValue());
@@ -69,5 +90,49 @@ class PastPlainCalls {
             for (PastPlainCalls seen : byName.values()) Stale.check(seen.data == 1);
           }
         });
+  }
+}
+
+/** A call through an interface of the JDK does not hide a bug in the program's own queue. */
+class ThroughOwnQueue extends AbstractQueue<String> {
+  static int data;
+  final boolean fixed;
+  String slot;
+  volatile String safeSlot;
+
+  ThroughOwnQueue(boolean fixed) {
+    this.fixed = fixed;
+  }
+
+  public boolean offer(String element) {
+    if (fixed) safeSlot = element;
+    else slot = element;
+    return true;
+  }
+
+  public String peek() {
+    return fixed ? safeSlot : slot;
+  }
+
+  public String poll() {
+    throw new UnsupportedOperationException();
+  }
+
+  public Iterator<String> iterator() {
+    throw new UnsupportedOperationException();
+  }
+
+  public int size() {
+    return peek() == null ? 0 : 1;
+  }
+
+  public static void main(String[] args) throws Exception {
+    Queue<String> queue = new ThroughOwnQueue(args.length > 0);
+    Stale.both(
+        () -> {
+          data = 1;
+          queue.add("ready");
+        },
+        () -> Stale.check(queue.peek() == null || data == 1));
   }
 }

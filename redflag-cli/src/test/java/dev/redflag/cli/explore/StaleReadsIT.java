@@ -95,6 +95,7 @@ class StaleReadsIT {
           Config             | reads Config.port -> 0, a stale value; thread " | declare Config.instance volatile.
           BehindFlag         | "loader" wrote 2.5 at BehindFlag.main:          | declare BehindFlag.ready volatile.
           PastPlainCalls     | data -> 0, a stale value                        | declare PastPlainCalls.ready volatile.
+          ThroughOwnQueue    | data -> 0, a stale value                        | declare ThroughOwnQueue.slot volatile.
           StopFlag           | a loop never ends                               | declare StopFlag.stop volatile.
           CancelByFailedSwap | cancelled -> false, a stale value               | declare CancelByFailedSwap.cancelled volatile.
           FreedUnderReader   | AtomicReference.get -> "old", a stale value     | replace AtomicReference.lazySet at

@@ -58,6 +58,8 @@ final class MemoryAccesses {
     if (code.method.name.equals("<clinit>")) {
       markUnobserved(code);
       return;
+    } else if (code.method.name.equals("entrySet")) {
+      markUnobserved(code); // AbstractMap works on the result, which may be a concurrent set.
     }
     MemoryCalls calls = new MemoryCalls(code, sites, declarations);
 

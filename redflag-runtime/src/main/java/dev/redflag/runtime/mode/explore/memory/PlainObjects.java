@@ -48,6 +48,18 @@ public final class PlainObjects {
           "java.util.TreeSet",
           "java.util.concurrent.ThreadLocalRandom");
 
+  /**
+   * The superclasses whose code only calls the subclass. Their nested classes can wrap anything.
+   */
+  private static final Set<String> SKELETONS =
+      Set.of(
+          "java.lang.Number",
+          "java.util.AbstractCollection",
+          "java.util.AbstractQueue",
+          "java.util.AbstractList",
+          "java.util.AbstractSet",
+          "java.util.AbstractMap");
+
   private PlainObjects() {}
 
   /** Returns true if a JDK class, given by its binary name, uses nothing but its operands. */
@@ -62,7 +74,7 @@ public final class PlainObjects {
     while (!type.isArray() && !isOfJdk(type) && type.getSuperclass() != null) {
       type = type.getSuperclass();
     }
-    return isPlainClass(type.getName());
+    return isPlainClass(type.getName()) || SKELETONS.contains(type.getName());
   }
 
   private static boolean isOfJdk(Class<?> type) {
