@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -30,7 +31,26 @@ final class CodeWalk {
   /** Deeper calls are visited later, and their callers do not learn their results. */
   private static final int MAX_NESTING = 64;
 
-  record Context(ScannedMethod method, List<Referent> arguments, Guards guards, Phase phase) {}
+  record Context(ScannedMethod method, List<Referent> arguments, Guards guards, Phase phase) {
+    /**
+     * Contexts are hot keys, and a record's generated methods are slow without the optimizing JIT.
+     */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Context that
+          && method.equals(that.method)
+          && phase == that.phase
+          && arguments.equals(that.arguments)
+          && Objects.equals(guards, that.guards);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * (method.hashCode() + arguments.hashCode())
+          + 7 * guards.locks().hashCode()
+          + phase.ordinal();
+    }
+  }
 
   /** What a call returns, which locks it leaves held, and whether it has synchronized. */
   record Exit(Referent value, Guards guards) {
@@ -132,10 +152,17 @@ final class CodeWalk {
     return new Context(method, List.of(arguments), guards, phase);
   }
 
+  /** Most calls have guards, which saves the lookup. */
+  private boolean isEntry(Context context) {
+    return !context.guards.hasAcquired()
+        && context.guards.locks().isEmpty()
+        && entryContexts.contains(context);
+  }
+
   Exit visit(Context context, @Nullable CallTrace caller) {
     Exit exit = inert.getOrDefault(context.method, Map.of()).get(context.arguments);
     // An entry that returns a shared object hands it out, which is an access.
-    if (exit != null && (exit.value instanceof Untracked || !entryContexts.contains(context))) {
+    if (exit != null && (exit.value instanceof Untracked || !isEntry(context))) {
       return exit;
     }
     Map<Context, Exit> known = visited.computeIfAbsent(context.method, key -> new HashMap<>(2));
@@ -144,7 +171,7 @@ final class CodeWalk {
     if (exit != null) {
       return exit;
     }
-    boolean isEntry = entryContexts.contains(context);
+    boolean isEntry = isEntry(context);
     if (known.size() >= MAX_CONTEXTS && !isEntry) {
       limited.add(context.method);
       return Exit.UNKNOWN;

@@ -11,14 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 
 /** Decides which methods are called from outside the scanned code, and when. */
 public final class EntryMethods {
-  /** {@link MethodPurposes} keeps all code that it reads, so it is replaced regularly. */
-  private static final int METHODS_PER_READER = 2_000;
 
   private static final int MAX_CALLER_DEPTH = 4;
   private static final Pattern CALLED_BY_CONTAINER =
@@ -65,10 +65,9 @@ public final class EntryMethods {
 
   private final ScannedCode code;
   private final SharedClasses shared;
-  private MethodPurposes purposes;
 
   private final Map<ScannedMethod, Set<ScannedMethod>> callers = new HashMap<>();
-  private final Map<ScannedMethod, Phase> phases = new HashMap<>();
+  private final Map<ScannedMethod, Phase> phases = new ConcurrentHashMap<>();
 
   private final Set<ScannedClass> userInterface = new HashSet<>();
 
@@ -82,7 +81,6 @@ public final class EntryMethods {
   public EntryMethods(ScannedCode code, SharedClasses shared) {
     this.code = code;
     this.shared = shared;
-    this.purposes = new MethodPurposes(code);
 
     for (ScannedClass type : code.classes()) {
       if (code.inherits(type, USER_INTERFACE)) {
@@ -104,6 +102,12 @@ public final class EntryMethods {
         }
       }
     }
+    code.classes().stream()
+        .collect(
+            Collectors.groupingBy(type -> type.name.substring(0, type.name.lastIndexOf('/') + 1)))
+        .values()
+        .parallelStream()
+        .forEach(this::decidePhases);
   }
 
   /** Returns the entries of a class. Those of a shared class include the inherited ones. */
@@ -238,13 +242,18 @@ public final class EntryMethods {
 
   /** Returns the phase that a method's own declaration and code suggest. */
   public Phase declaredPhase(ScannedMethod method) {
-    return phases.computeIfAbsent(method, this::decide);
+    return phases.getOrDefault(method, Phase.OPERATION);
   }
 
-  private Phase decide(ScannedMethod method) {
-    if (phases.size() % METHODS_PER_READER == 0) {
-      purposes = new MethodPurposes(code);
+  /** {@link MethodPurposes} keeps all code that it reads, so each package gets its own. */
+  private void decidePhases(List<ScannedClass> types) {
+    MethodPurposes purposes = new MethodPurposes(code);
+    for (ScannedClass type : types) {
+      type.methods.values().forEach(method -> phases.put(method, decide(method, purposes)));
     }
+  }
+
+  private Phase decide(ScannedMethod method, MethodPurposes purposes) {
     if (method.steps.isEmpty()
         || CALLED_ALONE.contains(method.name)
         || method.annotations.contains("PostConstruct")) {
@@ -253,6 +262,8 @@ public final class EntryMethods {
       return Phase.TASK;
     } else if (method.isInitializer()) {
       return shared.signOf(method.owner) == Sign.BEAN ? Phase.ALONE : Phase.OPERATION;
+    } else if (method.is(Opcodes.ACC_PRIVATE) && method.annotations.isEmpty()) {
+      return refine(method, Phase.OPERATION); // A helper has the phase of its callers.
     }
     return switch (purposes.of(method.owner.name, method.name, method.symbol.descriptor())) {
       case OPERATION -> refine(method, Phase.OPERATION);

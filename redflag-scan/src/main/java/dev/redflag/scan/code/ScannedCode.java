@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,10 +34,6 @@ public final class ScannedCode implements ClassFiles {
   private final Map<String, Set<ScannedClass>> ancestors = new HashMap<>();
   private final Map<String, List<ScannedClass>> implementations = new HashMap<>();
   private final Map<CodeSymbol, List<ScannedMethod>> targets = new HashMap<>();
-
-  /** Each step has its own symbol, so a repeated visit compares no names. */
-  private final IdentityHashMap<CodeSymbol, List<ScannedMethod>> targetsOfStep =
-      new IdentityHashMap<>();
 
   ScannedCode(Map<String, ScannedClass> read, List<String> skipped) {
     this.skipped = skipped;
@@ -152,15 +147,9 @@ public final class ScannedCode implements ClassFiles {
 
   /** Returns the method that a call names or, if that is abstract, its few implementations. */
   public List<ScannedMethod> targets(CodeSymbol call) {
-    List<ScannedMethod> found = targetsOfStep.get(call);
-    if (found == null) {
-      found =
-          classes.containsKey(call.owner())
-              ? targets.computeIfAbsent(call, this::findTargets)
-              : List.of();
-      targetsOfStep.put(call, found);
-    }
-    return found;
+    return classes.containsKey(call.owner())
+        ? targets.computeIfAbsent(call, this::findTargets)
+        : List.of();
   }
 
   private List<ScannedMethod> findTargets(CodeSymbol call) {
