@@ -48,7 +48,7 @@ final class CodeWalk {
     public int hashCode() {
       return 31 * (method.hashCode() + arguments.hashCode())
           + 7 * guards.locks().hashCode()
-          + phase.ordinal();
+          + phase.hashCode();
     }
   }
 
