@@ -15,6 +15,14 @@ public class Office {
   public @interface Scheduled {}
 
   public static class Post {
+    static Post standard = new Post();
+
+    static synchronized Post replace(Post post) {
+      Post previous = standard;
+      standard = post;
+      return previous;
+    }
+
     public static void send() {
       System.out.println("REAL mail");
     }

@@ -217,6 +217,53 @@ class HalfSetUpTest {
   }
 }
 
+class SwappedMockTest {
+  static final Phaser BOTH = new Phaser(2);
+  static final Office.Post REAL = Office.Post.standard;
+
+  /** One twin restores the field before the other uses it. */
+  @RepeatedTest(2)
+  void restoresInTheTestMethod(RepetitionInfo run) {
+    boolean isEarly = Thread.currentThread().getName().endsWith(" " + run.getCurrentRepetition());
+    Office.Post mock = mock(Office.Post.class);
+    Office.Post saved = Office.Post.replace(mock);
+    BOTH.arriveAndAwaitAdvance();
+    if (isEarly) {
+      Office.Post.replace(saved);
+    }
+    BOTH.arriveAndAwaitAdvance();
+    if (!isEarly) {
+      Office.Post.standard.deliver();
+      Office.Post.replace(saved);
+    }
+  }
+
+  @Nested
+  class InTheTearDown {
+    @BeforeEach
+    void swap() {
+      Office.Post.standard = mock(Office.Post.class);
+    }
+
+    @AfterEach
+    void restore() {
+      Office.Post.standard.deliver();
+      Office.Post.standard = REAL;
+    }
+
+    @Test
+    void delivers() {
+      Office.Post.standard.deliver();
+    }
+
+    @BeforeAll
+    @AfterAll
+    static void hasTheRealObject() {
+      assertSame(REAL, Office.Post.standard);
+    }
+  }
+}
+
 class InheritingTest extends OnceTest {}
 
 class MeterTest {

@@ -61,6 +61,16 @@ public final class TwinHook {
         : installed().onObtain(object, site, isQuery);
   }
 
+  /** See {@link TwinEvents#beforeStaticStore}. */
+  public static @Nullable Object beforeStore(@Nullable Object value, String field) {
+    return installed().beforeStaticStore(value, field);
+  }
+
+  /** See {@link TwinEvents#afterStaticStore}. */
+  public static void afterStore() {
+    installed().afterStaticStore();
+  }
+
   /** See {@link TwinEvents#onFixture}. */
   public static void fixture(@Nullable Object object, String creator) {
     if (object != null) {

@@ -77,6 +77,18 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  void aStaticFieldKeepsAMockUntilBothTwinsHaveRemovedIt() throws IOException {
+    Result result = run("--twins", "SwappedMockTest");
+
+    assertThat(result.stdout())
+        .doesNotContain("REAL mail")
+        .contains("3 tests successful", " 0 containers failed");
+    assertThat(result.twins().twinned()).isEqualTo(3);
+    assertThat(result.status()).isZero();
+  }
+
+  @Tag("full")
+  @Test
   void aMarkedTestToleratesUnusedStubsAndNamesAReplacedInstance() throws IOException {
     Result result = run("", "StrictTest");
 

@@ -94,7 +94,7 @@ final class TestCodeHooks extends AnalyzerAdapter {
   }
 
   private void obtain(Type type, boolean isQuery) {
-    if (type.getSort() != Type.OBJECT || !canCastTo(type.getInternalName())) {
+    if (type.getSort() != Type.OBJECT || !canCast(code, type.getInternalName(), types)) {
       return;
     }
     if (tryAddSite()) {
@@ -107,7 +107,7 @@ final class TestCodeHooks extends AnalyzerAdapter {
   }
 
   /** Code may receive a value whose class it cannot access, and a cast to that class would fail. */
-  private boolean canCastTo(String type) {
+  static boolean canCast(MethodCode code, String type, SharedByDesign types) {
     return type.equals("java/lang/Object")
         || type.startsWith("java/util/function/")
         || packageOf(type).equals(packageOf(code.owner.name))

@@ -6,7 +6,9 @@ import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.instrument.sharing.SharedByDesign;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 
 /** Requests the hooks of twins. They add no branch, so the stack map frames stay valid. */
 public final class TwinWeaver {
@@ -49,6 +51,7 @@ public final class TwinWeaver {
       if (meets) {
         new MeetingSites(code, hooks, role).weave();
       }
+      weaveStaticStores(code, hooks, types); // No meeting may come between its two hooks.
     }
     if (role == Role.TEST) {
       received.requireChecksInPlace(); // Its hooks replace objects.
@@ -66,6 +69,25 @@ public final class TwinWeaver {
           && types.producesSingleton(RecordedMethod.annotationsOf(code.method))) {
         hooks.reportTop("singleton");
         code.before(insn, hooks.take());
+      }
+    }
+  }
+
+  /** Lets the agent choose the object that is stored in a static field, which may hold a mock. */
+  private static void weaveStaticStores(MethodCode code, HookCalls hooks, SharedByDesign types) {
+    for (AbstractInsnNode insn : code.original) {
+      if (insn.getOpcode() == Opcodes.PUTSTATIC
+          && insn instanceof FieldInsnNode field
+          && field.desc.startsWith("L")) {
+        String type = Type.getType(field.desc).getInternalName();
+        if (type.startsWith("java/")
+            || type.startsWith("javax/")
+            || TestCodeHooks.canCast(code, type, types)) {
+          hooks.beforeStore(field.owner + '.' + field.name, type);
+          code.before(insn, hooks.take());
+          hooks.afterStore();
+          code.after(insn, hooks.take());
+        }
       }
     }
   }

@@ -3,7 +3,7 @@ package dev.redflag.runtime.mode.twins;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the calls of instrumented code. No method may throw, and {@link #onObtain} in a twin
+ * Receives the calls of instrumented code. No method may throw, except {@link #onObtain} in a twin
  * whose result does not count.
  */
 public interface TwinEvents {
@@ -13,6 +13,12 @@ public interface TwinEvents {
 
   /** Main code is about to write a static field that it has read, as in lazy initialization. */
   void onStaticUpdate(int site);
+
+  /** The project's code is about to assign a static field. Returns the value to store instead. */
+  @Nullable Object beforeStaticStore(@Nullable Object value, String field);
+
+  /** The project's code has assigned a static field. */
+  void afterStaticStore();
 
   /** A method of main code starts on an instance. */
   void onUse(Object instance, int site);

@@ -429,7 +429,7 @@ public final class Round {
     return instances;
   }
 
-  private Twin otherThan(Twin twin) {
+  Twin otherThan(Twin twin) {
     return twin.index == 0 ? second : first;
   }
 }
