@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The sampling of a JVM that runs already, or the chase of a pair in it, for as long as somebody
@@ -204,6 +205,7 @@ public final class Sampler {
         notes.add(sentence);
       } else if (collide.describeCost() != null) {
         notes.add(collide.describeCost());
+        Optional.ofNullable(collide.describeShortfall()).ifPresent(notes::add);
       }
     }
     if (nothingChecked) {

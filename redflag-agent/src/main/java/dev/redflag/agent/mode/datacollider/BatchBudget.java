@@ -33,14 +33,12 @@ final class BatchBudget {
   /** A run that has no batch or no sample after this time gets an advance. */
   private static final long ADVANCE_AFTER = 3_000_000_000L;
 
-  /** A run without a sample for this time instruments one class, even if it has no credit. */
-  private static final long PATIENCE = 5_000_000_000L;
-
   private static final long PRICE_LIFETIME = 10_000_000_000L;
 
   private final Collider collider;
   private final Supplier<CodeCache> codeCache;
   private final Account account;
+  private final Starvation starvation;
   private final ClassPrices prices;
   private final ProgramLoad load;
   private final HookCost hooks = new HookCost();
@@ -50,7 +48,7 @@ final class BatchBudget {
   private long lastCharge;
   private long paused;
   private long pricedAt;
-  private long lastSample;
+
   private boolean hadBatch;
   private long overhead;
 
@@ -73,7 +71,7 @@ final class BatchBudget {
     account = new Account(share * INSTRUMENTATION, start);
     load = new ProgramLoad(start, time.ofProcess(), time.compiling());
     lastCharge = start;
-    lastSample = start;
+    starvation = new Starvation(share, start);
   }
 
   /** Returns the processor time of the current thread. */
@@ -95,7 +93,7 @@ final class BatchBudget {
     load.update(now, time.ofProcess() - threadTime(), time.compiling());
     account.forfeit(now, (long) ((1 - load.income()) * (now - lastCharge)));
     long pausedNow = collider.waitedNanos();
-    lastSample = pausedNow == paused ? lastSample : now;
+    starvation.chargePauses(now, pausedNow - paused);
     paused = pausedNow;
     hooks.learn(collider.passes(), pausedNow);
     long inHooks = (long) (hooks.share() * (now - lastCharge));
@@ -111,6 +109,7 @@ final class BatchBudget {
   void chargeLoading(long nanos) {
     collider.costs().addInstrumentation(nanos);
     account.charge(System.nanoTime(), (long) (INSTRUMENTATION * nanos));
+    starvation.charge(System.nanoTime(), nanos);
   }
 
   /** Returns true if work on loading classes, which cannot wait, leaves enough for the batches. */
@@ -127,6 +126,7 @@ final class BatchBudget {
 
   private void charge(long nanos) {
     account.charge(System.nanoTime(), hasSampled() ? SAFETY_FACTOR * nanos : nanos);
+    starvation.charge(System.nanoTime(), nanos);
   }
 
   boolean isInDebt() {
@@ -164,16 +164,14 @@ final class BatchBudget {
         && System.nanoTime() - start >= ADVANCE_AFTER;
   }
 
-  /**
-   * Returns what one class may cost if the first minute is overdue for a sample, and otherwise 0.
-   */
+  /** Returns what one class may cost if a sample is overdue, and otherwise at most 0. */
   long lastResortCredit() {
-    long now = System.nanoTime();
-    boolean overdue = now - lastSample >= PATIENCE;
-    if (!overdue || now - start >= Account.MINUTE) {
-      return 0;
-    }
-    return (long) (account.leftInMinute(now) / INSTRUMENTATION); // No pause has used its part.
+    return starvation.credit(System.nanoTime(), load.isIdle());
+  }
+
+  /** Returns true if code that runs in only one thread is probably start-up code. */
+  boolean isStarting() {
+    return load.isWarmingUp() && starvation.mayBeStarting(System.nanoTime());
   }
 
   /** Returns what a batch may spend on other code, which waits while preferred code does. */

@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -73,7 +74,7 @@ public final class Collide implements SiteRun {
   private long next = start + PERIOD_MILLIS * NANOS_A_MILLI;
 
   private long met;
-  private long looked;
+  private volatile long looked;
 
   /** How many sites had fired then, repeats included. */
   private long fired;
@@ -242,6 +243,23 @@ public final class Collide implements SiteRun {
             : "Check that the program reaches the sites that option 'sites' names.");
   }
 
+  /**
+   * Returns a warning if far fewer accesses were sampled than the budget allows, and otherwise
+   * null.
+   */
+  public String describeShortfall() {
+    if (!options.sites().isEmpty() || collider.fired() == 0) {
+      return null;
+    }
+    double affordable =
+        options.maxShare()
+            * (1 - BatchBudget.INSTRUMENTATION)
+            * PERIOD_MILLIS
+            / options.delayMillis();
+    return Starvation.describe(
+        collider.fired(), looked - start, Math.min(options.rate(), affordable));
+  }
+
   /** Returns a sentence about the cost of sampling at random, or null if sites were named. */
   public String describeCost() {
     if (!options.sites().isEmpty() || options.rate() == 0) {
@@ -268,6 +286,7 @@ public final class Collide implements SiteRun {
     } else if (options.rate() > 0) {
       measure();
       sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
+
       Set<String> hooked = new HashSet<>(sampling.classes());
       hooked.addAll(stale);
       boolean wokeUp = budget.load().takeWakeUp();
@@ -337,12 +356,24 @@ public final class Collide implements SiteRun {
     if (sampling.size() >= Rate.MOST) {
       stale.addAll(sampling.removeSome(Rate.MOST / SOME));
     }
-    if (!chooser.chooseCheapest(shared.takeRecent(), budget.lastResortCredit(), stale, kept)) {
+    if (!tryLastResort(kept)) {
       chooser.choose(rate.groups(), stale, kept);
     }
     sampling.publish();
     budget.chargeBatch(change(kept, false), workSince(begun));
     sampling.arm();
+  }
+
+  /** Chooses one running class if a sample is overdue, preferably one that several threads run. */
+  private boolean tryLastResort(Set<String> kept) {
+    Set<String> running = shared.takeRecent();
+    Set<String> inSeveral = new LinkedHashSet<>(running);
+    inSeveral.retainAll(shared.classes());
+    long credit = budget.lastResortCredit();
+    if (chooser.chooseCheapest(inSeveral, credit, stale, kept)) {
+      return true;
+    }
+    return budget.isStarting() ? false : chooser.chooseCheapest(running, credit, stale, kept);
   }
 
   /** Removes all hooks that can be removed, if that is cheaper than keeping them. */

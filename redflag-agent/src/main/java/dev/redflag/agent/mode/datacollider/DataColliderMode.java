@@ -13,6 +13,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
 import dev.redflag.happensbefore.HiddenState;
@@ -73,6 +74,10 @@ public record DataColliderMode(Options options) implements AgentMode {
       collide.complain();
       String nothing = collide.nothingSampled();
       RunNotices.nothingChecked(nothing);
+      String shortfall = collide.describeShortfall();
+      if (shortfall != null) {
+        RunNotices.add(Notice.Kind.WARNING, shortfall);
+      }
       String cost = collide.describeCost();
       if (nothing == null && cost != null) {
         StandardError.say(cost);

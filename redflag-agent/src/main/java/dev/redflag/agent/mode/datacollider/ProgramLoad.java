@@ -42,7 +42,7 @@ final class ProgramLoad {
       processor.update(now, processorTime);
       activity = Math.max(0, Math.min(1, processor.get() / BUSY));
     }
-    if (activity < IDLE) {
+    if (isIdle()) {
       wasIdle = true;
       compilers = new MovingRate(MEMORY, now, compilerTime); // Idle time would hide a warm-up.
     } else if (wasIdle && activity == 1) {
@@ -59,6 +59,10 @@ final class ProgramLoad {
     boolean result = wokeUp;
     wokeUp = false;
     return result;
+  }
+
+  boolean isIdle() {
+    return activity < IDLE;
   }
 
   /** Returns true if the program is waiting for the compilers. */
