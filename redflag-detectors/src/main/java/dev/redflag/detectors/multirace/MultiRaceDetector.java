@@ -1,6 +1,7 @@
 package dev.redflag.detectors.multirace;
 
 import dev.redflag.detectors.multirace.MultiRaceVarState.State;
+import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.AllocationListener;
@@ -15,6 +16,7 @@ import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.List;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * MultiRace (Pozniansky and Schuster): DJIT+ and a refined LockSet at once. Of the accesses to a
@@ -200,18 +202,24 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
     }
   }
 
+  @Override
+  public void end(ThreadState t, SyncObject ended) {
+    super.end(t, ended);
+    MultiRaceThread.of(t).hasEnded = true;
+  }
+
   // ---- accesses --------------------------------------------------------------------------------
 
   @Override
   public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
     MultiRaceVarState v = recorded(shadow, location);
-    return v != null && (v.reads.has(t) || v.writes.has(t));
+    return v != null && v.covers(t, false);
   }
 
   @Override
   public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
     MultiRaceVarState v = recorded(shadow, location);
-    return v != null && v.writes.has(t);
+    return v != null && v.covers(t, true);
   }
 
   /** Returns a location's own state, or null if it has none or a mode may apply to it. */
@@ -220,26 +228,43 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   }
 
   @Override
+  @ForceInline
+  public boolean isRedundantField(ThreadState t, Object target, long slot, boolean write) {
+    return VarState.find(target, slot) instanceof MultiRaceVarState v
+        && v.covers(t, write)
+        && !hasModes;
+  }
+
+  @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    MultiRaceThread me = MultiRaceThread.of(t);
-    MultiRaceVarState v = location(base, slot, side, site);
-    Mode how = mode(me, side);
-    if (how == Mode.DISABLED
-        || how == Mode.ON && me.suspendedEpoch != t.epoch && (v.reads.has(t) || v.writes.has(t))) {
-      return false;
-    }
-    return access(t, me, v, site, false, how);
+    return check(t, base, slot, side, site, false);
   }
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
+    return check(t, base, slot, side, site, true);
+  }
+
+  private boolean check(
+      ThreadState t, Object base, long slot, Object side, int site, boolean write) {
     MultiRaceThread me = MultiRaceThread.of(t);
-    MultiRaceVarState v = location(base, slot, side, site);
     Mode how = mode(me, side);
-    if (how == Mode.DISABLED || how == Mode.ON && me.suspendedEpoch != t.epoch && v.writes.has(t)) {
+    if (finest && how == Mode.ON && VarState.find(base, slot) == null) {
+      MultiRaceVarState made = new MultiRaceVarState(); // Unpublished, so it needs no lock.
+      step(t, me, made, write);
+      made.record(t, me, site, write);
+      if (VarState.install(base, slot, made) == made) {
+        counters.increment(t, MultiRaceCounts.CHECKED);
+        Stacks.remember(t, site);
+        return false;
+      }
+    }
+    MultiRaceVarState v = location(base, slot, side, site);
+    if (how == Mode.DISABLED
+        || (how == Mode.ON && me.suspendedEpoch != t.epoch && v.covers(t, write))) {
       return false;
     }
-    return access(t, me, v, site, true, how);
+    return access(t, me, v, site, write, how);
   }
 
   /** Looks at the writes before, where LockSet's candidate set is empty; remembers nothing. */
@@ -270,16 +295,16 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
     boolean race = false;
     v.lock();
     try {
-      if (me.cleans(v.touches)) {
+      if (me.cleans(v)) {
+        v.clearTouches(me);
         clean(t, v);
       }
       boolean violation = step(t, me, v, write);
       if (v.isEmpty() || settings.reportsAll()) {
         counters.increment(t, MultiRaceCounts.HISTORY_CHECKED);
-        race = djit(t, v, write) || violation && suspect(t, v, write);
+        race = v.hasOthersThan(me) && (djit(t, v, write) || (violation && suspect(t, v, write)));
       }
-      (write ? v.writes : v.reads).set(t, site);
-      v.touches.add(me);
+      v.record(t, me, site, write);
     } finally {
       v.unlock();
     }
@@ -295,7 +320,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   }
 
   private void clean(ThreadState t, MultiRaceVarState v) {
-    v.touches.clear();
+
     if (v.state != State.VIRGIN) {
       v.state = State.CLEAN;
       v.owner = null;
@@ -349,10 +374,10 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
 
   /** DJIT+: whether a conflicting access is not ordered before this one. */
   private boolean djit(ThreadState t, MultiRaceVarState v, boolean write) {
-    long other = v.writes.unordered(t);
+    long other = v.writes().unordered(t);
     boolean otherWrites = other != 0;
     if (other == 0 && write) {
-      other = v.reads.unordered(t);
+      other = v.reads().unordered(t);
     }
     if (other == 0) {
       return false;
@@ -366,9 +391,9 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
 
   /** A violation that happens-before orders: graded by the time frames between. */
   private boolean suspect(ThreadState t, MultiRaceVarState v, boolean write) {
-    long other = v.writes.latest(t);
+    long other = v.writes().latest(t);
     boolean otherWrites = other != 0;
-    long read = v.reads.latest(t);
+    long read = v.reads().latest(t);
     if (read != 0 && (other == 0 || write && framesSince(t, read) < framesSince(t, other))) {
       other = read;
       otherWrites = false;

@@ -2,13 +2,19 @@ package dev.redflag.detectors.multirace;
 
 import dev.redflag.runtime.thread.ThreadState;
 
-/** What MultiRace keeps of a thread. Written by that thread; others read {@link #arrivals} only. */
+/**
+ * What MultiRace keeps of a thread. Written by that thread; others read {@link #hasEnded} and
+ * {@link #arrivals} only.
+ */
 final class MultiRaceThread {
   /** Barriers passed last that are still looked at for what they clean. */
   private static final int PASSED = 8;
 
   /** How often the thread has arrived at a barrier. */
   int arrivals;
+
+  /** Set after the last change of {@link #arrivals}. */
+  volatile boolean hasEnded;
 
   /** The meeting that it has arrived at and not passed yet, or null. */
   BarrierMeeting at;
@@ -49,9 +55,9 @@ final class MultiRaceThread {
   /**
    * Whether everybody who touched a location did so before a barrier that this thread passed too.
    */
-  boolean cleans(Touches touches) {
+  boolean cleans(LastAccesses location) {
     for (int i = Math.min(passedCount, PASSED); i > 0; i--) {
-      if (touches.allBefore(passed[(passedCount - i) % PASSED])) {
+      if (location.wasTouchedOnlyBefore(passed[(passedCount - i) % PASSED])) {
         return true;
       }
     }

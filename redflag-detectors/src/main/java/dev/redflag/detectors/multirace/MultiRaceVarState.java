@@ -1,13 +1,12 @@
 package dev.redflag.detectors.multirace;
 
-import dev.redflag.detectors.state.AccessVector;
 import dev.redflag.detectors.state.LockSet;
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 
 /** A location's state in the LockSet machine (MultiRace, figure 6), and its access history. */
-public final class MultiRaceVarState extends VarState {
+public final class MultiRaceVarState extends LastAccesses {
   /** The states of a location. */
   public enum State {
     /** Not written yet. */
@@ -37,10 +36,6 @@ public final class MultiRaceVarState extends VarState {
 
   /** Whether the readers lock, which every read access holds, is a candidate. */
   private boolean readersLock = true;
-
-  final AccessVector reads = new AccessVector();
-  final AccessVector writes = new AccessVector();
-  final Touches touches = new Touches();
 
   static MultiRaceVarState of(Object base, long slot) {
     VarState there = find(base, slot);

@@ -11,18 +11,20 @@ final class Touches {
   /** The entries of further threads. Most locations have only one. */
   private Touches next;
 
-  void add(MultiRaceThread toucher) {
+  void add(MultiRaceThread toucher, int arrivalsThen) {
     Touches entry = this;
     while (entry.thread != toucher) {
       if (entry.thread == null) {
         entry.thread = toucher;
+      } else if (entry.thread.hasEnded && entry.thread.arrivals == entry.arrivals) {
+        return; // No barrier will ever follow that touch, so the others do not matter.
       } else if (entry.next == null) {
         entry.next = new Touches();
       } else {
         entry = entry.next;
       }
     }
-    entry.arrivals = toucher.arrivals;
+    entry.arrivals = arrivalsThen;
   }
 
   boolean allBefore(BarrierMeeting meeting) {

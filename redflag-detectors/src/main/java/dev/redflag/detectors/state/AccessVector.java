@@ -89,6 +89,14 @@ public final class AccessVector {
     words = w;
   }
 
+  /** Gives an unpublished, empty vector its first entry, unless that is zero. */
+  public void start(long word) {
+    if (word != 0) {
+      ClockCounts.countAllocation();
+      words = new long[] {word, 0};
+    }
+  }
+
   /** The clock of a thread in this vector; zero where it has no entry. */
   public int clock(int thread) {
     for (long word : words) {

@@ -68,6 +68,11 @@ public interface FastPath extends CheckedRanges.Rules {
     return words != null && i + 1 < words.length && isRedundantWrite(t, words[i], words[i + 1]);
   }
 
+  /** Returns whether an access to a bound field is redundant, in the reference layout. */
+  default boolean isRedundantField(ThreadState t, Object target, long slot, boolean write) {
+    return false;
+  }
+
   /**
    * Completes an access to a field that the inlined check did not recognize, if it cannot race.
    *

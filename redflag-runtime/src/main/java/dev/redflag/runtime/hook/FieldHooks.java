@@ -41,8 +41,9 @@ public final class FieldHooks {
       return;
     }
     ThreadState t = Threads.current();
-    long slot = WORDS ? SiteBindings.slot(site) : Slot.UNBOUND;
-    if (slot <= 0
+    long slot = SiteBindings.slot(site);
+    if (!WORDS
+        || slot <= 0
         || !FAST_PATH.isRedundantRead(
             t,
             Memory.U.getLong(target, Slot.writeOffset(slot)),
@@ -68,8 +69,9 @@ public final class FieldHooks {
       return;
     }
     ThreadState t = Threads.current();
-    long slot = WORDS ? SiteBindings.slot(site) : Slot.UNBOUND;
-    if (slot <= 0
+    long slot = SiteBindings.slot(site);
+    if (!WORDS
+        || slot <= 0
         || !FAST_PATH.isRedundantWrite(t, Memory.U.getLong(target, Slot.writeOffset(slot)))) {
       firstWrite(target, slot, t, site, Moment.BEFORE_WRITE);
     }
@@ -129,7 +131,7 @@ public final class FieldHooks {
       long written = Memory.U.getLong(target, Slot.writeOffset(slot));
       readField(target, written, Memory.U.getLong(target, Slot.readOffset(slot)), t, site);
     } else if (ON) {
-      checkRead(target, t, site);
+      firstRead(target, slot, t, site);
     }
   }
 
@@ -176,6 +178,9 @@ public final class FieldHooks {
   @ForceInline
   private static boolean tryComplete(
       ThreadState t, Object target, long slot, int site, boolean write) {
+    if (!WORDS) {
+      return FAST_PATH.isRedundantField(t, target, slot, write);
+    }
     return AccessChecks.trySkip(t, target, slot)
         || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
   }

@@ -37,7 +37,7 @@ final class FieldUses {
    */
   static boolean onAccess(
       ThreadState t, Object base, long slot, @Nullable Object target, int site, boolean write) {
-    Binding binding = SiteBindings.bound(site);
+    Binding binding = AccessChecks.WORDS ? SiteBindings.bound(site) : null;
     ClassRecord declaring = binding == null ? null : binding.declaring;
     if (binding == null
         || declaring == null

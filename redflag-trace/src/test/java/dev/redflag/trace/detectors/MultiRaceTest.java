@@ -219,6 +219,12 @@ class MultiRaceTest {
     }
 
     @Test
+    void aBarrierCleansTheHistoryOfOneThreadOnlyOnce() {
+      assertThat(states("A w x\nA,B barrier b\nA w x\nB w x\n"))
+          .containsExactly(State.INITIALIZING, State.EXCLUSIVE, State.EMPTY);
+    }
+
+    @Test
     void eachBarrierCleansAnew() {
       String phase = "A w x\nA,B barrier b\nB w x\nB,A barrier b\n";
       assertThat(reports(phase + phase.repeat(3))).isEmpty();
