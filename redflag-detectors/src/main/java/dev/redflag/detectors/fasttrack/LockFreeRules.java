@@ -122,12 +122,16 @@ final class LockFreeRules {
       return false;
     }
     if (t.isPresent(previous)) {
-      markReader(t, base, slot, counts);
+      // A mark evicts the object from the caches of the other readers, which pays only after many
+      // repetitions.
+      if (counts != null || !ReadSets.isSpread(set) || t.isMarkDue()) {
+        markReader(t, base, slot, counts);
+      }
       return true;
     }
     long now = Epoch.at(t.epoch, site);
     t.epochUsed = true;
-    if (hasObsoleteEntry(t, set)) {
+    if (SharedReaders.isHot(t, previous) || (!ReadSets.isSpread(set) && hasObsoleteEntry(t, set))) {
       return false;
     }
     if (!ReadSets.replace(set, previous, now)) {
