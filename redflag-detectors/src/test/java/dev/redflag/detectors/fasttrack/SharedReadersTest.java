@@ -8,6 +8,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ReadSets;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.FieldSide;
+import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ class SharedReadersTest {
         assertThat(detector.read(reader, words, SLOT, side, SITE)).isFalse();
       }
     }
-    assertThat(ReadSets.isSpread(SharedReaders.get(SLOT, side, SITE))).isTrue();
+    assertThat(ReadSets.isSpread(SideAccess.get(side, SITE).get(0))).isTrue();
     readers.stream()
         .filter(reader -> reader.number != unordered)
         .forEach(reader -> writer.acquireClock(reader.releaseClock()));
