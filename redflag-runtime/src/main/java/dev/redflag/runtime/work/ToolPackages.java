@@ -3,7 +3,7 @@ package dev.redflag.runtime.work;
 import dev.redflag.runtime.thread.Prefixes;
 import org.jspecify.annotations.NullMarked;
 
-/** The one list of the tools that run beside the program. All names are binary class names. */
+/** The packages of the tools that run beside the program. All names are binary class names. */
 @NullMarked
 public final class ToolPackages {
   /** The parts of build tools and IDEs that run inside a test JVM. */
@@ -50,8 +50,23 @@ public final class ToolPackages {
           // JOL derives the layout of objects from its own classes, which must get no fields.
           "org.openjdk.jol.");
 
-  /** The tools whose accesses are checked like those of any dependency. */
-  private static final Prefixes CHECKED = Prefixes.of("org.awaitility.", "com.intellij.");
+  /** The tools that stack traces leave out. Stored failure ids depend on exactly this list. */
+  private static final Prefixes FOLDED =
+      Prefixes.of(
+          "org.junit.",
+          "junit.",
+          "org.testng.",
+          "org.spockframework.",
+          "org.mockito.",
+          "org.assertj.",
+          "org.awaitility.",
+          "net.bytebuddy.",
+          "org.jacoco.",
+          "org.apache.maven.",
+          "org.gradle.",
+          "worker.org.gradle.",
+          "com.intellij.",
+          "org.eclipse.jdt.internal.junit");
 
   private ToolPackages() {}
 
@@ -60,8 +75,10 @@ public final class ToolPackages {
     return TEST_LIBRARIES.match(className) || RUNNERS.match(className) || OTHERS.match(className);
   }
 
-  /** Returns true if a class, or a stack frame, belongs to any tool. */
+  /**
+   * Returns true if a class, or a stack frame, belongs to a tool that runs or supports the tests.
+   */
   public static boolean contains(String className) {
-    return isUnchecked(className) || CHECKED.match(className);
+    return FOLDED.match(className);
   }
 }
