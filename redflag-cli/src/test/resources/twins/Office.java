@@ -19,8 +19,12 @@ public class Office {
 
     static synchronized Post replace(Post post) {
       Post previous = standard;
-      standard = post;
+      setStandard(post);
       return previous;
+    }
+
+    static void setStandard(Post post) {
+      standard = post;
     }
 
     public static void send() {

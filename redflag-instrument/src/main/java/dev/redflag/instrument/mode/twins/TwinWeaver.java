@@ -5,6 +5,10 @@ import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.instrument.sharing.SharedByDesign;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -51,7 +55,9 @@ public final class TwinWeaver {
       if (meets) {
         new MeetingSites(code, hooks, role).weave();
       }
-      weaveStaticStores(code, hooks, types); // No meeting may come between its two hooks.
+      if (role == Role.TEST || isStaticSetter(code)) {
+        weaveStaticStores(code, hooks, types); // No meeting may come between its two hooks.
+      }
     }
     if (role == Role.TEST) {
       received.requireChecksInPlace(); // Its hooks replace objects.
@@ -71,6 +77,23 @@ public final class TwinWeaver {
         code.before(insn, hooks.take());
       }
     }
+  }
+
+  /**
+   * Returns true if a method assigns one static field, and does not read it. Other main code, such
+   * as a cache or a pool, may rely on the value that it stores.
+   */
+  private static boolean isStaticSetter(MethodCode code) {
+    List<String> written = new ArrayList<>();
+    Set<String> read = new HashSet<>();
+    for (AbstractInsnNode insn : code.original) {
+      if (insn.getOpcode() == Opcodes.PUTSTATIC) {
+        written.add(((FieldInsnNode) insn).name);
+      } else if (insn.getOpcode() == Opcodes.GETSTATIC) {
+        read.add(((FieldInsnNode) insn).name);
+      }
+    }
+    return written.size() == 1 && !read.contains(written.get(0));
   }
 
   /** Lets the agent choose the object that is stored in a static field, which may hold a mock. */
