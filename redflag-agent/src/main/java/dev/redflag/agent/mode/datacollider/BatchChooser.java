@@ -99,14 +99,14 @@ final class BatchChooser {
   boolean chooseCheapest(Set<String> seen, long credit, Set<String> toChange, Set<String> busy) {
     changed = toChange;
     kept = busy;
-    Optional<String> cheapest =
-        seen.stream()
-            .filter(name -> !busy.contains(name) && !sampling.hasGroupsOf(name))
-            .filter(name -> priceWith(name) <= credit && hasMutableFields(name))
-            .min(Comparator.comparingLong(this::priceWith));
-    cheapest.ifPresent(name -> arm(code.groups(name), name, 0));
-    code.forget();
-    return cheapest.isPresent();
+    List<String> candidates =
+ seen.stream()
+   .filter(name -> !busy.contains(name) && !sampling.hasGroupsOf(name))
+   .filter(name -> priceWith(name) <= credit && hasMutableFields(name)).toList();
+Optional<String> cheapest = budget.prices().cheapestRunning(candidates);
+cheapest.ifPresent(name -> arm(code.groups(name), name, 0));
+code.forget();
+return cheapest.isPresent();
   }
 
   private boolean hasMutableFields(String className) {

@@ -42,6 +42,9 @@ public final class Collide implements SiteRun {
   /** Stacks are sampled for at most one part in this many of the time. */
   private static final int STACK_SAMPLING = 500;
 
+/** The limit while a sample is overdue, because the stacks show which class can provide one. */
+private static final int URGENT_STACK_SAMPLING = 50;
+
   /** The part of the groups that makes room where too many are armed and never met. */
   private static final int SOME = 10;
 
@@ -79,7 +82,8 @@ public final class Collide implements SiteRun {
   /** How many sites had fired then, repeats included. */
   private long fired;
 
-  private long nextStackSample = start;
+  private long lastStackSample = start;
+private long stackSampleCost;
 
   private Collide(
       CollideOptions options,
@@ -290,7 +294,7 @@ public final class Collide implements SiteRun {
       Set<String> hooked = new HashSet<>(sampling.classes());
       hooked.addAll(stale);
       boolean wokeUp = budget.load().takeWakeUp();
-      if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
+if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
         unweave(hooked, wokeUp);
       } else if (budget.affordsBatch()) {
         batch();
@@ -322,12 +326,14 @@ public final class Collide implements SiteRun {
     sampling.hookEndlessLoops(budget.affordsLoading());
     budget.chargeElapsed();
     long now = System.nanoTime();
-    if (!budget.isInDebt() || budget.lastResortCredit() > 0) {
+    boolean isOverdue = budget.lastResortCredit() > 0;
+if (!budget.isInDebt() || isOverdue) {
       if (budget.affordsMorePauses()
           && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
         sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
       }
-      if (now >= nextStackSample) {
+      int spacing = isOverdue ? URGENT_STACK_SAMPLING : STACK_SAMPLING;
+if (now - lastStackSample >= spacing * stackSampleCost) {
         sampleStacks();
       }
     }
@@ -343,9 +349,9 @@ public final class Collide implements SiteRun {
             shared.add(thread, stack, code::isKnown);
           }
         });
-    long cost = budget.threadTime() - begun;
-    budget.chargeWork(cost);
-    nextStackSample = System.nanoTime() + STACK_SAMPLING * cost;
+    stackSampleCost = budget.threadTime() - begun;
+budget.chargeWork(stackSampleCost);
+lastStackSample = System.nanoTime();
   }
 
   private void batch() {
