@@ -163,11 +163,11 @@ record Fork(
   }
 
   /** Lines of a program's output, whatever bytes it has printed. */
-  private static List<String> readLines(Path output) throws IOException {
+  static List<String> readLines(Path output) throws IOException {
     return Files.readString(output, StandardCharsets.ISO_8859_1).lines().toList();
   }
 
-  private static Measurement measurementIn(List<String> lines) {
+  static Measurement measurementIn(List<String> lines) {
     Measurement found = null;
     for (String line : lines) {
       Measurement measurement = Measurement.fromLine(line);
