@@ -48,9 +48,8 @@ public final class CodeEvents implements TwinEvents {
   @Override
   public @Nullable Object beforeStaticStore(@Nullable Object value, String field) {
     Round round = rounds.current;
-    Twin twin = round == null ? null : round.twinOf(Threads.current().history.work);
-    if (round == null || twin == null) {
-      return value;
+    Twin twin = Rounds.twinIn(round);
+if (round == null || twin == null) { return value;
     }
     return Hidden.get(
             () -> Optional.ofNullable(chooseValue(round, twin, field, value)),

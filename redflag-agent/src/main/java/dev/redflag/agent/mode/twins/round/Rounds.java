@@ -200,7 +200,7 @@ public final class Rounds implements RaceScreen {
     }
   }
 
-  private static @Nullable Twin twinIn(@Nullable Round round) {
+  static @Nullable Twin twinIn(@Nullable Round round) {
     return round == null ? null : round.twinOf(Threads.current().history.work);
   }
 
