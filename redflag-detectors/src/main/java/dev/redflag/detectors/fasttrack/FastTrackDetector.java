@@ -151,15 +151,6 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (Settings.FAST_MODE) {
       SharedSites.noteRead(t, site, w);
     }
-    if (Epoch.isShared(r)
-        && !(side instanceof TableShadow)
-        && t.heldReads == null
-        && w != Epoch.LOCKED
-        && FastTrackRules.happensBefore(w, t)) {
-      if (LockFreeRules.tryReadSharedInField(t, base, slot, side, site, w, null)) {
-        return FastTrackAtomics.raceWith(t, slot, side, site, false);
-      }
-    }
     int ranges = RangedAccesses.state(side, slot);
     if (t.heldReads == null && LockFreeRules.isOrdered(t, w, r) && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryReadExclusive(t, base, slot, site, w, r);

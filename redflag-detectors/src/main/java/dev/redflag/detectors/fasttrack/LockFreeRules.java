@@ -122,16 +122,12 @@ final class LockFreeRules {
       return false;
     }
     if (t.isPresent(previous)) {
-      // A mark evicts the object from the caches of the other readers, which pays only after many
-      // repetitions.
-      if (counts != null || !ReadSets.isSpread(set) || t.isMarkDue()) {
-        markReader(t, base, slot, counts);
-      }
+      markReader(t, base, slot, counts);
       return true;
     }
     long now = Epoch.at(t.epoch, site);
     t.epochUsed = true;
-    if (SharedReaders.isHot(t, previous) || (!ReadSets.isSpread(set) && hasObsoleteEntry(t, set))) {
+    if (hasObsoleteEntry(t, set)) {
       return false;
     }
     if (!ReadSets.replace(set, previous, now)) {

@@ -19,12 +19,6 @@ import org.jspecify.annotations.NullMarked;
 final class SharedReaders {
   private static final long[] NO_READS = {};
 
-  private static final int HOT_EPOCHS = 64;
-  private static final int PERIOD = 16_384;
-
-  /** Bounds the memory of spread sets, which take 1 KB each. A lost update does not matter. */
-  private static int spreadsLeft = 4_096;
-
   private SharedReaders() {}
 
   /** Creates the vector from two concurrent reads. */
@@ -54,10 +48,6 @@ final class SharedReaders {
     if (set == null) { // lost with a lock whose holder died
       set = new long[2];
     }
-    if (spreadsLeft > 0 && !ReadSets.isSpread(set) && isHot(t, ReadSets.wordOf(set, t.number))) {
-      spreadsLeft--;
-      set = ReadSets.spread(set);
-    }
     // A write that is ordered after this read is also ordered after the reads that precede it.
     for (int i = 0; i < set.length; i++) {
       if (set[i] != Epoch.NONE && t.knows(set[i])) {
@@ -65,15 +55,6 @@ final class SharedReaders {
       }
     }
     sets.put(location, ReadSets.add(set, read));
-  }
-
-  /**
-   * Returns true, now and then, for a thread that has also read a field a few epochs ago. Its read
-   * then takes the lock, drops obsolete entries and spreads the set.
-   */
-  static boolean isHot(ThreadState t, long previous) {
-    long since = t.epoch - (previous & Epoch.MASK);
-    return since < HOT_EPOCHS && (t.epoch & (PERIOD - 1)) < since;
   }
 
   /** Returns the entries. Some may be {@link Epoch#NONE}. */

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.shadow.ReadSets;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.FieldSide;
-import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,7 +38,6 @@ class SharedReadersTest {
         assertThat(detector.read(reader, words, SLOT, side, SITE)).isFalse();
       }
     }
-    assertThat(ReadSets.isSpread(SideAccess.get(side, SITE).get(0))).isTrue();
     readers.stream()
         .filter(reader -> reader.number != unordered)
         .forEach(reader -> writer.acquireClock(reader.releaseClock()));

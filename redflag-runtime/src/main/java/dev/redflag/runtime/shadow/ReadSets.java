@@ -17,8 +17,6 @@ public final class ReadSets {
   private static final long LOCK = Memory.offset(ReadSets.class, "lock");
   private static final long WORDS = Memory.offset(ReadSets.class, "words");
 
-  private static final int SPREAD = 128;
-
   /** Sets by field number; replaced by a longer array when too short. */
   private volatile long[][] sets = new long[2][];
 
@@ -92,7 +90,7 @@ public final class ReadSets {
 
   /** The word of a thread in a set, or {@link Epoch#NONE}. */
   public static long wordOf(long[] set, int thread) {
-    long word = set[home(set, thread)];
+    long word = set[thread & set.length - 1];
     if (word != Epoch.NONE && Epoch.thread(word) == thread) {
       return word;
     }
@@ -106,9 +104,7 @@ public final class ReadSets {
 
   /** Replaces a word of a set by compare-and-set, a full fence; whether it was there. */
   public static boolean replace(long[] set, long word, long by) {
-    int home = home(set, Epoch.thread(word));
-    for (int probes = 0; probes < set.length; probes++) {
-      int i = (home + probes) & (set.length - 1);
+    for (int i = 0; i < set.length; i++) {
       if (set[i] == word) {
         return Memory.U.compareAndSetLong(set, Memory.LONGS + (long) i * Long.BYTES, word, by);
       }
@@ -122,37 +118,16 @@ public final class ReadSets {
   public static long[] add(long[] set, long word) {
     int thread = Epoch.thread(word);
     int mask = set.length - 1;
-    for (int i = home(set, thread), probes = 0; probes <= mask; i = i + 1 & mask, probes++) {
+    for (int i = thread & mask, probes = 0; probes <= mask; i = i + 1 & mask, probes++) {
       if (set[i] == Epoch.NONE) {
         set[i] = word;
         return set;
       }
     }
-    return add(copy(set, set.length << 1), word);
-  }
-
-  /** Returns true if the words of threads with neighboring ids are in different cache lines. */
-  public static boolean isSpread(long[] set) {
-    return set.length >= SPREAD;
-  }
-
-  /** Returns a set with the same words that {@linkplain #isSpread is spread}. */
-  public static long[] spread(long[] set) {
-    return copy(set, Math.max(SPREAD, set.length));
-  }
-
-  private static long[] copy(long[] set, int length) {
-    long[] copy = new long[length];
-    for (long word : set) {
-      if (word != Epoch.NONE) {
-        add(copy, word);
-      }
+    long[] larger = new long[set.length << 1];
+    for (long old : set) {
+      add(larger, old);
     }
-    return copy;
-  }
-
-  /** The factor is odd, which uses all slots, and exceeds the eight words of a cache line. */
-  private static int home(long[] set, int thread) {
-    return (thread * 9) & (set.length - 1);
+    return add(larger, word);
   }
 }

@@ -89,11 +89,6 @@ public final class ThreadState {
   /** Conflicts after which a thread tries the other place. */
   private static final int MANY_CONFLICTS = 64;
 
-  /** The repeated reads of hot fields since one of them got a mark. */
-  private int unmarkedReads;
-
-  private static final int READS_PER_MARK = 13;
-
   /** What this thread knows of all threads, itself as of its last tick. */
   public VectorClock clock;
 
@@ -384,14 +379,6 @@ public final class ThreadState {
       takePlace();
     }
     return readWord & ~readMarkMask | readMark;
-  }
-
-  /**
-   * Counts a repeated read of a hot read-shared field, and returns true if it should get a mark.
-   */
-  public boolean isMarkDue() {
-    unmarkedReads = (unmarkedReads + 1) % READS_PER_MARK;
-    return unmarkedReads == 0;
   }
 
   /** Whether a shared location's read word has a mark of this thread's number, of any epoch. */
