@@ -1,7 +1,5 @@
 package dev.redflag.benchmarks.drive;
 
-import java.util.Arrays;
-import java.util.stream.Stream;
 import dev.redflag.benchmarks.Measurement;
 import dev.redflag.benchmarks.load.TimeSlices;
 import java.io.IOException;
@@ -10,13 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Compares settings or builds of the agent on whole processes that run in {@link TimeSlices}. Times are relative to the first setting. With {@code --steady}, they are the CPU time per round after a warm-up.
+ * Compares settings or builds of the agent on whole processes that run in {@link TimeSlices}. Times
+ * are relative to the first setting. With {@code --steady}, they are the CPU time per round after a
+ * warm-up.
  */
 @NullMarked
 final class CompareBench {
@@ -24,39 +26,41 @@ final class CompareBench {
 
   private record Result(long nanos, long peakKb) {}
 
-private CompareBench() {}
+  private CompareBench() {}
 
   /** Prints a row for each program and variant, and returns the exit status. */
   static int run(List<String> words, Path root, PrintStream out)
       throws InterruptedException, UsageException {
     List<String> rest = new ArrayList<>(words);
     List<Path> builds = takeBuilds(rest);
-boolean steady = rest.remove("--steady");
-if (steady) {
- rest.addAll(0, List.of("--warm-up", "20000"));
-}
+    boolean steady = rest.remove("--steady");
+    if (steady) {
+      rest.addAll(0, List.of("--warm-up", "20000"));
+    }
     BenchOptions given = WholeBench.options(rest, root);
     List<Variant> variants = new ArrayList<>();
     given.detectors().forEach(d -> variants.add(new Variant(d.label(), given.agent(), d)));
-    builds.forEach(
-        jar -> variants.add(new Variant(jar.toString(), jar, given.detectors().get(0))));
-    BenchOptions options = steady ? WholeBench.options(stretch(rest, given, variants.size()), root) : given;
-try {
- for (String program : options.kernels()) {
-  List<String> rounds = steady ? List.of() : List.of(Fork.ROUNDS_FLAG + WholeBench.calibrate(options, program));
-  List<long[]> forks = new ArrayList<>();
-  long[] peakKb = new long[variants.size()];
-  for (int fork = 0; fork < options.forks(); fork++) {
-    List<Result> results = measure(options, program, rounds, variants);
-    forks.add(results.stream().mapToLong(Result::nanos).toArray());
-    Arrays.setAll(peakKb, i -> Math.max(peakKb[i], results.get(i).peakKb()));
-  }
-  for (int i = 0; i < variants.size(); i++) {
-    String memory = steady ? "  " + (peakKb[i] >> 10) + " MB" : "";
-    out.printf("%-12s %s%s  %s%n", program, summarize(forks, i), memory, variants.get(i).label());
-  }
- }
- return 0;
+    builds.forEach(jar -> variants.add(new Variant(jar.toString(), jar, given.detectors().get(0))));
+    BenchOptions options =
+        steady ? WholeBench.options(stretch(rest, given, variants.size()), root) : given;
+    try {
+      for (String program : options.kernels()) {
+        List<String> rounds =
+            steady ? List.of() : List.of(Fork.ROUNDS_FLAG + WholeBench.calibrate(options, program));
+        List<long[]> forks = new ArrayList<>();
+        long[] peakKb = new long[variants.size()];
+        for (int fork = 0; fork < options.forks(); fork++) {
+          List<Result> results = measure(options, program, rounds, variants);
+          forks.add(results.stream().mapToLong(Result::nanos).toArray());
+          Arrays.setAll(peakKb, i -> Math.max(peakKb[i], results.get(i).peakKb()));
+        }
+        for (int i = 0; i < variants.size(); i++) {
+          String memory = steady ? "  " + (peakKb[i] >> 10) + " MB" : "";
+          out.printf(
+              "%-12s %s%s  %s%n", program, summarize(forks, i), memory, variants.get(i).label());
+        }
+      }
+      return 0;
     } catch (IOException | Fork.FailedException e) {
       System.err.println(
           "bench: " + e.getMessage() + "; '--whole' shows the output of a JVM that fails");
@@ -76,52 +80,59 @@ try {
     return builds;
   }
 
-  /** Multiplies the durations by the number of JVMs, whose clocks keep running between their turns. */
-static List<String> stretch(List<String> words, BenchOptions options, int jvms) {
- List<String> stretched = new ArrayList<>(words);
- stretched.addAll(List.of("--warm-up", Integer.toString(jvms * options.warmUpMs())));
- stretched.addAll(List.of("--warm-up-real", Integer.toString(jvms * options.warmUpRealMs())));
- stretched.addAll(List.of("--measure", Integer.toString(jvms * options.measureMs())));
- return stretched;
-}
+  /**
+   * Multiplies the durations by the number of JVMs, whose clocks keep running between their turns.
+   */
+  static List<String> stretch(List<String> words, BenchOptions options, int jvms) {
+    List<String> stretched = new ArrayList<>(words);
+    stretched.addAll(List.of("--warm-up", Integer.toString(jvms * options.warmUpMs())));
+    stretched.addAll(List.of("--warm-up-real", Integer.toString(jvms * options.warmUpRealMs())));
+    stretched.addAll(List.of("--measure", Integer.toString(jvms * options.measureMs())));
+    return stretched;
+  }
 
-/** Times whole processes if {@code rounds} has the flag for their length, and otherwise rounds after a warm-up. */
-private static List<Result> measure(BenchOptions options, String program, List<String> rounds, List<Variant> variants)
+  /**
+   * Times whole processes if {@code rounds} has the flag for their length, and otherwise rounds
+   * after a warm-up.
+   */
+  private static List<Result> measure(
+      BenchOptions options, String program, List<String> rounds, List<Variant> variants)
       throws IOException, InterruptedException {
     List<ProcessBuilder> jvms = new ArrayList<>();
     List<Path> findings = new ArrayList<>();
-List<Path> outputs = new ArrayList<>();
+    List<Path> outputs = new ArrayList<>();
     try {
       for (Variant variant : variants) {
         Path json = Files.createTempFile("redflag-bench", ".json");
         findings.add(json);
         String agent = variant.detector().agentFlag(variant.agent(), json, options.switches());
         List<String> flags = new ArrayList<>(rounds);
-flags.add(agent);
-Path output = Files.createTempFile("redflag-bench", ".txt");
-outputs.add(output);
+        flags.add(agent);
+        Path output = Files.createTempFile("redflag-bench", ".txt");
+        outputs.add(output);
         jvms.add(
             new ProcessBuilder(Fork.command(options, program, options.size(), null, json, flags))
-                .redirectError(ProcessBuilder.Redirect.DISCARD).redirectOutput(output.toFile()));
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectOutput(output.toFile()));
       }
       long[] nanos = TimeSlices.run(jvms, Duration.ofSeconds(options.timeoutSeconds()));
-List<Result> results = new ArrayList<>();
+      List<Result> results = new ArrayList<>();
       for (int i = 0; i < variants.size(); i++) {
         if (Files.size(findings.get(i)) == 0) {
           throw new IOException("the agent did not attach for " + variants.get(i).label());
         }
-Measurement measured = Fork.measurementIn(Fork.readLines(outputs.get(i)));
-if (measured == null) {
- throw new IOException("there is no measurement for " + variants.get(i).label());
-}
-long time = rounds.isEmpty() ? (long) (measured.cpuMs() * 1e6) : nanos[i];
-results.add(new Result(time, measured.rssKb()));
-}
-return results;
-} finally {
-for (Path file : Stream.concat(findings.stream(), outputs.stream()).toList()) {
- Files.deleteIfExists(file);
-}
+        Measurement measured = Fork.measurementIn(Fork.readLines(outputs.get(i)));
+        if (measured == null) {
+          throw new IOException("there is no measurement for " + variants.get(i).label());
+        }
+        long time = rounds.isEmpty() ? (long) (measured.cpuMs() * 1e6) : nanos[i];
+        results.add(new Result(time, measured.rssKb()));
+      }
+      return results;
+    } finally {
+      for (Path file : Stream.concat(findings.stream(), outputs.stream()).toList()) {
+        Files.deleteIfExists(file);
+      }
     }
   }
 

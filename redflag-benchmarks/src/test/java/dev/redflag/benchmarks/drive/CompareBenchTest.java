@@ -1,17 +1,17 @@
 package dev.redflag.benchmarks.drive;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.benchmarks.load.TimeSlices;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 class CompareBenchTest {
   @Test
@@ -31,14 +31,17 @@ class CompareBenchTest {
         .hasMessage("process 2 failed");
   }
 
-@Test
-void eachJvmGetsItsWholeWarmUpInItsTurns(@TempDir Path root) throws Exception {
- String agent = Files.createFile(root.resolve("redflag.jar")).toString();
-List<String> words = List.of("--agent", agent, "--detectors", "fasttrack", "--warm-up", "100", "--measure", "10");
- 
- BenchOptions stretched = WholeBench.options(CompareBench.stretch(words, WholeBench.options(words, root), 3), root);
- assertThat(stretched.warmUpMs("sor")).isEqualTo(300);
- assertThat(stretched.warmUpMs("h2")).isEqualTo(300);
- assertThat(stretched.measureMs()).isEqualTo(30);
-}
+  @Test
+  void eachJvmGetsItsWholeWarmUpInItsTurns(@TempDir Path root) throws Exception {
+    String agent = Files.createFile(root.resolve("redflag.jar")).toString();
+    List<String> words =
+        List.of(
+            "--agent", agent, "--detectors", "fasttrack", "--warm-up", "100", "--measure", "10");
+
+    BenchOptions stretched =
+        WholeBench.options(CompareBench.stretch(words, WholeBench.options(words, root), 3), root);
+    assertThat(stretched.warmUpMs("sor")).isEqualTo(300);
+    assertThat(stretched.warmUpMs("h2")).isEqualTo(300);
+    assertThat(stretched.measureMs()).isEqualTo(30);
+  }
 }

@@ -4,7 +4,6 @@ import dev.redflag.agent.mode.datacollider.LoadedCode.Group;
 import dev.redflag.runtime.mode.sampling.Chance;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -100,13 +99,14 @@ final class BatchChooser {
     changed = toChange;
     kept = busy;
     List<String> candidates =
- seen.stream()
-   .filter(name -> !busy.contains(name) && !sampling.hasGroupsOf(name))
-   .filter(name -> priceWith(name) <= credit && hasMutableFields(name)).toList();
-Optional<String> cheapest = budget.prices().cheapestRunning(candidates);
-cheapest.ifPresent(name -> arm(code.groups(name), name, 0));
-code.forget();
-return cheapest.isPresent();
+        seen.stream()
+            .filter(name -> !busy.contains(name) && !sampling.hasGroupsOf(name))
+            .filter(name -> priceWith(name) <= credit && hasMutableFields(name))
+            .toList();
+    Optional<String> cheapest = budget.prices().cheapestRunning(candidates);
+    cheapest.ifPresent(name -> arm(code.groups(name), name, 0));
+    code.forget();
+    return cheapest.isPresent();
   }
 
   private boolean hasMutableFields(String className) {

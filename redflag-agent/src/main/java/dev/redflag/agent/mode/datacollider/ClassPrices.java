@@ -1,11 +1,11 @@
 package dev.redflag.agent.mode.datacollider;
 
-import java.util.Optional;
-import java.util.Comparator;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -84,14 +84,18 @@ final class ClassPrices {
   }
 
   /**
- * Returns the cheapest of some classes that were seen on a stack. A class without compiled code comes last: it
- * is probably on the stack of a thread that waits in native code, such as a server's acceptor.
- */
-Optional<String> cheapestRunning(Collection<String> classes) {
- return classes.stream().min(Comparator.comparing((String name) -> !compiled().contains(name)).thenComparingLong(this::bytes));
-}
+   * Returns the cheapest of some classes that were seen on a stack. A class without compiled code
+   * comes last: it is probably on the stack of a thread that waits in native code, such as a
+   * server's acceptor.
+   */
+  Optional<String> cheapestRunning(Collection<String> classes) {
+    return classes.stream()
+        .min(
+            Comparator.comparing((String name) -> !compiled().contains(name))
+                .thenComparingLong(this::bytes));
+  }
 
-private boolean isExpensive(String className) {
+  private boolean isExpensive(String className) {
     return bytes(className) > 0;
   }
 

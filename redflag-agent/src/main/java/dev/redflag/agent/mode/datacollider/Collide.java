@@ -42,8 +42,8 @@ public final class Collide implements SiteRun {
   /** Stacks are sampled for at most one part in this many of the time. */
   private static final int STACK_SAMPLING = 500;
 
-/** The limit while a sample is overdue, because the stacks show which class can provide one. */
-private static final int URGENT_STACK_SAMPLING = 50;
+  /** The limit while a sample is overdue, because the stacks show which class can provide one. */
+  private static final int URGENT_STACK_SAMPLING = 50;
 
   /** The part of the groups that makes room where too many are armed and never met. */
   private static final int SOME = 10;
@@ -83,7 +83,7 @@ private static final int URGENT_STACK_SAMPLING = 50;
   private long fired;
 
   private long lastStackSample = start;
-private long stackSampleCost;
+  private long stackSampleCost;
 
   private Collide(
       CollideOptions options,
@@ -294,7 +294,7 @@ private long stackSampleCost;
       Set<String> hooked = new HashSet<>(sampling.classes());
       hooked.addAll(stale);
       boolean wokeUp = budget.load().takeWakeUp();
-if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
+      if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
         unweave(hooked, wokeUp);
       } else if (budget.affordsBatch()) {
         batch();
@@ -327,13 +327,13 @@ if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
     budget.chargeElapsed();
     long now = System.nanoTime();
     boolean isOverdue = budget.lastResortCredit() > 0;
-if (!budget.isInDebt() || isOverdue) {
+    if (!budget.isInDebt() || isOverdue) {
       if (budget.affordsMorePauses()
           && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
         sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
       }
       int spacing = isOverdue ? URGENT_STACK_SAMPLING : STACK_SAMPLING;
-if (now - lastStackSample >= spacing * stackSampleCost) {
+      if (now - lastStackSample >= spacing * stackSampleCost) {
         sampleStacks();
       }
     }
@@ -350,8 +350,8 @@ if (now - lastStackSample >= spacing * stackSampleCost) {
           }
         });
     stackSampleCost = budget.threadTime() - begun;
-budget.chargeWork(stackSampleCost);
-lastStackSample = System.nanoTime();
+    budget.chargeWork(stackSampleCost);
+    lastStackSample = System.nanoTime();
   }
 
   private void batch() {

@@ -65,10 +65,10 @@ class ClassPricesTest {
         .isEqualTo(prices.of(List.of("a.Inlined")) + ClassPrices.COLD);
   }
 
-@Test
-void aClassThatOnlyWaitsIsTheLastChoiceAmongThoseOnAStack() {
- prices.update(BEFORE, COMPILER_TIME, true);
- assertThat(prices.cheapestRunning(List.of("a.Cold", "a.Hot", "a.Warm"))).contains("a.Warm");
- assertThat(prices.cheapestRunning(List.of("a.Cold"))).contains("a.Cold");
-}
+  @Test
+  void aClassThatOnlyWaitsIsTheLastChoiceAmongThoseOnAStack() {
+    prices.update(BEFORE, COMPILER_TIME, true);
+    assertThat(prices.cheapestRunning(List.of("a.Cold", "a.Hot", "a.Warm"))).contains("a.Warm");
+    assertThat(prices.cheapestRunning(List.of("a.Cold"))).contains("a.Cold");
+  }
 }

@@ -49,7 +49,8 @@ public final class CodeEvents implements TwinEvents {
   public @Nullable Object beforeStaticStore(@Nullable Object value, String field) {
     Round round = rounds.current;
     Twin twin = Rounds.twinIn(round);
-if (round == null || twin == null) { return value;
+    if (round == null || twin == null) {
+      return value;
     }
     return Hidden.get(
             () -> Optional.ofNullable(chooseValue(round, twin, field, value)),
