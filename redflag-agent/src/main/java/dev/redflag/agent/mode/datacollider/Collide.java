@@ -42,8 +42,11 @@ public final class Collide implements SiteRun {
   /** Stacks are sampled for at most one part in this many of the time. */
   private static final int STACK_SAMPLING = 500;
 
-  /** The limit while a sample is overdue, because the stacks show which class can provide one. */
-  private static final int URGENT_STACK_SAMPLING = 50;
+  /**
+   * The part of the budget that stacks may take while a sample is overdue. They show which class
+   * can provide one, and the rest is saved for that class.
+   */
+  private static final double URGENT_STACK_SAMPLING = 0.4;
 
   /** The part of the groups that makes room where too many are armed and never met. */
   private static final int SOME = 10;
@@ -332,8 +335,9 @@ public final class Collide implements SiteRun {
           && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
         sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
       }
-      int spacing = isOverdue ? URGENT_STACK_SAMPLING : STACK_SAMPLING;
-      if (now - lastStackSample >= spacing * stackSampleCost) {
+      double urgentShare = isOverdue ? URGENT_STACK_SAMPLING * options.maxShare() : 0;
+      double share = Math.max(1.0 / STACK_SAMPLING, urgentShare);
+      if (share * (now - lastStackSample) >= stackSampleCost) {
         sampleStacks();
       }
     }
