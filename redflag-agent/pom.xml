@@ -85,9 +85,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <useIncrementalCompilation>false</useIncrementalCompilation>
-        </configuration>
         <executions>
           <!-- What the JVM loads first is Java 8 bytecode, and compiled before the rest, which uses it. -->
           <execution>
