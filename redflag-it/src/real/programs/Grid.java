@@ -1,12 +1,15 @@
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.util.ConcurrentReferenceHashMap;
 import com.hazelcast.map.IMap;
 import com.hazelcast.topic.ITopic;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One member of Hazelcast: a map with entry processing and locks, a queue and a topic. */
@@ -45,7 +48,33 @@ public final class Grid {
     }
     System.out.println("heard: " + heard.get());
     Hazelcast.shutdownAll();
+    raceOnReferenceMap();
     System.exit(0);
+  }
+
+  /**
+   * Triggers the two intended races of Hazelcast's reference map. The member reaches them only
+   * under rare schedules, so a comparison of two runs would otherwise depend on luck.
+   */
+  private static void raceOnReferenceMap() throws InterruptedException {
+    Map<String, String> map = new ConcurrentReferenceHashMap<>();
+    map.put("key", "value");
+    // Opaque accesses fix the schedule without adding a happens-before edge.
+    AtomicBoolean hasRead = new AtomicBoolean();
+    Thread writer =
+        new Thread(
+            () -> {
+              while (!hasRead.getOpaque()) {
+                Thread.yield();
+              }
+              map.remove("key");
+            });
+    writer.start();
+    String value = map.get("key");
+    int size = map.size();
+    hasRead.setOpaque(true);
+    writer.join();
+    System.out.println("reference map: " + value + ", size " + size + ", then " + map.size());
   }
 
   private static void work(int worker, IMap<String, Long> counts, ITopic<Long> topic) {
