@@ -44,6 +44,11 @@ class ManyThreadsIT {
   @Test
   void manyVirtualThreadsAtOnce() {
     assumeThat(jdk.feature()).isGreaterThanOrEqualTo(21);
-    assertThat(run("1g", "atOnce", 100_000)).isEqualTo(new Outcome(0, "200000\n", ""));
+    // Whether the run takes a minute depends on the machine.
+    String hint =
+        "Redflag: precise mode kept this JVM busy for over a minute. To run faster, use --mode"
+            + " fast, which can miss races, or check only your own packages with --includes.\n";
+    assertThat(run("1g", "atOnce", 100_000))
+        .isIn(new Outcome(0, "200000\n", ""), new Outcome(0, "200000\n", hint));
   }
 }
