@@ -179,7 +179,7 @@
                     <include>dev/redflag/instrument/mode/sampling/ObjectCalls.class</include>
                     <include>dev/redflag/instrument/flow/*.class</include>
                     <include>dev/redflag/instrument/effects/*.class</include>
-                    <include>dev/redflag/instrument/sharing/*.class</include>
+                    <include>dev/redflag/instrument/roles/*</include>
                     <include>dev/redflag/instrument/classfile/*.class</include>
                     <include>dev/redflag/instrument/config/NamePattern.class</include>
                     <include>dev/redflag/instrument/optimize/Local*.class</include>

@@ -1,7 +1,7 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.instrument.config.AnnotatedCode;
-import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.instrument.roles.RoleFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,8 @@ enum ThreadSafety {
       return DECLARED_UNSAFE;
     }
     boolean intended =
-        annotations.stream().anyMatch(SharedByDesign.ANNOTATIONS::contains)
+        annotations.stream().anyMatch(RoleFact.THREAD_SAFE::lists)
+            || annotations.stream().anyMatch(RoleFact.SINGLETON::lists)
             || code.fields.stream().anyMatch(ThreadSafety::synchronizes)
             || code.methods.stream().anyMatch(ThreadSafety::synchronizes);
     return intended ? INTENDED : NO_SIGN;

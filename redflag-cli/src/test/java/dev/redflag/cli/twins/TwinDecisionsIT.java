@@ -36,7 +36,8 @@ class TwinDecisionsIT {
             "Office$Hash.digest",
             "Office$Bell.ROOMS");
     assertThat(result.problems(true))
-        .containsExactlyInAnyOrder("Office$Spool.queue", "Office$Functions.ALIASES");
+        .containsExactlyInAnyOrder(
+            "Office$Spool.queue", "Office$Functions.ALIASES", "Office$Accounts.names");
     assertThat(result.stderr())
         .contains("Redflag found 6 data races:", "; 6 data races to look at;");
     assertThat(RaceGroup.of(result.run().findings()).stream().map(RaceGroup::lead))

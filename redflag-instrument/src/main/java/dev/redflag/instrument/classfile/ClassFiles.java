@@ -4,7 +4,14 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.NullMarked;
@@ -50,6 +57,43 @@ public interface ClassFiles {
 
   /** The files of a directory or a jar, which are read without a class loader of the program. */
   record OfRoot(File root) implements ClassFiles {
+    /** A class path may name a directory that holds much more than classes. */
+    private static final int MAX_FILES = 100_000;
+
+    /** Passes on the binary name and the file of each class whose name is wanted. */
+    public void forEachClass(Predicate<String> wanted, BiConsumer<String, byte[]> action)
+        throws IOException {
+      if (root.isDirectory()) {
+        try (Stream<Path> files = Files.walk(root.toPath())) {
+          for (Path file : files.limit(MAX_FILES).toList()) {
+            String name = classAt(root.toPath().relativize(file).toString());
+            if (name != null && wanted.test(name)) {
+              action.accept(name, Files.readAllBytes(file));
+            }
+          }
+        } catch (UncheckedIOException e) {
+          throw new IOException(e.getMessage(), e);
+        }
+      } else if (root.getName().endsWith(".jar")) {
+        try (ZipFile jar = new ZipFile(root)) {
+          for (ZipEntry entry : Collections.list(jar.entries())) {
+            String name = classAt(entry.getName());
+            if (name != null && wanted.test(name)) {
+              action.accept(name, jar.getInputStream(entry).readAllBytes());
+            }
+          }
+        }
+      }
+    }
+
+    private static @Nullable String classAt(String path) {
+      return (!path.endsWith(".class") || path.contains("-")) // as in META-INF and package-info
+          ? null
+          : path.substring(0, path.length() - ".class".length())
+              .replace(File.separatorChar, '.')
+              .replace('/', '.');
+    }
+
     @Override
     public byte @Nullable [] read(String path) throws IOException {
       if (root.isDirectory()) {

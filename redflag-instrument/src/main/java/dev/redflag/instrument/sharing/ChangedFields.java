@@ -5,7 +5,10 @@ import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.JdkEffects;
 import dev.redflag.instrument.effects.StepReader;
 import dev.redflag.instrument.flow.ProbeStores;
-import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
+import dev.redflag.instrument.roles.MethodPurposes;
+import dev.redflag.instrument.roles.MethodRole;
+import dev.redflag.instrument.roles.MethodRole.Purpose;
+import dev.redflag.instrument.roles.SharedByDesign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +23,7 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
 final class ChangedFields {
   private ChangedFields() {}
 
-  static List<String> in(RecordedMethod.Reader file) {
+  static List<String> in(RecordedMethod.Reader file, SharedByDesign design) {
     ClassNode type = file.decode(null, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG);
     for (MethodNode method : type.methods) {
       ProbeStores.removeFrom(method.instructions); // With probes, no method is a plain setter.
@@ -29,7 +32,7 @@ final class ChangedFields {
     for (MethodNode method : type.methods) {
       if ((type.access & Opcodes.ACC_INTERFACE) == 0 && !method.name.startsWith("<")) {
         List<String> fields = changedBy(type.name, method);
-        if (!changed.containsAll(fields) && isOperation(type, method)) {
+        if (!changed.containsAll(fields) && isOperation(type, method, design)) {
           changed.addAll(fields);
         }
       }
@@ -37,9 +40,10 @@ final class ChangedFields {
     return List.copyOf(changed);
   }
 
-  private static boolean isOperation(ClassNode type, MethodNode method) {
-    Purpose purpose = new MethodPurposes(path -> null).of(type, method);
-    return purpose == Purpose.OPERATION || purpose == Purpose.SERIAL;
+  private static boolean isOperation(ClassNode type, MethodNode method, SharedByDesign design) {
+    MethodRole role = new MethodPurposes(path -> null, design.facts).of(type, method);
+    return role.guard() != MethodRole.Guard.WRITE
+        && (role.purpose() == Purpose.OPERATION || role.purpose() == Purpose.SERIAL);
   }
 
   private static List<String> changedBy(String owner, MethodNode method) {

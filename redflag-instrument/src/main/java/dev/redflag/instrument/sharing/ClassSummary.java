@@ -1,6 +1,7 @@
 package dev.redflag.instrument.sharing;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.roles.SharedByDesign;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
@@ -37,7 +38,8 @@ public record ClassSummary(
   public static ClassSummary of(RecordedMethod.Reader file, SharedByDesign design) {
     SummaryReader reader = new SummaryReader(file.shape());
     file.accept(reader, ClassReader.SKIP_FRAMES);
-    return reader.summary(design.isShared(file.shape()) ? ChangedFields.in(file) : List.of());
+    return reader.summary(
+        design.isShared(file.shape()) ? ChangedFields.in(file, design) : List.of());
   }
 
   /** Returns true if a test with two threads should use this class. */

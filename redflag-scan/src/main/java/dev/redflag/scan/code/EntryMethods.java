@@ -2,7 +2,7 @@ package dev.redflag.scan.code;
 
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
-import dev.redflag.instrument.sharing.MethodPurposes;
+import dev.redflag.instrument.roles.MethodPurposes;
 import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.Collection;
 import java.util.HashMap;
@@ -265,11 +265,14 @@ public final class EntryMethods {
     } else if (method.is(Opcodes.ACC_PRIVATE) && method.annotations.isEmpty()) {
       return refine(method, Phase.OPERATION); // A helper has the phase of its callers.
     }
-    return switch (purposes.of(method.owner.name, method.name, method.symbol.descriptor())) {
+    return switch (purposes
+        .of(method.owner.name, method.name, method.symbol.descriptor())
+        .purpose()) {
       case OPERATION -> refine(method, Phase.OPERATION);
       case MAYBE_START_UP -> refine(method, Phase.REGISTRATION);
       case SERIAL -> Phase.TASK;
-      case SETTER, LIFECYCLE -> STARTS.matcher(method.name).matches() ? Phase.ALONE : Phase.SETTING;
+      case SETTER, LIFECYCLE, MAYBE_LIFECYCLE ->
+          STARTS.matcher(method.name).matches() ? Phase.ALONE : Phase.SETTING;
     };
   }
 

@@ -1,7 +1,7 @@
 package dev.redflag.scan.code;
 
 import dev.redflag.instrument.config.NamePattern;
-import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.instrument.roles.SharedByDesign;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.twins;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.ClassRoles.ClassRole;
+import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.CodeOrigin;
@@ -46,6 +47,10 @@ record TwinPass(CodeRoles roles, ClassRoles classes, NamePattern declared, boole
           TwinWeaver.concernsLibrary(received.reader.getClassName())
               ? Role.LIBRARY
               : roles.assign(className, isTest);
+      CodeLocation location = classes.locationOf(domain);
+      if (role == Role.MAIN && location.isProject() && location.path() != null) {
+        roles.addMainRoot(location.path());
+      }
       TwinWeaver.weave(received, role, meets, roles.readerOf(definition.loader()));
     }
   }

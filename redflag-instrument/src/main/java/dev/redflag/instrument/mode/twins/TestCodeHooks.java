@@ -1,7 +1,7 @@
 package dev.redflag.instrument.mode.twins;
 
 import dev.redflag.instrument.pipeline.MethodCode;
-import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.instrument.roles.SharedByDesign;
 import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.work.ToolPackages;
 import java.util.regex.Pattern;

@@ -4,7 +4,7 @@ import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.pipeline.ReceivedClass;
-import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.instrument.roles.SharedByDesign;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

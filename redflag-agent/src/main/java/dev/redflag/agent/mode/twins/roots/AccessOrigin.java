@@ -4,14 +4,17 @@ import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a thread came to make one access.
  *
  * @param entry the method through which the caller entered main code, if it did
+ * @param main the frames of main code, the outermost first
  */
-record AccessOrigin(Caller caller, @Nullable StackTraceElement entry) {
+record AccessOrigin(
+    Caller caller, @Nullable StackTraceElement entry, List<StackTraceElement> main) {
   private static final String SPRING_SINGLETONS =
       "org.springframework.beans.factory.support.DefaultSingletonBeanRegistry";
 
@@ -42,20 +45,24 @@ record AccessOrigin(Caller caller, @Nullable StackTraceElement entry) {
         return main.stream()
             .filter(entry -> entry.getMethodName().equals(called))
             .findFirst()
-            .map(entry -> new AccessOrigin(Caller.TEST, entry))
-            .orElse(new AccessOrigin(Caller.TEST_THROUGH_LIBRARY, main.peek()));
+            .map(entry -> new AccessOrigin(Caller.TEST, entry, List.copyOf(main)))
+            .orElse(of(Caller.TEST_THROUGH_LIBRARY, main));
       } else if (type.equals(SPRING_SINGLETONS)) {
-        return new AccessOrigin(Caller.CONTAINER, main.peek());
+        return of(Caller.CONTAINER, main);
       } else if (roles.isMain(type)) {
         main.push(frame);
       }
       outermost = (Frames.isJdk(type) || OwnPackages.contains(type)) ? outermost : frame;
     }
     if (stack.length <= 1) {
-      return new AccessOrigin(Caller.UNKNOWN, main.peek());
+      return of(Caller.UNKNOWN, main);
     }
     boolean startsInMain = outermost != null && outermost.equals(main.peek());
-    return new AccessOrigin(startsInMain ? Caller.OWN_THREAD : Caller.LIBRARY, main.peek());
+    return of(startsInMain ? Caller.OWN_THREAD : Caller.LIBRARY, main);
+  }
+
+  private static AccessOrigin of(Caller caller, Deque<StackTraceElement> main) {
+    return new AccessOrigin(caller, main.peek(), List.copyOf(main));
   }
 
   /** Returns true unless it is known that main code took no part in the access. */

@@ -3,9 +3,10 @@ package dev.redflag.agent.mode.twins.roots;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.mode.twins.TwinWeaver.Role;
-import dev.redflag.instrument.sharing.SharedByDesign;
-import dev.redflag.instrument.sharing.SharedByDesign.Intent;
+import dev.redflag.instrument.roles.SharedByDesign;
+import dev.redflag.instrument.roles.SharedByDesign.Intent;
 import java.lang.ref.WeakReference;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ public final class CodeRoles {
 
   private final NamePattern declared;
   private final Map<String, Role> roles = new ConcurrentHashMap<>();
+
+  final MainClassFiles mainFiles = new MainClassFiles();
 
   private final Map<ClassLoader, SharedByDesign> readers =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -48,6 +51,11 @@ public final class CodeRoles {
     Role role = (isTest || isTest(className)) ? Role.TEST : Role.MAIN;
     roles.put(className, role);
     return role;
+  }
+
+  /** Records a directory or jar that holds main code of the project. */
+  public void addMainRoot(Path root) {
+    mainFiles.addRoot(root);
   }
 
   public boolean hasMainCode() {
@@ -124,7 +132,9 @@ public final class CodeRoles {
       SharedByDesign reader = readerOf(main.getClassLoader());
       String name = main.getName().replace('.', '/');
       if (reader.canRead(name) || reader.isDeclared(name)) {
-        return reader.intentOf(name);
+        Intent intent = mainFiles.intentOf(name, reader);
+        // A static field is a root already, and the twins may rightly use different constants.
+        return intent == Intent.STATIC ? Intent.NONE : intent;
       }
     }
     return Intent.NONE;

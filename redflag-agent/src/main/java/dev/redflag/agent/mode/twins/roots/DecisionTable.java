@@ -25,12 +25,16 @@ final class DecisionTable {
     PART_CALLED_BY_TEST,
     /** An access is in a lifecycle callback, or both are in one task that never overlaps itself. */
     NEVER_OVERLAPS,
+    /** A container would hold one lock at both accesses. */
+    CONTAINER_LOCK,
     /** The test called a plain setter, which made an access. */
     PLAIN_SETTER,
     /** The path passes a field that the test has changed as a setting. */
     BEHIND_SETTING,
     /** The path passes an object that the test supplied. */
     SUPPLIED_BY_TEST,
+    /** The test called a method that may run only once, or that declares a lock of its callers. */
+    MAY_NOT_OVERLAP,
     /** An access is in a method that may be start-up code. */
     MAYBE_START_UP,
     /** The race is on a formatter, a digest or a counter, which is never a setting. */
@@ -58,13 +62,16 @@ final class DecisionTable {
       return Ruling.SETTING;
     } else if (facts.contains(Fact.NEVER_OVERLAPS)) {
       return Ruling.CALLBACK;
+    } else if (facts.contains(Fact.CONTAINER_LOCK)) {
+      return Ruling.CONTAINER_LOCK;
     } else if (facts.contains(Fact.PART_CALLED_BY_TEST)) {
       return Ruling.FIXTURE;
     } else if (facts.contains(Fact.SUPPLIED_BY_TEST)) {
       return Ruling.SUPPLIED;
     } else if (facts.contains(Fact.BEHIND_SETTING)) {
       return Ruling.SETTING;
-    } else if (facts.contains(Fact.MAYBE_START_UP) && !facts.contains(Fact.WORKING_STATE)) {
+    } else if (facts.contains(Fact.MAY_NOT_OVERLAP)
+        || (facts.contains(Fact.MAYBE_START_UP) && !facts.contains(Fact.WORKING_STATE))) {
       return Ruling.START_UP;
     }
     return Ruling.SHARED;

@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.twins.roots;
 
 import dev.redflag.instrument.classfile.ClassFiles;
-import dev.redflag.instrument.sharing.MethodPurposes;
-import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
-import dev.redflag.instrument.sharing.SharedByDesign;
+import dev.redflag.instrument.roles.MethodPurposes;
+import dev.redflag.instrument.roles.MethodRole;
+import dev.redflag.instrument.roles.SharedByDesign;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +20,9 @@ public final class MainCode {
    * A method of main code.
    *
    * @param isGlobal whether it is static, or belongs to a class that is meant to be shared
+   * @param isForInitializers whether main code calls it only from static initializers
    */
-  record Entry(Purpose purpose, boolean isGlobal, boolean isPrivate) {}
+  record Entry(MethodRole role, boolean isGlobal, boolean isPrivate, boolean isForInitializers) {}
 
   final CodeRoles roles;
   private final Supplier<Class<?>[]> classes;
@@ -71,17 +72,19 @@ public final class MainCode {
     for (Class<?> type : classes.get()) {
       ClassLoader loader = type.getClassLoader();
       if (loader != null && type.getName().equals(frame.getClassName())) {
-        MethodPurposes methods = new MethodPurposes(new ClassFiles.OfLoader(loader));
-        int access = methods.accessOf(frame);
-        boolean isShared =
-            roles.readerOf(loader).intentOf(Type.getInternalName(type))
-                != SharedByDesign.Intent.NONE;
+        SharedByDesign design = roles.readerOf(loader);
+        String name = Type.getInternalName(type);
+        MethodRole role =
+            new MethodPurposes(new ClassFiles.OfLoader(loader), design.facts).of(frame);
         return new Entry(
-            methods.of(frame),
-            isShared || (access & Opcodes.ACC_STATIC) != 0,
-            (access & Opcodes.ACC_PRIVATE) != 0 && !frame.getMethodName().contains("$"));
+            role,
+            (role.access() & Opcodes.ACC_STATIC) != 0
+                || roles.mainFiles.intentOf(name, design) != SharedByDesign.Intent.NONE,
+            (role.access() & Opcodes.ACC_PRIVATE) != 0 && !frame.getMethodName().contains("$"),
+            !role.isCalledByContainer()
+                && roles.mainFiles.onlyInitializersCall(name, frame.getMethodName(), design));
       }
     }
-    return new Entry(Purpose.OPERATION, false, false);
+    return new Entry(MethodRole.UNKNOWN, false, false, false);
   }
 }

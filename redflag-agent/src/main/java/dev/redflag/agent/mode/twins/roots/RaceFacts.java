@@ -2,7 +2,7 @@ package dev.redflag.agent.mode.twins.roots;
 
 import dev.redflag.agent.mode.twins.roots.AccessOrigin.Caller;
 import dev.redflag.agent.mode.twins.roots.DecisionTable.Fact;
-import dev.redflag.instrument.sharing.MethodPurposes.Purpose;
+import dev.redflag.instrument.roles.MethodRole.Purpose;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.SharedPath;
 import dev.redflag.runtime.site.AccessShape;
@@ -56,7 +56,7 @@ final class RaceFacts {
     for (AccessRecord access : race.accesses()) {
       if (access.write() && race.path() != null) {
         AccessOrigin origin = originOf(access);
-        Purpose purpose = purposeOf(origin, race);
+        Purpose purpose = roleOf(origin, race).purpose();
         if (purpose == Purpose.SETTER || !origin.mayPassMain()) {
           settings.add(race.record().variable());
         } else if (purpose != Purpose.OPERATION) {
@@ -81,28 +81,16 @@ final class RaceFacts {
       facts.add(Fact.NO_ROOT);
       return facts;
     }
-    Set<Purpose> purposes = EnumSet.of(purposeOf(one, race), purposeOf(other, race));
-    boolean areTasks = purposes.equals(Set.of(Purpose.SERIAL));
+    facts.addAll(roleOf(one, race).against(roleOf(other, race)));
     add(facts, Fact.ACCESS_BY_TEST, !one.mayPassMain() || !other.mayPassMain());
     add(
         facts,
         Fact.PART_CALLED_BY_TEST,
         !path.isStatic() && (callsPart(one, race) || callsPart(other, race)));
-    add(
-        facts,
-        Fact.NEVER_OVERLAPS,
-        purposes.contains(Purpose.LIFECYCLE)
-            || (areTasks && methodOf(one).equals(methodOf(other))));
-    add(facts, Fact.PLAIN_SETTER, purposes.contains(Purpose.SETTER));
     add(facts, Fact.BEHIND_SETTING, passes(race, path, settings));
     add(facts, Fact.SUPPLIED_BY_TEST, race.step() != null && race.step().isSupplied());
-    add(
-        facts,
-        Fact.MAYBE_START_UP,
-        areTasks
-            || purposes.contains(Purpose.MAYBE_START_UP)
-            || (passes(race, path, restarted) && mayFollowFromRestart(race)));
-    add(facts, Fact.WORKING_STATE, !areTasks && isWorkingState(race));
+    add(facts, Fact.MAYBE_START_UP, passes(race, path, restarted) && mayFollowFromRestart(race));
+    add(facts, Fact.WORKING_STATE, isWorkingState(race));
     return facts;
   }
 
@@ -118,31 +106,9 @@ final class RaceFacts {
     return known == null ? AccessOrigin.of(stack, code.roles) : known;
   }
 
-  private Purpose purposeOf(AccessOrigin origin, LocatedRace race) {
-    StackTraceElement frame = origin.entry();
-    if (origin.caller() == Caller.CONTAINER) {
-      return Purpose.LIFECYCLE;
-    } else if (frame == null) {
-      return Purpose.OPERATION;
-    }
-    MainCode.Entry entry = code.entryAt(frame);
-    boolean isByProduct = origin.caller() == Caller.OWN_THREAD || origin.caller() == Caller.LIBRARY;
-    // Many objects that are not shared can be opened, changed or closed at once.
-    boolean ownsState =
-        entry.isGlobal() || (race.step() != null && race.step().includes(frame.getClassName()));
-    boolean setsOtherObject =
-        !ownsState && race.step() != null && frame.getMethodName().startsWith("set");
-    return switch (entry.purpose()) {
-      // The application may call a private method only under a lock.
-      case OPERATION ->
-          (entry.isPrivate() && origin.caller() != Caller.UNKNOWN && !isByProduct)
-              ? Purpose.MAYBE_START_UP
-              : Purpose.OPERATION;
-      case SERIAL -> Purpose.SERIAL;
-      case LIFECYCLE -> ownsState ? Purpose.LIFECYCLE : Purpose.MAYBE_START_UP;
-      case SETTER, MAYBE_START_UP ->
-          (isByProduct || setsOtherObject) ? Purpose.OPERATION : entry.purpose();
-    };
+  private AccessRole roleOf(AccessOrigin origin, LocatedRace race) {
+    RootSearch.Step step = race.step();
+    return AccessRole.of(origin, code::entryAt, step == null ? null : step::includes);
   }
 
   private static boolean callsPart(AccessOrigin origin, LocatedRace race) {
@@ -150,12 +116,6 @@ final class RaceFacts {
         && origin.entry() != null
         && race.step() != null
         && race.step().passes(origin.entry().getClassName());
-  }
-
-  private static String methodOf(AccessOrigin origin) {
-    return origin.entry() == null
-        ? ""
-        : origin.entry().getClassName() + '.' + origin.entry().getMethodName();
   }
 
   private static boolean passes(LocatedRace race, SharedPath path, Set<String> fields) {

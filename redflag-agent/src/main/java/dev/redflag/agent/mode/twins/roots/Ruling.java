@@ -23,6 +23,7 @@ public enum Ruling {
   CALLBACK(
       Outcome.DROPPED,
       "the test calls a lifecycle callback or a task, which an application does not overlap in this way"),
+  CONTAINER_LOCK(Outcome.DROPPED, "in the application, a container locks the bean for both calls"),
   MOCK(Outcome.DROPPED, "both twins use one mock"),
   OUTSIDE_TEST(Outcome.DROPPED, "it occurred outside the test method"),
   BLOCKED(Outcome.DROPPED, "a twin continued after it had blocked, or after its set-up had failed"),

@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.twins.round;
 
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.instrument.sharing.SharedByDesign.Intent;
+import dev.redflag.instrument.roles.SharedByDesign.Intent;
 import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.thread.Threads;

@@ -1,4 +1,4 @@
-package dev.redflag.instrument.sharing;
+package dev.redflag.instrument.roles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +103,7 @@ class MethodPurposesTest {
     "stop, OPERATION",
     "<init>, OPERATION",
     "missing, OPERATION",
-    "init, LIFECYCLE",
+    "init, MAYBE_LIFECYCLE",
     "readRates, LIFECYCLE",
     "sweep, SERIAL",
     "setCodes, MAYBE_START_UP",
@@ -111,12 +111,13 @@ class MethodPurposesTest {
     "offset, MAYBE_START_UP",
     "register, MAYBE_START_UP"
   })
-  void annotationsAndCodeCountBeforeNames(String method, MethodPurposes.Purpose expected) {
+  void annotationsAndCodeCountBeforeNames(String method, MethodRole.Purpose expected) {
     var files = new ClassFiles.OfLoader(new WeakReference<>(Bean.class.getClassLoader()));
 
     assertThat(
             new MethodPurposes(files)
-                .of(new StackTraceElement(Bean.class.getName(), method, null, -1)))
+                .of(new StackTraceElement(Bean.class.getName(), method, null, -1))
+                .purpose())
         .isEqualTo(expected);
   }
 }

@@ -1,4 +1,4 @@
-package dev.redflag.instrument.sharing;
+package dev.redflag.instrument.roles;
 
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.HashSet;
@@ -88,7 +88,7 @@ record PlainSetters(Function<MethodInsnNode, @Nullable MethodNode> methods) {
         || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE);
   }
 
-  private static String outermost(String type) {
+  static String outermost(String type) {
     int nested = type.indexOf('$');
     return nested < 0 ? type : type.substring(0, nested);
   }
