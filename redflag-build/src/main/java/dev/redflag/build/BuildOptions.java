@@ -183,8 +183,17 @@ public final class BuildOptions {
     return options.explore().totalMillis() / 1_000;
   }
 
-  boolean failsOnCandidates() {
+  /** Returns true if the build must scan, and fail on a new candidate. */
+  public boolean failsOnCandidates() {
     return failOnCandidates;
+  }
+
+  String includes() {
+    return options.includes();
+  }
+
+  String excludes() {
+    return options.excludes();
   }
 
   String threadSafe() {

@@ -6,13 +6,14 @@ import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.Version;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.ScanText;
+import dev.redflag.scan.ScanRequest;
 import dev.redflag.scan.StaticScan;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** One scan of the main classes of all modules of a build. */
@@ -20,18 +21,24 @@ public final class BuildScan {
   private final Run run;
   private final List<BuildOptions> modules;
 
-  /** Scans the directories that exist. The options of every module apply to all classes. */
-  public BuildScan(List<Path> directories, List<BuildOptions> modules) throws BuildException {
+  /**
+   * Scans class directories. The options of every module apply to all classes.
+   *
+   * @param classPath the dependencies, whose annotations are read
+   */
+  public BuildScan(List<Path> directories, List<Path> classPath, List<BuildOptions> modules)
+      throws BuildException {
     this.modules = List.copyOf(modules);
-    String threadSafe =
-        modules.stream().map(BuildOptions::threadSafe).distinct().collect(Collectors.joining(":"));
+    boolean includesAll = modules.stream().anyMatch(module -> module.includes().isEmpty());
+    ScanRequest request =
+        new ScanRequest(
+            directories,
+            classPath,
+            patterns(modules, BuildOptions::threadSafe),
+            includesAll ? "" : patterns(modules, BuildOptions::includes),
+            patterns(modules, BuildOptions::excludes));
     try {
-      Run scanned =
-          StaticScan.run(
-              directories.stream().filter(Files::exists).toList(),
-              threadSafe,
-              modules.get(0).suppressions(),
-              Version.text());
+      Run scanned = StaticScan.run(request, modules.get(0).suppressions(), Version.text());
       for (BuildOptions module : modules) {
         scanned = module.suppressions().applyTo(scanned);
       }
@@ -39,6 +46,11 @@ public final class BuildScan {
     } catch (IOException e) {
       throw new BuildException("Redflag: " + e.getMessage() + ".");
     }
+  }
+
+  private static String patterns(
+      List<BuildOptions> modules, Function<BuildOptions, String> option) {
+    return modules.stream().map(option).distinct().collect(Collectors.joining(":"));
   }
 
   Run run() {
@@ -51,10 +63,16 @@ public final class BuildScan {
         + new RunText(run, FailurePolicy.ALL).notices();
   }
 
-  /** Fails if there is an open candidate, and the user has asked for that. */
+  /** Fails on an open candidate and on code that was skipped, if the user has asked for that. */
   public void check() throws BuildException {
+    if (modules.stream().noneMatch(BuildOptions::failsOnCandidates)) {
+      return;
+    }
     List<String> open = run.openCandidates().stream().map(Candidate::variable).toList();
-    if (!open.isEmpty() && modules.stream().anyMatch(BuildOptions::failsOnCandidates)) {
+    String unchecked = ScanText.unchecked(run.coverage().scan());
+    if (open.isEmpty() && unchecked != null) {
+      throw new BuildException("Redflag: failOnCandidates is set, but " + unchecked + ".");
+    } else if (!open.isEmpty()) {
       throw new BuildException(
           "Redflag: failOnCandidates is set, and the scan has "
               + Plural.of(open.size(), "new candidate")

@@ -115,8 +115,33 @@ class ScanCommandTest {
         .doesNotContain("Candidate Stored.hits");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"lib/core.jar", "lib/Broken.class"})
+  void theGateDoesNotPassWithoutCodeThatItSkipped(String file) throws IOException {
+    redflag(0, "scan --json ~/scan.json ~");
+    redflag(0, "baseline ~/known.txt ~/scan.json");
+    Files.createDirectory(directory.resolve("lib"));
+    Files.writeString(directory.resolve(file), "not code");
+
+    assertThat(redflag(0, "scan --baseline ~/known.txt ~")).contains("1 skipped");
+    assertThat(redflag(69, "scan --fail-on-candidates --baseline ~/known.txt ~"))
+        .contains(Path.of(file).toString(), "option excludes");
+    redflag(0, "scan --fail-on-candidates --baseline ~/known.txt --excludes lib ~");
+  }
+
+  @Test
+  void onlyAScanAloneHasItsOwnSarifCategory() {
+    redflag(0, "scan --json ~/scan.json --report ~/alone ~");
+    redflag(0, "report --out ~/both ~/scan.json " + RUN);
+
+    assertThat(directory.resolve("alone/redflag.sarif")).content().contains("redflag-scan/");
+    assertThat(directory.resolve("both/redflag.sarif")).content().doesNotContain("automation");
+  }
+
   @Test
   void badInputNamesItsCause() {
+    assertThat(redflag(69, "scan --includes Typo ~")).contains("leave no class to scan");
+    assertThat(redflag(64, "scan --class-path ~/missing ~")).contains("of the class path");
     assertThat(redflag(64, "scan ~/missing")).contains("cannot read", "missing");
     assertThat(redflag(69, "scan ~/Stored.java")).contains("read no class", "not a readable jar");
   }

@@ -98,8 +98,7 @@ class GradlePluginIT {
     Sample shop = ScanIT.withCandidate(withPlugin("shop"));
     assertThat(run(shop, "redflagScan", "--configuration-cache").passed())
         .contains("com.acme.app.Till.CART -> com.acme.Cart.total");
-    assertThat(run(shop, "redflagScan", "-Predflag.failOnCandidates").failed())
-        .contains("new candidate");
+    assertThat(run(shop, "check", "-Predflag.failOnCandidates").failed()).contains("new candidate");
     assertThat(run(shop, "redflagScan", ":app:test").failed()).contains("Findings proved 1 of");
     assertThat(shop.read(REPORT)).contains("\"provedBy\": \"");
     run(shop, "redflagScan", "redflagBaseline", "-Predflag.stableRuns=0").passed();

@@ -46,6 +46,17 @@ class ScanIT {
 
   @Test
   @Tag("full")
+  void aScanKeepsEarlierRacesAndAGateScans() throws Exception {
+    Sample shop = withCandidate(Maven.withPlugin("shop"));
+    Maven.run(shop, "test", "-Dredflag.failTests=false").passed();
+    assertThat(Maven.run(shop, "redflag:scan").passed()).doesNotContain("Variable:");
+    assertThat(Maven.run(shop, "redflag:check").failed()).contains("com.acme.Cart.total");
+    assertThat(Maven.run(shop, "verify", "-DskipTests", "-Dredflag.failOnCandidates").failed())
+        .contains("new candidate");
+  }
+
+  @Test
+  @Tag("full")
   void anAcceptedCandidateStillFailsOnceATestProvesIt() throws Exception {
     Sample shop = withCandidate(Maven.withPlugin("shop"));
     assertThat(Maven.run(shop, "redflag:scan", "-Dredflag.failOnCandidates").failed())

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.gradle.StartParameter;
 import org.gradle.api.Project;
@@ -151,7 +152,8 @@ final class CheckedProjects {
     TaskProvider<CheckTask> verdict =
         project.getTasks().register("redflagVerdict", CheckTask.class);
     verdict.configure(task -> task.mustRunAfter(tests, writeReport));
-    check.configure(task -> task.dependsOn(standard).finalizedBy(verdict));
+    Callable<Object> gate = () -> settings.get().failsOnCandidates() ? scan : List.of();
+    check.configure(task -> task.dependsOn(standard, gate).finalizedBy(verdict));
     if (isCheckRequested(project)) {
       verdict.configure(task -> task.dependsOn(tests));
     }

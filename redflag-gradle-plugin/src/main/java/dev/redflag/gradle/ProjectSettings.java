@@ -98,6 +98,11 @@ public record ProjectSettings(
     }
   }
 
+  /** Returns true if a check must scan. */
+  boolean failsOnCandidates() {
+    return !skip && given.containsKey("failOnCandidates") && options().failsOnCandidates();
+  }
+
   /** Returns the settings as a task input, without the location of the checkout. */
   String fingerprint() {
     String root = directories.get(directories.size() - 1).toString();

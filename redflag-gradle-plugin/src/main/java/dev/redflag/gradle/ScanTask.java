@@ -4,8 +4,10 @@ import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildScan;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.gradle.api.DefaultTask;
 import org.gradle.api.Project;
 import org.gradle.api.file.ConfigurableFileCollection;
@@ -28,6 +30,10 @@ public abstract class ScanTask extends DefaultTask {
   @InputFiles
   public abstract ConfigurableFileCollection getClasses();
 
+  /** Returns the dependencies, of which only annotations and supertypes are read. */
+  @InputFiles
+  public abstract ConfigurableFileCollection getClasspath();
+
   @Internal
   abstract ListProperty<ProjectSettings> getSettings();
 
@@ -36,13 +42,24 @@ public abstract class ScanTask extends DefaultTask {
 
   void add(Project project, Property<ProjectSettings> settings) {
     getSettings().add(settings);
-    Callable<Object> output =
-        () -> {
-          SourceSetContainer sets = project.getExtensions().findByType(SourceSetContainer.class);
-          SourceSet main = sets == null ? null : sets.findByName(SourceSet.MAIN_SOURCE_SET_NAME);
-          return (main == null || settings.get().skip()) ? List.of() : main.getOutput();
-        };
-    getClasses().from(output);
+    getClasses().from(ofMain(project, settings, SourceSet::getOutput));
+    getClasspath().from(ofMain(project, settings, SourceSet::getCompileClasspath));
+  }
+
+  private static Callable<Object> ofMain(
+      Project project, Property<ProjectSettings> settings, Function<SourceSet, Object> files) {
+    return () -> {
+      SourceSetContainer sets = project.getExtensions().findByType(SourceSetContainer.class);
+      SourceSet main = sets == null ? null : sets.findByName(SourceSet.MAIN_SOURCE_SET_NAME);
+      return (main == null || settings.get().skip()) ? List.of() : files.apply(main);
+    };
+  }
+
+  /**
+   * Gradle has built all of these, so a missing directory belongs to a language without sources.
+   */
+  private static List<Path> existing(ConfigurableFileCollection files) {
+    return files.getFiles().stream().filter(File::exists).map(File::toPath).toList();
   }
 
   /** Scans the classes, and prints the candidates. */
@@ -57,8 +74,7 @@ public abstract class ScanTask extends DefaultTask {
       return;
     }
     try {
-      BuildScan scan =
-          new BuildScan(getClasses().getFiles().stream().map(File::toPath).toList(), options);
+      BuildScan scan = new BuildScan(existing(getClasses()), existing(getClasspath()), options);
       getRunning().get().scan = scan;
       getLogger().lifecycle("{}", scan.text().stripTrailing());
       scan.check();

@@ -1,6 +1,9 @@
 package dev.redflag.maven;
 
 import dev.redflag.agent.options.BuildLayout;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,9 +11,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.project.DefaultDependencyResolutionRequest;
+import org.apache.maven.project.DependencyResolutionException;
+import org.apache.maven.project.DependencyResolutionRequest;
+import org.apache.maven.project.DependencyResolutionResult;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 
 /** What Maven knows about the modules of a build, including those that {@code -pl} leaves out. */
 final class Modules {
@@ -64,6 +73,46 @@ final class Modules {
   @SuppressWarnings("ReferenceEquality") // a forked lifecycle works on an equal copy
   static boolean isFork(MavenSession session, MavenProject module) {
     return all(session).stream().noneMatch(original -> original == module);
+  }
+
+  /** Returns true if a module has compiled classes, or sources that should have some. */
+  static boolean hasMainCode(MavenProject module) {
+    return Files.exists(Path.of(module.getBuild().getOutputDirectory()))
+        || (!module.getPackaging().equals("pom")
+            && module.getCompileSourceRoots().stream().map(Path::of).anyMatch(Modules::hasSources));
+  }
+
+  private static boolean hasSources(Path root) {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.anyMatch(
+          file -> String.valueOf(file.getFileName()).matches("[^-]+\\.(java|kt)"));
+    } catch (IOException | UncheckedIOException e) {
+      return Files.exists(root);
+    }
+  }
+
+  /**
+   * Returns the dependencies of a module's main code. A goal that required them would fail for a
+   * module that this build has not compiled, and whose classes are scanned anyway.
+   */
+  static List<Path> dependencies(
+      MavenSession session, MavenProject module, ProjectDependenciesResolver resolver) {
+    DependencyResolutionRequest request =
+        new DefaultDependencyResolutionRequest(module, session.getRepositorySession())
+            .setResolutionFilter(
+                (node, parents) ->
+                    node.getDependency() == null
+                        || !node.getDependency().getScope().equals("test"));
+    DependencyResolutionResult result;
+    try {
+      result = resolver.resolve(request);
+    } catch (DependencyResolutionException e) {
+      result = e.getResult();
+    }
+    return result.getResolvedDependencies().stream()
+        .flatMap(dependency -> Stream.ofNullable(dependency.getArtifact().getFile()))
+        .map(File::toPath)
+        .toList();
   }
 
   static boolean hasTests(MavenProject module) {

@@ -18,13 +18,17 @@ public final class PrepareAgentMojo extends RedflagMojo {
 
   @Override
   void run(Reactor reactor, BuildOptions checked) throws BuildException {
-    reactor.prepare(project);
+    // The goal scan forks the lifecycle to compile, which must not delete any results.
+    boolean isFork = Modules.isFork(session, project);
+    boolean isForScan = isFork && reactor.isRequested("scan");
+    if (!isForScan) {
+      reactor.prepare(project);
+    }
     reactor.reportWith(checked);
     reactor.executions().watch(project, Runner.SUREFIRE, checked);
     reactor.executions().watch(project, Runner.FAILSAFE, checked);
-    if (project.getProperties().containsKey("redflag.argLine")
-        && Modules.isFork(session, project)) {
-      return; // The goal scan forks the lifecycle, which must not delete the results so far.
+    if (isForScan || (isFork && project.getProperties().containsKey("redflag.argLine"))) {
+      return;
     }
     String flag =
         Reactor.runOf(project, "other")

@@ -67,7 +67,13 @@ final class Reactor {
 
   /** Returns true if the command line asks for the goal {@code baseline}. */
   boolean writesBaseline() {
-    return session.getGoals().stream().anyMatch(goal -> goal.matches(".*redflag.*:baseline(@.*)?"));
+    return isRequested("baseline");
+  }
+
+  /** Returns true if the command line names a goal of this plugin. */
+  boolean isRequested(String goal) {
+    return session.getGoals().stream()
+        .anyMatch(word -> word.matches(".*redflag.*:" + goal + "(@.*)?"));
   }
 
   /**
@@ -79,7 +85,9 @@ final class Reactor {
   synchronized void moduleDone(MavenProject module, @Nullable BuildOptions own)
       throws BuildException {
     BuildOptions chosen = own == null ? options : own;
-    if (isLastToCheck(module) && chosen != null) {
+    boolean isLast = isLastToCheck(module);
+    scanned.addChecked(module, own, isLast);
+    if (isLast && chosen != null) {
       result(chosen).check(false, false);
     }
   }
@@ -173,12 +181,16 @@ final class Reactor {
 
   /**
    * Returns the results of all modules. If this build runs tests, then modules that it has not
-   * reached are left out, because their results are from an earlier build.
+   * reached are left out, because their results are from an earlier build. A scan alone leaves out
+   * all earlier results, so that it neither repeats them nor adds them to a baseline.
    */
   synchronized BuildResult result(BuildOptions chosen) throws BuildException {
     List<TestRun> runs = new ArrayList<>();
+    boolean readsEarlier =
+        prepared.isEmpty()
+            && (!isRequested("scan") || isRequested("check") || isRequested("report"));
     for (MavenProject module : session.getProjects()) {
-      if (prepared.isEmpty() || prepared.contains(module.getBuild().getDirectory())) {
+      if (readsEarlier || prepared.contains(module.getBuild().getDirectory())) {
         runs.addAll(runsOf(module));
       }
     }
@@ -221,6 +233,12 @@ final class Reactor {
     }
     try {
       scanned.finish();
+      if (options.failsOnCandidates()
+          && scanned.result() == null
+          && !session.getResult().hasExceptions()) {
+        log.warn(
+            "Redflag: failOnCandidates had no effect, because the build reached neither the goal redflag:check nor redflag:scan.");
+      }
       BuildResult result = result(options);
       Path page = writeReport(result);
       if (result.isEmpty()) {

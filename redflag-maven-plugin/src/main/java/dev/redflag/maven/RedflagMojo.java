@@ -14,6 +14,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Component;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters that all goals share. A property on the command line overrides the POM. */
@@ -31,6 +32,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @SuppressWarnings("deprecation") // the replacement needs an index of Sisu components
   @Component
   BuildPluginManager plugins;
+
+  @SuppressWarnings("deprecation") // the replacement needs an index of Sisu components
+  @Component
+  ProjectDependenciesResolver resolver;
 
   /** Turns Redflag off. */
   @Parameter(property = "redflag.skip")
@@ -67,7 +72,8 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Nullable String failOnSuspected;
 
   /**
-   * Whether the goal {@code scan} fails on a candidate that is not suppressed or in the baseline.
+   * Whether the goals {@code scan} and {@code check} scan, and fail on a candidate that is not
+   * suppressed or in the baseline.
    */
   @Parameter(property = "redflag.failOnCandidates")
   @Nullable String failOnCandidates;
@@ -145,6 +151,7 @@ public abstract class RedflagMojo extends AbstractMojo {
       }
       Reactor reactor = Reactor.of(session, getLog());
       reactor.executions().repeatWith(plugins);
+      reactor.scanned().resolveWith(resolver);
       Map<String, String> given = Settings.merge(configured(), session, project, execution);
       run(reactor, BuildOptions.of(given, Settings.directories(project), reactor.writesBaseline()));
     } catch (BuildException e) {

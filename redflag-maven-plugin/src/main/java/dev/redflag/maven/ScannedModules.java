@@ -9,26 +9,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the modules that reach the goal {@code scan}, and scans them together after the last.
+ * Collects the modules that reach the goal {@code scan}, or a check that fails on candidates, and
+ * scans them together after the last.
  */
 final class ScannedModules {
   private final MavenSession session;
   private final Log log;
   private final Set<String> reached = new HashSet<>();
-  private final Map<Path, BuildOptions> outputs = new LinkedHashMap<>();
-  private int scannedOutputs;
+  private final Map<MavenProject, BuildOptions> modules = new LinkedHashMap<>();
+  private final Map<MavenProject, BuildOptions> checked = new LinkedHashMap<>();
+  private Function<MavenProject, List<Path>> dependencies = module -> List.of();
+  private int scannedModules;
   private @Nullable BuildScan result;
 
   ScannedModules(MavenSession session, Log log) {
     this.session = session;
     this.log = log;
+  }
+
+  synchronized void resolveWith(ProjectDependenciesResolver resolver) {
+    dependencies = module -> Modules.dependencies(session, module, resolver);
   }
 
   /** Adds a module. Its options are null if it is skipped. */
@@ -37,16 +46,34 @@ final class ScannedModules {
       throws BuildException {
     reached.add(module.getId());
     if (options != null) {
-      outputs.put(Path.of(module.getBuild().getOutputDirectory()), options);
+      modules.put(module, options);
     }
     boolean isForAll = execution.getSource() == MojoExecution.Source.CLI;
     if (session.getProjects().stream()
         .filter(other -> isForAll || Reactor.hasGoal(other, "scan"))
         .allMatch(other -> reached.contains(other.getId()))) {
-      scan();
-      if (result != null) {
-        result.check();
-      }
+      scanAndCheck();
+    }
+  }
+
+  /**
+   * Adds a module that has reached the goal {@code check}. Its options are null if it is skipped.
+   */
+  synchronized void addChecked(MavenProject module, @Nullable BuildOptions options, boolean isLast)
+      throws BuildException {
+    if (options != null) {
+      checked.put(module, options);
+    }
+    if (isLast && checked.values().stream().anyMatch(BuildOptions::failsOnCandidates)) {
+      modules.putAll(checked);
+      scanAndCheck();
+    }
+  }
+
+  private void scanAndCheck() throws BuildException {
+    scan();
+    if (result != null) {
+      result.check();
     }
   }
 
@@ -60,9 +87,16 @@ final class ScannedModules {
   }
 
   private void scan() throws BuildException {
-    if (scannedOutputs < outputs.size()) {
-      scannedOutputs = outputs.size();
-      result = new BuildScan(List.copyOf(outputs.keySet()), List.copyOf(outputs.values()));
+    if (scannedModules < modules.size()) {
+      scannedModules = modules.size();
+      result =
+          new BuildScan(
+              modules.keySet().stream()
+                  .filter(Modules::hasMainCode)
+                  .map(module -> Path.of(module.getBuild().getOutputDirectory()))
+                  .toList(),
+              modules.keySet().stream().map(dependencies).flatMap(List::stream).distinct().toList(),
+              List.copyOf(modules.values()));
       result.text().lines().forEach(log::info);
     }
   }

@@ -8,13 +8,17 @@ import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.scan.code.CheckedNames;
 import dev.redflag.scan.code.ClassInputs;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedCode;
 import dev.redflag.scan.code.ScannedField;
 import dev.redflag.text.FirstNames;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,18 +40,21 @@ public final class StaticScan {
   /**
    * Scans class directories and jars as one program.
    *
-   * @param threadSafe patterns of more classes that are meant to be shared, separated by colons
    * @return a run without findings, whose coverage has the scan
    * @throws IOException if nothing could be scanned; its message is a clause for the user
    */
-  public static Run run(
-      List<Path> paths, String threadSafe, Suppressions suppressions, String version)
+  public static Run run(ScanRequest request, Suppressions suppressions, String version)
       throws IOException {
-    NamePattern declared = NamePattern.of(threadSafe);
+    NamePattern declared = NamePattern.of(request.threadSafe());
     Tool tool = new Tool(version, "scan", System.getProperty("java.vm.version"));
     Run run;
-    try {
-      run = new Run(tool, List.of(), Coverage.NONE.withScan(scan(paths, declared, suppressions)));
+    try (URLClassLoader libraries = loaderOf(request.classPath())) {
+      ScannedCode code =
+          ClassInputs.read(
+              request.paths(),
+              new CheckedNames(request.includes(), request.excludes()),
+              request.classPath().isEmpty() ? path -> null : new ClassFiles.OfLoader(libraries));
+      run = new Run(tool, List.of(), Coverage.NONE.withScan(scan(code, declared, suppressions)));
     } catch (OutOfMemoryError e) {
       throw new IOException(
           "the scan ran out of memory; raise the JVM's -Xmx, or scan fewer classes at once", e);
@@ -61,19 +68,31 @@ public final class StaticScan {
     return run;
   }
 
-  private static Scan scan(List<Path> paths, NamePattern declared, Suppressions suppressions)
+  /** Returns a loader that serves only to find files. */
+  private static URLClassLoader loaderOf(List<Path> classPath) throws IOException {
+    URL[] urls = new URL[classPath.size()];
+    for (int i = 0; i < urls.length; i++) {
+      urls[i] = classPath.get(i).toUri().toURL();
+    }
+    return new URLClassLoader(urls, null);
+  }
+
+  private static Scan scan(ScannedCode code, NamePattern declared, Suppressions suppressions)
       throws IOException {
-    ScannedCode code = ClassInputs.read(paths);
     if (code.classes().isEmpty()) {
       throw new IOException(
           "the scan read no class; "
               + (code.skipped().isEmpty()
-                  ? "it needs compiled classes, in directories or jars, and does not look for jars inside those"
+                  ? "it needs compiled classes, in directories or jars"
                   : "it skipped " + FirstNames.of(code.skipped())));
+    }
+    int checked = (int) code.classes().stream().filter(type -> type.isChecked).count();
+    if (checked == 0) {
+      throw new IOException("the options includes and excludes leave no class to scan");
     }
     CodeWalk walk = new CodeWalk(code, declared);
     List<String> limited = walk.run();
-    return new Scan(code.classes().size(), candidates(walk), code.skipped(), limited)
+    return new Scan(checked, candidates(walk), code.skipped(), limited)
         .map(suppressions.knowing(code::annotationsOf)::apply);
   }
 

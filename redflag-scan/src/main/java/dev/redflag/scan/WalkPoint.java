@@ -11,7 +11,11 @@ record WalkPoint(CodeWalk walk, CallTrace trace, Guards guards, Phase phase) {
 
   void record(ObjectPath path, @Nullable String object, boolean isWrite) {
     walk.effects++;
-    walk.log.record(
-        new AccessLog.Variable(path, object), new AccessLog.Manner(isWrite, guards, phase), trace);
+    if (trace.method().owner.isChecked) {
+      walk.log.record(
+          new AccessLog.Variable(path, object),
+          new AccessLog.Manner(isWrite, guards, phase),
+          trace);
+    }
   }
 }

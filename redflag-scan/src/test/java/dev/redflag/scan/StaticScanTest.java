@@ -7,6 +7,7 @@ import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -50,7 +51,11 @@ class StaticScanTest {
   }
 
   private static Scan scan(Path path) throws Exception {
-    return StaticScan.run(List.of(path), "", Suppressions.read(List.of()), "1").coverage().scan();
+    return scan(new ScanRequest(List.of(path), List.of(), "", "", ""));
+  }
+
+  private static Scan scan(ScanRequest request) throws Exception {
+    return StaticScan.run(request, Suppressions.read(List.of()), "1").coverage().scan();
   }
 
   private static String repeat(int count, String text) {
@@ -187,6 +192,45 @@ class StaticScanTest {
       }
       Files.write(file, good);
     }
+  }
+
+  private void writeInterface(String name, String... supertypes) throws IOException {
+    ClassWriter type = new ClassWriter(0);
+    int access = Opcodes.ACC_INTERFACE | Opcodes.ACC_ABSTRACT;
+    type.visit(Opcodes.V17, access, name, null, "java/lang/Object", supertypes);
+    Files.write(classes.resolve(name + ".class"), type.toByteArray());
+  }
+
+  /** There are 2 to the power of 60 paths from the last interface to the first. */
+  @Test
+  void visitsEachInterfaceOfManyDiamondsOnce() throws Exception {
+    for (int i = 0; i < 90; i++) {
+      writeInterface("I" + i, "I" + (i - 1), "I" + (i - 2));
+    }
+    assertThat(scan(classes).classes()).isEqualTo(90);
+  }
+
+  @Test
+  void reportsAClassWhoseNameNoCompilerWrites() throws Exception {
+    compile("static int n; public static void go() { n++; }");
+    Path file = classes.resolve("A.class");
+    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+    Files.writeString(file, text.replace("\1\0\1A", "\1\0\3(A)"), StandardCharsets.ISO_8859_1);
+    assertThat(scan(classes).open()).extracting(Candidate::variable).containsExactly("(A).n");
+  }
+
+  @Test
+  void readsAnnotationsFromTheClassPath(@TempDir Path library) throws Exception {
+    compile(
+        """
+        @interface Service {} @Service @interface UseCase {}
+        @UseCase public static class Desk { int n; public void go() { n++; } }
+        """);
+    Files.move(classes.resolve("A$UseCase.class"), library.resolve("A$UseCase.class"));
+    assertThat(scan(classes).open()).isEmpty();
+    assertThat(scan(new ScanRequest(List.of(classes), List.of(library), "", "", "")).open())
+        .extracting(Candidate::variable)
+        .containsExactly("A$Desk.n");
   }
 
   @Test

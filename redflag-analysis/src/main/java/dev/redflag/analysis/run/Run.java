@@ -55,6 +55,11 @@ public record Run(
     return coverage.scan() == null ? List.of() : coverage.scan().open();
   }
 
+  /** Returns true if this is the result of a scan, and no program was checked. */
+  public boolean isScanOnly() {
+    return coverage.scan() != null && coverage.classes() == 0 && findings.isEmpty();
+  }
+
   /** Returns all failed schedules. */
   public List<Failure> failures() {
     return exploration == null ? List.of() : exploration.failures();

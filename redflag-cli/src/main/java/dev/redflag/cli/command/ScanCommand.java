@@ -1,5 +1,7 @@
 package dev.redflag.cli.command;
 
+import static dev.redflag.agent.options.Option.EXCLUDES;
+import static dev.redflag.agent.options.Option.INCLUDES;
 import static dev.redflag.agent.options.Option.THREAD_SAFE;
 
 import dev.redflag.agent.options.OptionException;
@@ -21,12 +23,15 @@ import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.ScanText;
 import dev.redflag.report.text.UseReport;
+import dev.redflag.scan.ScanRequest;
 import dev.redflag.scan.StaticScan;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -48,7 +53,7 @@ import picocli.CommandLine.Parameters;
       " 0:the classes were scanned",
       "64:usage error",
       "66:with --fail-on-candidates, there is a new candidate",
-      "69:no class was read, or the input is too large"
+      "69:no class was read, the input is too large, or --fail-on-candidates met code that it could not scan"
     })
 @NullMarked
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
@@ -67,6 +72,24 @@ final class ScanCommand extends Subcommand {
       paramLabel = "PATTERNS",
       description = "More classes that are meant to be shared. May be repeated.")
   private List<String> threadSafe = new ArrayList<>();
+
+  @Option(
+      names = "--includes",
+      paramLabel = "PATTERNS",
+      description = "Check only the accesses in these packages or classes. May be repeated.")
+  private List<String> includes = new ArrayList<>();
+
+  @Option(
+      names = "--excludes",
+      paramLabel = "PATTERNS",
+      description = "Do not check these packages, classes or nested archives. May be repeated.")
+  private List<String> excludes = new ArrayList<>();
+
+  @Option(
+      names = "--class-path",
+      paramLabel = "PATHS",
+      description = "Dependencies, of which only annotations and supertypes are read.")
+  private String classPath = "";
 
   @Mixin private SuppressionOptions suppressions;
 
@@ -105,21 +128,41 @@ final class ScanCommand extends Subcommand {
       throw CommandException.usage(
           "cannot write the report (" + e.getMessage() + "); check its path");
     }
-    return (failOnCandidates && !run.openCandidates().isEmpty())
-        ? Options.RACE_FOUND
-        : ExitStatus.FINE;
+    if (failOnCandidates && !run.openCandidates().isEmpty()) {
+      return Options.RACE_FOUND;
+    }
+    String unchecked = ScanText.unchecked(run.coverage().scan());
+    if (failOnCandidates && unchecked != null) {
+      throw new CommandException(ExitStatus.NOT_ATTACHED, unchecked);
+    }
+    return ExitStatus.FINE;
+  }
+
+  private ScanRequest request() throws OptionException, CommandException {
+    Map<dev.redflag.agent.options.Option, String> given =
+        new HashMap<>(
+            Map.of(
+                THREAD_SAFE, String.join(":", threadSafe),
+                INCLUDES, String.join(":", includes),
+                EXCLUDES, String.join(":", excludes)));
+    given.values().removeIf(String::isEmpty);
+    Options options = Options.of(OptionReader.read(given, name -> null));
+    List<Path> libraries = new ArrayList<>();
+    for (String entry : classPath.split(File.pathSeparator, -1)) {
+      if (!entry.isEmpty() && !new File(entry).exists()) {
+        throw CommandException.usage("cannot read '" + entry + "' of the class path");
+      } else if (!entry.isEmpty()) {
+        libraries.add(Path.of(entry));
+      }
+    }
+    return new ScanRequest(
+        paths, libraries, options.twins().threadSafe(), options.includes(), options.excludes());
   }
 
   private Run scanAndPrint(PrintWriter out) throws CommandException {
     try {
       Suppressions known = Suppressions.read(suppressions.sources());
-      Options options =
-          Options.of(
-              threadSafe.isEmpty()
-                  ? Map.of()
-                  : OptionReader.read(
-                      Map.of(THREAD_SAFE, String.join(":", threadSafe)), name -> null));
-      Run run = StaticScan.run(paths, options.twins().threadSafe(), known, Version.text());
+      Run run = StaticScan.run(request(), known, Version.text());
       out.print(
           UseReport.text(known.uses(run).stream().filter(SuppressionUse::expired).toList(), false));
       out.print(ScanText.of(run.coverage().scan(), verbose));

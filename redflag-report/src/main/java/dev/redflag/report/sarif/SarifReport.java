@@ -59,6 +59,10 @@ public final class SarifReport {
     out.name("version").value("2.1.0");
     out.name("runs").beginArray().beginObject();
     tool(out, run);
+    if (run.isScanOnly()) {
+      // In the category of the tests, this file would close the alerts of their races.
+      out.name("automationDetails").beginObject().name("id").value("redflag-scan/").endObject();
+    }
     invocation(out, run, results.size());
     out.name("originalUriBaseIds").beginObject().name("SRCROOT").beginObject();
     out.name("description").beginObject().name("text").value("the root of the repository");

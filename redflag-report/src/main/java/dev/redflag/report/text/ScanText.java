@@ -71,6 +71,15 @@ public final class ScanText {
     return lines;
   }
 
+  /** Returns why a gate cannot pass although it has no candidate, or null if it can. */
+  public static @Nullable String unchecked(@Nullable Scan scan) {
+    return (scan == null || scan.skipped().isEmpty())
+        ? null
+        : "the scan skipped "
+            + FirstNames.of(scan.skipped())
+            + ". That code may have candidates. To go on without it, name its class or file in the option excludes";
+  }
+
   /** Returns a sentence about the candidates that a run has proved, after a space, or nothing. */
   static String proofs(@Nullable Scan scan) {
     if (scan == null || scan.open().isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.redflag.scan.code;
 
+import dev.redflag.instrument.classfile.ClassFiles;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,7 +25,11 @@ public final class ClassInputs {
   private static final int MAX_TOTAL_MB = 1024;
   private static final int VERSION_OF_JAVA_0 = 44;
 
-  private final Map<String, byte[]> files = new LinkedHashMap<>();
+  /** A file's location for the user, and its path in its directory or archive. */
+  private record Source(String location, String path) {}
+
+  private final CheckedNames checked;
+  private final Map<Source, byte[]> files = new LinkedHashMap<>();
   private final List<String> skipped = Collections.synchronizedList(new ArrayList<>());
   private long total;
 
@@ -31,16 +37,27 @@ public final class ClassInputs {
     InputStream open() throws IOException;
   }
 
-  private ClassInputs() {}
+  private ClassInputs(CheckedNames checked) {
+    this.checked = checked;
+  }
 
-  /** Reads all paths. The message of an exception is a clause for the user. */
-  public static ScannedCode read(List<Path> paths) throws IOException {
-    ClassInputs inputs = new ClassInputs();
+  /**
+   * Reads all paths. The message of an exception is a clause for the user.
+   *
+   * @param libraries the files of the classes that are not scanned
+   */
+  public static ScannedCode read(List<Path> paths, CheckedNames checked, ClassFiles libraries)
+      throws IOException {
+    ClassInputs inputs = new ClassInputs(checked);
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
         inputs.readDirectory(path);
+      } else if (!Files.exists(path)) {
+        inputs.skipped.add(path + ": it does not exist; compile the classes first");
       } else if (path.toString().endsWith(".class")) {
-        inputs.readClass(path.toString(), () -> Files.newInputStream(path));
+        inputs.readFile(
+            new Source(path.toString(), String.valueOf(path.getFileName())),
+            () -> Files.newInputStream(path));
       } else {
         inputs.readArchive(path);
       }
@@ -51,14 +68,15 @@ public final class ClassInputs {
         .toList()
         .forEach(type -> classes.putIfAbsent(type.name, type));
     Collections.sort(inputs.skipped);
-    return new ScannedCode(classes, inputs.skipped);
+    return new ScannedCode(classes, inputs.skipped, libraries);
   }
 
   private void readDirectory(Path directory) throws IOException {
-    try (Stream<Path> all = Files.walk(directory.toRealPath())) {
-      for (Path file :
-          all.filter(f -> isClass(f.toString()) && Files.isRegularFile(f)).sorted().toList()) {
-        readClass(file.toString(), () -> Files.newInputStream(file));
+    Path root = directory.toRealPath();
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+        String path = root.relativize(file).toString().replace(File.separatorChar, '/');
+        readFile(new Source(file.toString(), path), () -> Files.newInputStream(file));
       }
     } catch (UncheckedIOException e) {
       throw new IOException("cannot list '" + directory + "': " + e.getMessage(), e);
@@ -75,57 +93,71 @@ public final class ClassInputs {
     }
     try (archive) {
       for (ZipEntry entry : Collections.list(archive.entries())) {
-        if (isClass(entry.getName())) {
-          readClass(path + "!/" + entry.getName(), () -> archive.getInputStream(entry));
-        }
+        readFile(
+            new Source(path + "!/" + entry.getName(), entry.getName()),
+            () -> archive.getInputStream(entry));
       }
     }
   }
 
-  private static boolean isClass(String name) {
-    return name.endsWith(".class")
-        && !name.endsWith("module-info.class")
-        && !name.replace('\\', '/').contains("META-INF/versions/");
+  static boolean isArchive(String path) {
+    return path.endsWith(".jar") || path.endsWith(".war") || path.endsWith(".ear");
   }
 
-  private void readClass(String name, Opener file) throws IOException {
+  private void skip(Source file, String reason) {
+    if (checked.contain(file.path)) {
+      skipped.add(file.location + ": " + reason);
+    }
+  }
+
+  private void readFile(Source source, Opener file) throws IOException {
+    if (isArchive(source.path)) {
+      skip(source, "it is a nested archive, which is scanned only if it is named itself");
+    } else if (source.path.endsWith(".class")
+        && !source.path.endsWith("module-info.class")
+        && !source.path.contains("META-INF/versions/")) {
+      readClass(source, file);
+    }
+  }
+
+  private void readClass(Source name, Opener file) throws IOException {
     try (InputStream in = file.open()) {
       byte[] bytes = in.readNBytes((MAX_CLASS_MB << 20) + 1);
       total += bytes.length;
       if (bytes.length > (MAX_CLASS_MB << 20)) {
-        skipped.add(name + ": it exceeds the limit of " + MAX_CLASS_MB + " MB for a class file");
+        skip(name, "it exceeds the limit of " + MAX_CLASS_MB + " MB for a class file");
       } else {
         files.put(name, bytes);
       }
     } catch (IOException e) {
-      skipped.add(name + ": it cannot be read (" + e.getMessage() + ")");
+      skip(name, "it cannot be read (" + e.getMessage() + ")");
     }
     if (total > ((long) MAX_TOTAL_MB << 20)) {
       throw new IOException(
           "the class files exceed the limit of "
               + MAX_TOTAL_MB
               + " MB at '"
-              + name
+              + name.location
               + "'; scan fewer at once");
     }
   }
 
-  private @Nullable ScannedClass parse(String name, byte[] bytes) {
+  private @Nullable ScannedClass parse(Source name, byte[] bytes) {
     try {
       if (ByteBuffer.wrap(bytes).getInt() != 0xCAFEBABE) {
-        skipped.add(name + ": it is not a class file");
+        skip(name, "it is not a class file");
         return null;
       }
-      return new ScannedClass(bytes, skipped);
+      return new ScannedClass(bytes, checked, skipped);
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
       // ASM does not validate its input, and fails in any of these ways.
-      skipped.add(
-          name
-              + (String.valueOf(e.getMessage()).contains("version")
-                  ? ": it is for Java "
-                      + (ByteBuffer.wrap(bytes).getChar(6) - VERSION_OF_JAVA_0)
-                      + ", which is too new for this release"
-                  : ": it is damaged"));
+      skip(
+          name,
+          String.valueOf(e.getMessage()).contains("version")
+              ? "it is for Java "
+                  + (ByteBuffer.wrap(bytes).getChar(6) - VERSION_OF_JAVA_0)
+                  + ", which is too new for this release"
+              : "it is damaged");
       return null;
     }
   }

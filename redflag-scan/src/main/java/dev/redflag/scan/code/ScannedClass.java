@@ -23,19 +23,23 @@ public final class ScannedClass extends Declaration {
   /** The name of the top-level class that contains it. */
   public final String nest;
 
+  /** Whether its accesses count. The calls and locks of other classes still do. */
+  public final boolean isChecked;
+
   final byte[] bytes;
   final String sourceFile;
 
   /** The superclass, and then the interfaces. */
   final List<String> supertypes = new ArrayList<>();
 
-  ScannedClass(byte[] bytes, List<String> skipped) {
-    this(parse(bytes), bytes, skipped);
+  ScannedClass(byte[] bytes, CheckedNames checked, List<String> skipped) {
+    this(parse(bytes), bytes, checked, skipped);
   }
 
-  private ScannedClass(ClassNode node, byte[] bytes, List<String> skipped) {
+  private ScannedClass(ClassNode node, byte[] bytes, CheckedNames checked, List<String> skipped) {
     super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
     this.bytes = bytes;
+    isChecked = checked.contain(name);
     nest = name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
     sourceFile = Objects.requireNonNullElse(node.sourceFile, "Unknown Source");
     isAnonymous =
@@ -52,7 +56,9 @@ public final class ScannedClass extends Declaration {
       try {
         steps = StepReader.read(name, method);
       } catch (AnalyzerException e) {
-        skipped.add(this + "." + method.name + ": " + e.getMessage());
+        if (isChecked) {
+          skipped.add(this + "." + method.name + ": " + e.getMessage());
+        }
       }
       methods.put(method.name + method.desc, new ScannedMethod(this, method, steps));
     }

@@ -2,6 +2,7 @@ package dev.redflag.scan.code;
 
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.effects.CodeSymbol;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,12 +32,14 @@ public final class ScannedCode implements ClassFiles {
 
   private final Map<String, ScannedClass> classes = new LinkedHashMap<>();
   private final List<String> skipped;
+  private final ClassFiles libraries;
   private final Map<String, Set<ScannedClass>> ancestors = new HashMap<>();
   private final Map<String, List<ScannedClass>> implementations = new HashMap<>();
   private final Map<CodeSymbol, List<ScannedMethod>> targets = new HashMap<>();
 
-  ScannedCode(Map<String, ScannedClass> read, List<String> skipped) {
+  ScannedCode(Map<String, ScannedClass> read, List<String> skipped, ClassFiles libraries) {
     this.skipped = skipped;
+    this.libraries = libraries;
     for (ScannedClass type : read.values()) {
       Set<ScannedClass> found = new LinkedHashSet<>();
       if (!tryCollect(type, read, found, new HashSet<>())) {
@@ -93,9 +96,9 @@ public final class ScannedCode implements ClassFiles {
   }
 
   @Override
-  public byte @Nullable [] read(String path) {
+  public byte @Nullable [] read(String path) throws IOException {
     ScannedClass type = find(path.substring(0, path.length() - ".class".length()));
-    return type == null ? null : type.bytes;
+    return type == null ? libraries.read(path) : type.bytes;
   }
 
   /** Parses a class without its line numbers, which only the steps need. */

@@ -72,9 +72,13 @@ public final class ScannedMethod extends Declaration {
             .anyMatch(lock -> steps.get(lock).operands().equals(call.operands().subList(0, 1)));
   }
 
-  /** Returns the stack frame of a step. */
+  /** Returns the stack frame of a step. A class file may have names that no frame can hold. */
   public String frame(CodeStep step) {
-    return this + "(" + owner.sourceFile + (step.line() > 0 ? ":" + step.line() : "") + ")";
+    return toString().replace('(', '?')
+        + "("
+        + owner.sourceFile
+        + (step.line() > 0 ? ":" + step.line() : "")
+        + ")";
   }
 
   @Override
