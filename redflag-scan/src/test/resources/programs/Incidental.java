@@ -101,13 +101,13 @@ public class Incidental {
   }
 
   public static class Session {
-    private final List<String> released = new ArrayList<>();
+    private final List<String> released = new ArrayList<>(); // candidate: collection-misuse, last
     private boolean closed; // candidate: flag
     private String token; // candidate: unordered-access
     private String invalidated;
     private String alsoUnlocked;
     private Object digest;
-    private int renewals;
+    private int renewals; // candidate: unordered-access, last
 
     public synchronized void renew(String seed) {
       token = seed.trim();

@@ -4,7 +4,7 @@ public class Libraries {
   public static class Configured {
     private static String prefix;
     private static boolean tracing;
-    private final Set<String> scopes = new HashSet<>();
+    private final Set<String> scopes = new HashSet<>(); // candidate: collection-misuse, last
     private int delay;
     private String name;
     private Object pipeline;
@@ -196,7 +196,7 @@ public class Libraries {
 
   public static class Manager {
     private static final Manager GLOBAL = new Manager();
-    private final List<String> parts = new ArrayList<>();
+    private final List<String> parts = new ArrayList<>(); // candidate: collection-misuse, last
 
     public static void buildFinished() {
       GLOBAL.close();

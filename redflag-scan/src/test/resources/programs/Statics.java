@@ -158,7 +158,7 @@ public class Statics {
   }
 
   public static class Tally {
-    private int sum;
+    private int sum; // candidate: lost-update, last
 
     public void add(int amount) {
       if (amount > 0) {

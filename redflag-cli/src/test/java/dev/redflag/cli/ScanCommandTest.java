@@ -91,7 +91,7 @@ class ScanCommandTest {
     redflag(0, "scan --json ~/scan.json ~");
     redflag(0, "baseline ~/known.txt ~/scan.json");
     assertThat(redflag(0, "scan --fail-on-candidates --baseline ~/known.txt ~"))
-        .contains("0 candidates (2 suppressed)");
+        .contains("0 candidates (2 suppressed)", "misses most");
     assertThat(redflag(66, "report --exit-code 66 --baseline ~/known.txt " + RUN))
         .contains("Variable: Stored.hits");
   }
@@ -111,7 +111,7 @@ class ScanCommandTest {
         .contains("Proved by finding", "shared.take(...)", "shared.isFull(...)", "free--");
     assertThat(directory.resolve("out/redflag.sarif"))
         .content()
-        .contains("Candidate Stored.free")
+        .contains("Candidate Stored.free", "[this write](1)", "threadFlows")
         .doesNotContain("Candidate Stored.hits");
   }
 

@@ -21,7 +21,11 @@ final class AccessLog {
   record Variable(ObjectPath path, @Nullable String object) {}
 
   /** How a variable is accessed. That alone decides whether two accesses conflict. */
-  record Manner(boolean isWrite, Guards guards, Phase phase) {
+  record Manner(boolean isWrite, Guards guards, Timing timing) {
+    Phase phase() {
+      return timing.phase();
+    }
+
     boolean isLocked() {
       return !guards.locks().isEmpty();
     }
@@ -30,7 +34,8 @@ final class AccessLog {
   final Map<Variable, Map<Manner, List<CallTrace>>> accesses = new LinkedHashMap<>();
 
   void record(Variable variable, Manner manner, CallTrace trace) {
-    if (manner.phase != Phase.ALONE && !variable.path.isRoot()) {
+    if ((manner.phase() != Phase.ALONE || !manner.timing.beside().isEmpty())
+        && !variable.path.isRoot()) {
       accesses
           .computeIfAbsent(variable, key -> new LinkedHashMap<>())
           .computeIfAbsent(manner, key -> new ArrayList<>())
@@ -51,7 +56,8 @@ final class AccessLog {
               manners.keySet().stream()
                   .filter(
                       manner ->
-                          manner.isWrite && (manner.isLocked() || manner.phase != Phase.SETTING))
+                          manner.isWrite
+                              && (manner.isLocked() || manner.phase().compareTo(Phase.SETTING) < 0))
                   .toList();
           if (variable.path.fields.size() == 1 && !writes.isEmpty()) {
             changed.merge(variable.path.root, 1, Integer::sum);

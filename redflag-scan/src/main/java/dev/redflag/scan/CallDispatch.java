@@ -2,6 +2,7 @@ package dev.redflag.scan;
 
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
+import dev.redflag.instrument.roles.RoleFact;
 import dev.redflag.scan.CodeWalk.Exit;
 import dev.redflag.scan.Referent.Closure;
 import dev.redflag.scan.Referent.Untracked;
@@ -9,6 +10,7 @@ import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedMethod;
 import dev.redflag.scan.code.SharedClasses.Sign;
+import dev.redflag.scan.code.TaskCalls.Start;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +22,11 @@ import org.objectweb.asm.Opcodes;
 /** Finds the code that a call runs, and the context in which it runs. */
 record CallDispatch(WalkPoint at) {
   Exit call(CodeStep step, List<Referent> arguments) {
+    Start start = step.kind() == CodeStep.Kind.CALL ? at.walk().tasks.startAt(step) : null;
+    if (start != null) {
+      new TaskLaunch(at, start, arguments).run();
+      return Exit.UNKNOWN;
+    }
     Referent receiver =
         (step.opcode() == Opcodes.INVOKESTATIC || arguments.isEmpty())
             ? Untracked.NULL
@@ -52,6 +59,11 @@ record CallDispatch(WalkPoint at) {
       List<Referent> all =
           new ArrayList<>(
               body.name().equals("<init>") ? List.of(Untracked.FRESH) : closure.captured());
+      all.replaceAll(
+          value ->
+              value instanceof Referent.Unfinished object
+                  ? (at.timing().phase() == Phase.TASK ? object.instance() : Untracked.FRESH)
+                  : value);
       arguments.forEach(value -> all.add(value instanceof Closure ? Untracked.UNKNOWN : value));
       return call(closure.creation(), all);
     }
@@ -64,6 +76,11 @@ record CallDispatch(WalkPoint at) {
       }
     }
     return Exit.UNKNOWN;
+  }
+
+  /** Runs the method of a task's class. */
+  void runBody(ScannedMethod body, Referent task) {
+    at.walk().visit(at.walk().contextOf(body, List.of(task), Guards.NONE, at.timing()), at.trace());
   }
 
   private @Nullable String classOf(Referent receiver) {
@@ -83,7 +100,13 @@ record CallDispatch(WalkPoint at) {
     CodeWalk walk = at.walk();
     List<Referent> arguments = new ArrayList<>(given);
     boolean crosses = false;
-    if (!target.is(Opcodes.ACC_STATIC) && !target.isInitializer() && !given.isEmpty()) {
+    if (!target.owner.annotations.isEmpty()
+        && walk.shared.design.hasScopedProxy(target.owner.name)
+        && !target.owner.equals(at.trace().method().owner)
+        && !given.isEmpty()
+        && !target.is(Opcodes.ACC_STATIC)) {
+      arguments.set(0, Untracked.UNKNOWN); // Each request has its own object behind the proxy.
+    } else if (!target.is(Opcodes.ACC_STATIC) && !target.isInitializer() && !given.isEmpty()) {
       ScannedClass type =
           (!call.owner().equals(target.owner.name)
                   && walk.code.ancestors(call.owner()).contains(target.owner))
@@ -96,12 +119,18 @@ record CallDispatch(WalkPoint at) {
     for (int i = crosses ? 1 : 0; i < arguments.size(); i++) {
       isRelated |= !(arguments.get(i) instanceof Untracked);
     }
-    Guards guards =
-        target.annotations.contains("Async")
-            ? Guards.NONE
-            : isRelated ? at.guards() : at.guards().blurred();
-    Exit exit =
-        walk.visit(walk.contextOf(target, arguments, guards, phaseIn(target, crosses)), at.trace());
+    Guards guards = isRelated ? at.guards() : at.guards().blurred();
+    Timing timing = at.timing().with(phaseIn(target, crosses));
+    if (walk.entries.roleOf(target).facts().contains(RoleFact.ASYNCHRONOUS)) {
+      guards = Guards.NONE;
+    } else if (timing.task() != null
+        && !isRelated
+        && (given.isEmpty() || given.get(0) instanceof Untracked)
+        && target.is(Opcodes.ACC_PUBLIC)
+        && target.owner.is(Opcodes.ACC_PUBLIC)) {
+      timing = Timing.of(timing.phase()); // Any thread may call this, so all tasks are alike.
+    }
+    Exit exit = walk.visit(walk.contextOf(target, arguments, guards, timing), at.trace());
     return isRelated ? exit : new Exit(exit.value(), exit.guards().blurred());
   }
 
@@ -112,16 +141,20 @@ record CallDispatch(WalkPoint at) {
     boolean mayConfigure =
         at.trace().method().is(Opcodes.ACC_BRIDGE)
             || (crosses && at.walk().shared.signOf(target.owner) != Sign.BEAN);
-    return mayConfigure
-        ? Collections.max(List.of(at.phase(), at.walk().entries.declaredPhase(target)))
-        : at.phase();
+    Phase phase = at.timing().phase();
+    return (mayConfigure && at.timing().task() == null)
+        ? Collections.max(List.of(phase, at.walk().entries.declaredPhase(target)))
+        : phase;
   }
 
   /** A path ends at an object that is responsible for its own thread safety. */
   private boolean startsNewPath(Referent receiver, Sign sign) {
     if (receiver instanceof ObjectPath path && !path.isRoot()) {
       return sign.isByDesign()
-          || (sign == Sign.LOCKS
+          || sign == Sign.STATIC
+          || (sign != Sign.NONE
+              && !path.isLocal
+              && (sign == Sign.LOCKS || !path.isKnownShared)
               && (!path.isStatic || path.passesElement || path.fields.size() > 1));
     }
     return sign != Sign.NONE && receiver == Untracked.UNKNOWN;

@@ -18,6 +18,10 @@ record CallTrace(ScannedMethod method, CodeStep step, @Nullable CallTrace caller
     return Stream.iterate(this, Objects::nonNull, CallTrace::caller);
   }
 
+  int index() {
+    return method.indexOf(step);
+  }
+
   boolean passes(ScannedMethod other) {
     return outwards().anyMatch(at -> at.method.equals(other));
   }

@@ -1,6 +1,7 @@
 package dev.redflag.scan;
 
 import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.scan.Referent.Untracked;
 import dev.redflag.scan.code.EntryMethods;
 import dev.redflag.scan.code.EntryMethods.Phase;
@@ -10,9 +11,13 @@ import dev.redflag.scan.code.ScannedCode;
 import dev.redflag.scan.code.ScannedMethod;
 import dev.redflag.scan.code.SharedClasses;
 import dev.redflag.scan.code.SharedClasses.Sign;
+import dev.redflag.scan.code.TaskCalls.Start;
+import dev.redflag.scan.code.TaskStarts;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +36,7 @@ final class CodeWalk {
   /** Deeper calls are visited later, and their callers do not learn their results. */
   private static final int MAX_NESTING = 64;
 
-  record Context(ScannedMethod method, List<Referent> arguments, Guards guards, Phase phase) {
+  record Context(ScannedMethod method, List<Referent> arguments, Guards guards, Timing timing) {
     /**
      * Contexts are hot keys, and a record's generated methods are slow without the optimizing JIT.
      */
@@ -39,7 +44,7 @@ final class CodeWalk {
     public boolean equals(@Nullable Object other) {
       return other instanceof Context that
           && method.equals(that.method)
-          && phase == that.phase
+          && timing.equals(that.timing)
           && arguments.equals(that.arguments)
           && Objects.equals(guards, that.guards);
     }
@@ -48,7 +53,7 @@ final class CodeWalk {
     public int hashCode() {
       return 31 * (method.hashCode() + arguments.hashCode())
           + 7 * guards.locks().hashCode()
-          + phase.hashCode();
+          + timing.hashCode();
     }
   }
 
@@ -61,12 +66,19 @@ final class CodeWalk {
   final FieldContents contents;
   final SharedClasses shared;
   final EntryMethods entries;
+  final TaskStarts tasks;
+
+  /** The bodies of the tasks that the walk has started. */
+  final Set<Object> started = new HashSet<>();
+
   final AccessLog log = new AccessLog();
 
   private final Set<Context> entryContexts = new LinkedHashSet<>();
   private final Map<ScannedMethod, Map<Context, Exit>> visited = new HashMap<>();
   private final Map<ScannedClass, ObjectPath> instances = new HashMap<>();
   private final Map<ScannedClass, ObjectPath> statics = new HashMap<>();
+  private final Map<ScannedClass, ObjectPath> locals = new HashMap<>();
+  private final Map<ScannedMethod, Set<Object>> inTasks = new HashMap<>();
   private final Deque<Runnable> deferred = new ArrayDeque<>();
   private final Set<ScannedMethod> limited = new LinkedHashSet<>();
   private int nesting;
@@ -80,8 +92,9 @@ final class CodeWalk {
   CodeWalk(ScannedCode code, NamePattern threadSafe) {
     this.code = code;
     contents = new FieldContents(code);
-    shared = new SharedClasses(code, contents, threadSafe);
-    entries = new EntryMethods(code, shared);
+    tasks = new TaskStarts(code, contents);
+    shared = new SharedClasses(code, contents, tasks, threadSafe);
+    entries = new EntryMethods(code, shared, tasks);
   }
 
   /** Fills the log, and returns the methods that had too many contexts. */
@@ -94,10 +107,19 @@ final class CodeWalk {
                 method,
                 method.is(Opcodes.ACC_STATIC) ? List.of() : List.of(receiver),
                 Guards.NONE,
-                entries.phaseOf(method)));
+                Timing.of(entries.phaseOf(method))));
       }
     }
     entryContexts.forEach(this::visitFully);
+    for (ScannedClass type : tasks.taskClasses()) {
+      ScannedMethod body = tasks.bodyOf(type.name);
+      if (body != null
+          && !started.contains(body)) { // Its users start it, and as often as they like.
+        Task task =
+            new Task(Start.THREAD, body, null, 0, body, type, null, 0, Set.of(Task.Trait.REPEATED));
+        visitFully(contextOf(body, List.of(instanceOf(type)), Guards.NONE, Timing.in(task)));
+      }
+    }
     // Nothing shows when a stored callback runs, so only what is never a setting counts in it.
     for (ScannedClass type : code.classes()) {
       for (ScannedMethod method : type.methods.values()) {
@@ -105,7 +127,7 @@ final class CodeWalk {
             && (type.isAnonymous
                 ? method.is(Opcodes.ACC_PUBLIC)
                 : method.name.startsWith("lambda$static$"))) {
-          visitFully(contextOf(method, List.of(), Guards.NONE, Phase.SETTING));
+          visitFully(contextOf(method, List.of(), Guards.NONE, Timing.of(Phase.SETTING)));
         }
       }
     }
@@ -121,20 +143,35 @@ final class CodeWalk {
 
   /** Returns the shared instance of a class, if there is a sign that it has one. */
   Referent instanceOf(@Nullable ScannedClass type) {
-    return (type == null || shared.signOf(type) == Sign.NONE)
+    Sign sign = shared.signOf(type);
+    return (type == null || sign == Sign.NONE)
         ? Untracked.UNKNOWN
         : instances.computeIfAbsent(
-            type, key -> new ObjectPath(key, false, shared.signOf(key).isByDesign()));
+            type,
+            key -> new ObjectPath(key, false, sign.isByDesign() || sign == Sign.STATIC, false));
+  }
+
+  /** Returns the path of a new object that its method gives to tasks. */
+  Referent local(ScannedMethod method, CodeStep creation) {
+    return locals
+        .computeIfAbsent(method.owner, key -> new ObjectPath(key, false, false, true))
+        .field(contents.local(method, creation));
+  }
+
+  /** Returns true if one of some task bodies calls a method, and nothing but tasks does. */
+  boolean isPartOf(Set<Object> bodies, ScannedMethod method) {
+    return !Collections.disjoint(inTasks.getOrDefault(method, Set.of()), bodies)
+        && inTasks.keySet().containsAll(entries.callersOf(method));
   }
 
   Referent classObject(@Nullable ScannedClass type) {
     return type == null
         ? Untracked.UNKNOWN
-        : statics.computeIfAbsent(type, key -> new ObjectPath(key, true, true));
+        : statics.computeIfAbsent(type, key -> new ObjectPath(key, true, true, false));
   }
 
   /** Returns a context without the details that make no difference to the method. */
-  Context contextOf(ScannedMethod method, List<Referent> given, Guards guards, Phase phase) {
+  Context contextOf(ScannedMethod method, List<Referent> given, Guards guards, Timing timing) {
     Referent[] arguments = new Referent[method.arity];
     for (int i = 0; i < arguments.length; i++) {
       Referent value = i < given.size() ? given.get(i) : Untracked.UNKNOWN;
@@ -149,7 +186,7 @@ final class CodeWalk {
       arguments[i] =
           (isText || (value instanceof Untracked && !staysFresh)) ? Untracked.UNKNOWN : value;
     }
-    return new Context(method, List.of(arguments), guards, phase);
+    return new Context(method, List.of(arguments), guards, timing);
   }
 
   /** Most calls have guards, which saves the lookup. */
@@ -160,6 +197,10 @@ final class CodeWalk {
   }
 
   Exit visit(Context context, @Nullable CallTrace caller) {
+    Task task = context.timing.task();
+    if (task != null) {
+      inTasks.computeIfAbsent(context.method, key -> new HashSet<>(2)).add(task.body());
+    }
     Exit exit = inert.getOrDefault(context.method, Map.of()).get(context.arguments);
     // An entry that returns a shared object hands it out, which is an access.
     if (exit != null && (exit.value instanceof Untracked || !isEntry(context))) {

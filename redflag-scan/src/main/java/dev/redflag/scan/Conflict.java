@@ -10,9 +10,13 @@ import dev.redflag.instrument.effects.Sources;
 import dev.redflag.scan.AccessLog.Manner;
 import dev.redflag.scan.AccessLog.Variable;
 import dev.redflag.scan.code.ScannedField;
+import dev.redflag.scan.code.ScannedMethod;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
@@ -20,8 +24,18 @@ import org.objectweb.asm.Opcodes;
  * Two accesses that no lock separates, with their pattern and rank.
  *
  * @param certainty from 0 to 1, how clearly the code shows that the variable is shared
+ * @param weight from 0 to 1, what is left after the reasons to rank it last
  */
-record Conflict(Variable variable, Cause cause, Side write, Side other, double certainty) {
+record Conflict(
+    Variable variable, Cause cause, Side write, Side other, double certainty, double weight) {
+  private static final double DOUBTFUL = 0.2;
+  private static final double HARMLESS = 0.1;
+
+  /** Code treats such a constant specially, by conditions that the scan does not evaluate. */
+  private static final Pattern SENTINEL = Pattern.compile("(.*_)?(EMPTY|NO|NONE|NULL|ZERO)(_.*)?");
+
+  private static final Pattern LOGS = Pattern.compile(".*(/Log|Logger|/PrintStream)");
+
   /** At worst, these return a stale value. */
   private static final Set<String> GLANCES = Set.of("size", "isEmpty", "toPattern");
 
@@ -30,7 +44,8 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
     INSTANCE_LOCK("it is static, but each instance changes it under its own lock"),
     READ_LOCK("it is changed under a read lock, which several threads can hold at once"),
     MISSING_LOCK("it is changed under a lock, and used without that lock"),
-    OTHER_LOCK("it is changed under one lock, and used under another");
+    OTHER_LOCK("it is changed under one lock, and used under another"),
+    TASK("a task uses it beside another thread, with no common lock");
 
     final String reason;
 
@@ -42,20 +57,41 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
   /** One of the two accesses. */
   record Side(Manner manner, CallTrace trace) {
     /** Chooses the most telling of several like accesses. */
-    static Side of(Manner manner, List<CallTrace> traces) {
-      return traces.stream()
+    static Optional<Side> of(Manner manner, Stream<CallTrace> traces) {
+      return traces
           .map(trace -> new Side(manner, trace))
           .min(
               Comparator.comparing(Side::isDiagnostic)
+                  .thenComparing(Side::glances)
                   .thenComparing(side -> !side.updates())
                   .thenComparing(Side::storesConstant)
-                  .thenComparingInt(side -> side.trace.depth()))
-          .orElseThrow();
+                  .thenComparingInt(side -> side.trace.depth()));
     }
 
+    /** Returns true for a read whose value only appears in a description or a log message. */
     boolean isDiagnostic() {
-      return trace.entry().name.equals("toString")
-          || GLANCES.contains(trace.step().symbol().name());
+      return !manner.isWrite()
+          && (trace.outwards().anyMatch(at -> at.method().name.equals("toString"))
+              || trace.outwards().limit(2).anyMatch(Side::isInLogStatement));
+    }
+
+    /** A call has the line of its name, so its arguments have that line or one of the next. */
+    private static boolean isInLogStatement(CallTrace at) {
+      List<CodeStep> steps = at.method().steps;
+      int line = at.step().line();
+      for (int i = at.index() + 1; i < steps.size() && line > 0 && !at.step().isTested(); i++) {
+        CodeStep next = steps.get(i);
+        if (next.isInstanceCall() && LOGS.matcher(next.symbol().owner()).matches()) {
+          return next.line() <= line;
+        } else if (next.line() > line + 3 || next.kind() == CodeStep.Kind.WRITE) {
+          break;
+        }
+      }
+      return false;
+    }
+
+    boolean glances() {
+      return GLANCES.contains(trace.step().symbol().name());
     }
 
     boolean updates() {
@@ -70,27 +106,33 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
           && !trace.method().initializes(step);
     }
 
+    /** Returns true for a write that replaces a value with an argument, as a setter does. */
+    boolean storesArgument() {
+      CodeStep step = trace.step();
+      return step.kind() == CodeStep.Kind.WRITE
+          && trace.method().symbol.descriptor().endsWith("V")
+          && step.stored().ids().stream().anyMatch(id -> Sources.parameter(id) >= 0)
+          && !updates();
+    }
+
     boolean handsOut() {
       return trace.step().kind() == CodeStep.Kind.RETURN;
     }
 
-    /**
-     * Deprecated methods are rarely called, and a getter without any lock often serves only set-up.
-     */
+    /** A getter without any lock often serves only set-up or monitoring. */
     double weight() {
-      boolean isPlainGetter =
-          handsOut()
-              && trace.method().steps.size() == 2
-              && !trace.method().is(Opcodes.ACC_SYNCHRONIZED);
-      return ((trace.entry().is(Opcodes.ACC_DEPRECATED)
-                  || trace.entry().owner.is(Opcodes.ACC_DEPRECATED))
-              ? 0.5
-              : 1)
-          * (isPlainGetter ? 0.6 : 1);
+      ScannedMethod entry = trace.entry();
+      return (entry.steps.size() == 2
+              && entry.arity <= 1
+              && !entry.is(Opcodes.ACC_SYNCHRONIZED)
+              && !manner.isWrite())
+          ? 0.6
+          : 1;
     }
 
     Candidate.Use describe() {
       CodeSymbol call = trace.step().symbol();
+      Task task = manner.timing().task();
       String operation =
           handsOut()
               ? "returning the live collection to the caller"
@@ -102,7 +144,9 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
           manner.guards().locks().stream().map(Object::toString).sorted().toList(),
           trace.frames(),
           trace.entry().is(Opcodes.ACC_STATIC) || trace.entry().isInitializer(),
-          operation);
+          operation,
+          task == null ? null : task.startedAt(),
+          null);
     }
   }
 
@@ -111,6 +155,33 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
     return variable.object() != null
         && JdkEffects.isUnsafe(variable.object())
         && !JdkEffects.isCollection(variable.object());
+  }
+
+  boolean involvesTask() {
+    return write.manner.timing().task() != null || other.manner.timing().task() != null;
+  }
+
+  /** Returns this conflict with the weight that its methods and their callers give it. */
+  Conflict ranked(CodeWalk walk) {
+    ObjectPath path = variable.path();
+    boolean isSentinel =
+        path.isStatic
+            && path.fields.size() > 1
+            && SENTINEL.matcher(path.fields.get(0).name).matches();
+    boolean isHelper =
+        Stream.of(write, other)
+            .anyMatch(
+                side ->
+                    !side.manner.isLocked()
+                        && side.manner.timing().task() == null
+                        && walk.entries.isLockedByCallers(side.trace.entry()));
+    double left =
+        (other.isDiagnostic() || isHelper)
+            ? HARMLESS
+            : (isSentinel || (!isScratchObject(variable) && new Doubts(this, walk).suggestSetUp()))
+                ? DOUBTFUL
+                : 1;
+    return new Conflict(variable, cause, write, other, certainty, left);
   }
 
   /** Returns true if the other access is a test that decides whether to go on to the write. */
@@ -152,7 +223,7 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
           case RACY_SINGLE_CHECK -> 15;
           default -> 55;
         };
-    score *= 0.4 + 0.6 * certainty;
+    score *= weight * (0.4 + 0.6 * certainty);
     if (!isScratchObject(variable)) {
       score *=
           Math.pow(0.75, variable.path().fields.size() - (variable.path().passesElement ? 0 : 1));
@@ -163,16 +234,16 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
         && write.trace.entry().equals(other.trace.entry())) {
       score *= 0.7; // The only writer may read without the lock.
     }
-    if (variable.path().rootClass.name.contains("/shaded/")) {
-      score *= 0.2;
-    }
-    return (int) (other.isDiagnostic() ? score * 0.6 : score);
+    return (int) (other.glances() ? score * 0.6 : score);
   }
 
   private double weightOfPhase() {
+    if (cause == Cause.TASK || cause == Cause.NO_LOCK) {
+      return 1;
+    }
     boolean isGlobal = variable.path().isStatic;
     return switch (write.manner.phase()) {
-      case REGISTRATION -> cause == Cause.NO_LOCK ? 0.2 : isGlobal ? 0.5 : 1;
+      case REGISTRATION -> isGlobal ? 0.5 : 1;
       case SETTING -> isGlobal ? 0.5 : 0.7;
       default -> 1;
     };
@@ -188,7 +259,9 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
       return "take the write lock for this change";
     } else if (cause == Cause.INSTANCE_LOCK) {
       return "guard it with a static lock, or give each instance its own";
-    } else if (cause == Cause.NO_LOCK || pattern() == RaceClass.DOUBLE_CHECKED_LOCKING) {
+    } else if (cause == Cause.NO_LOCK
+        || (cause == Cause.TASK && !write.manner.isLocked() && !other.manner.isLocked())
+        || pattern() == RaceClass.DOUBLE_CHECKED_LOCKING) {
       return Advice.ofObject(String.valueOf(object), pattern());
     }
     return other.handsOut()
@@ -197,7 +270,7 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
             + ((object == null && !other.manner.isWrite()) ? ", or make the field volatile" : "");
   }
 
-  Candidate describe(double weight) {
+  Candidate describe(double share) {
     ObjectPath path = variable.path();
     String object = variable.object() == null ? null : variable.object().replace('/', '.');
 
@@ -205,9 +278,9 @@ record Conflict(Variable variable, Cause cause, Side write, Side other, double c
         path.last().toString(),
         object,
         path.fields.stream().map(ScannedField::toString).toList(),
-        path.isKnownShared ? null : path.rootClass.toString(),
+        (path.isKnownShared || cause == Cause.TASK) ? null : path.rootClass.toString(),
         pattern(),
-        (int) (score() * weight),
+        (int) (score() * share),
         cause.reason,
         fix(object),
         write.describe(),

@@ -6,6 +6,7 @@ import dev.redflag.scan.Conflict.Cause;
 import dev.redflag.scan.Guards.Held;
 import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.FieldContents;
+import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,16 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the accesses of one variable make it a candidate. */
 final class ConflictRules {
   /** If fewer of a variable's methods hold a lock, that lock is probably meant for other state. */
   private static final double MIN_LOCKED_SHARE = 0.25;
-
-  /** Code treats such a constant specially, by conditions that the scan does not evaluate. */
-  private static final Pattern SENTINEL = Pattern.compile("(.*_)?(EMPTY|NO|NONE|NULL|ZERO)(_.*)?");
 
   private final CodeWalk walk;
   private final Variable variable;
@@ -38,32 +36,76 @@ final class ConflictRules {
   }
 
   /** Returns the pair of accesses that is the most likely to do harm. */
-  Optional<Conflict> worstConflict() {
-    if (accesses.keySet().stream().noneMatch(Manner::isWrite) || !isOwned()) {
+  Optional<Conflict> worstConflict(boolean isForOneThread) {
+    if (accesses.keySet().stream().noneMatch(Manner::isWrite)) {
       return Optional.empty();
     }
-    double share = lockedShare();
-    List<Conflict.Side> sides =
-        accesses.entrySet().stream()
-            .map(entry -> Conflict.Side.of(entry.getKey(), entry.getValue()))
-            .toList();
     List<Conflict> conflicts = new ArrayList<>();
+    if (isOwned() && !isForOneThread) {
+      addConflictsOfCallers(conflicts);
+    }
+    TaskConflicts tasks = TaskConflicts.of(walk, variable, accesses.keySet());
+    if (tasks != null) {
+      addConflictsOfTasks(tasks, conflicts);
+    }
+    return conflicts.stream()
+        .filter(conflict -> !new Doubts(conflict, walk).refute())
+        .map(conflict -> conflict.ranked(walk))
+        .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
+  }
+
+  private List<Conflict.Side> sides(BiPredicate<Manner, CallTrace> counts) {
+    List<Conflict.Side> sides = new ArrayList<>();
+    accesses.forEach(
+        (manner, traces) ->
+            Conflict.Side.of(manner, traces.stream().filter(trace -> counts.test(manner, trace)))
+                .ifPresent(sides::add));
+    return sides;
+  }
+
+  private void addConflictsOfCallers(List<Conflict> conflicts) {
+    double share = lockedShare();
+    List<Conflict.Side> sides = sides((manner, trace) -> true);
     for (Conflict.Side write : sides) {
       if (!write.manner().isWrite() || isLockedByChance(write)) {
         continue;
       }
       for (Conflict.Side other : sides) {
         Cause cause = causeOf(write.manner(), other.manner(), share);
-        if (cause != null) {
-          conflicts.add(
-              new Conflict(variable, cause, write, other, path.isKnownShared ? 1 : share));
+        Conflict conflict =
+            cause == null
+                ? null
+                : new Conflict(variable, cause, write, other, isDeclaredShared() ? 1 : share, 1);
+        if (conflict != null
+            && (!path.isKnownShared || !conflict.involvesTask())
+            && (isDeclaredShared() || !new IncidentalLocks(conflict, walk).explain())) {
+          conflicts.add(conflict);
         }
       }
     }
-    return conflicts.stream()
-        .filter(conflict -> !SetUpCode.explains(conflict, walk))
-        .filter(conflict -> path.isKnownShared || !new IncidentalLocks(conflict, walk).explain())
-        .max(Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity));
+  }
+
+  private void addConflictsOfTasks(TaskConflicts tasks, List<Conflict> conflicts) {
+    List<Conflict.Side> sides = sides(tasks::counts);
+    for (Conflict.Side write : sides) {
+      for (Conflict.Side other : write.manner().isWrite() ? sides : List.<Conflict.Side>of()) {
+        Timing one = write.manner().timing();
+        Timing two = other.manner().timing();
+        if ((one.task() != null || two.task() != null)
+            && one.overlaps(two, path)
+            && !mayExclude(write.manner(), other.manner())
+            && tasks.conflict(write, other)) {
+          conflicts.add(
+              new Conflict(variable, Cause.TASK, write, other, tasks.certainty(write, other), 1));
+        }
+      }
+    }
+  }
+
+  /** A field that names its lock is meant for several threads, whatever its class says. */
+  private boolean isDeclaredShared() {
+    return path.isKnownShared
+        || (path.fields.size() == 1 && path.last().annotations.contains("GuardedBy"));
   }
 
   /**
@@ -85,14 +127,9 @@ final class ConflictRules {
                                     && (isUnrelated || write.trace().passes(trace.entry()))));
   }
 
-  /**
-   * A class's lock says nothing about the inside of objects that it was given, and a sentinel has
-   * no state.
-   */
+  /** A class's lock says nothing about the inside of objects that it was given. */
   private boolean isOwned() {
-    if (path.isStatic
-        && path.fields.size() > 1
-        && SENTINEL.matcher(path.fields.get(0).name).matches()) {
+    if (path.isLocal || (!path.isStatic && walk.shared.signOf(path.rootClass) == Sign.TASKS)) {
       return false;
     }
     return path.isKnownShared
@@ -106,13 +143,14 @@ final class ConflictRules {
 
   private @Nullable Cause causeOf(Manner write, Manner other, double share) {
     if (!overlapsOperations(other)
+        || !write.timing().overlaps(other.timing(), path)
         || (write.phase() == Phase.TASK && other.phase() == Phase.TASK)
         || mayExclude(write, other)) {
       return null;
     }
     List<Held> locks = ownLocks(write);
     if (locks.isEmpty()) {
-      return (path.isKnownShared
+      return (isDeclaredShared()
               && overlapsOperations(write)
               && write.guards().locks().stream().noneMatch(this::canGuard))
           ? (write.isLocked() ? Cause.INSTANCE_LOCK : Cause.NO_LOCK)
@@ -120,7 +158,7 @@ final class ConflictRules {
     } else if (write.guards().locks().stream().allMatch(Held::isRead)) {
       return Cause.READ_LOCK;
     } else if ((write.guards().publishes() && other.guards().hasAcquired() && !other.isWrite())
-        || (!path.isKnownShared && share < MIN_LOCKED_SHARE && !isDoubleChecked(write))) {
+        || (!isDeclaredShared() && share < MIN_LOCKED_SHARE && !isDoubleChecked(write))) {
       return null;
     }
     return other.isLocked() ? Cause.OTHER_LOCK : Cause.MISSING_LOCK;

@@ -21,7 +21,7 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
   private static final int SPARE_METHODS = 4;
 
   boolean explain() {
-    if (conflict.cause() == Conflict.Cause.READ_LOCK) {
+    if (conflict.cause() == Conflict.Cause.READ_LOCK || isItsOwnLock()) {
       return false;
     }
     if (isInherited() || isOptional() || dividesArray() || isInCallback() || isFarFromEntry()) {
@@ -32,6 +32,18 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
       return isAlsoInitializedUnlocked();
     }
     return !isDeliberate() || (conflict.variable().object() == null && explainField());
+  }
+
+  /** A collection that is locked for a change is locked on purpose. */
+  private boolean isItsOwnLock() {
+    return conflict.variable().object() != null
+        && conflict
+            .write()
+            .manner()
+            .guards()
+            .locks()
+            .contains(new Guards.Held(conflict.variable().path(), false))
+        && !isFarFromEntry();
   }
 
   /** A superclass that calls a hook under its lock knows nothing of a subclass's fields. */

@@ -12,8 +12,8 @@ import dev.redflag.scan.Referent.View;
 import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.FieldContents;
 import dev.redflag.scan.code.FieldContents.Trait;
-import dev.redflag.scan.code.ScannedMethod;
-import java.util.ArrayList;
+import dev.redflag.scan.code.ScannedClass;
+import dev.redflag.scan.code.TaskCalls.Start;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,9 +37,12 @@ record LibraryCalls(WalkPoint at) {
       names(
           "compareAndSet getAndSet acquire tryAcquire acquireUninterruptibly holdsLock isHeldByCurrentThread getReadHoldCount lock lock$default enter enterWhen inEventLoop");
 
-  private static final Pattern STARTS_TASK =
+  /**
+   * These run a callback in a thread that the scan does not distinguish from other such threads.
+   */
+  private static final Pattern DEFERS =
       Pattern.compile(
-          ".*(Executor\\w*|Scheduler|Pool|/Timer|/Thread)\\..*|.*\\.(\\w+Async|invokeLater|newThread|(launch|async|thread)\\$default)");
+          ".*(Executor\\w*|Scheduler|Pool)\\..*|.*\\.(\\w+Async|invokeLater|(launch|async)\\$default)");
 
   /** The operand that each of these methods fills, if it is an array. */
   private static final Map<String, Integer> FILLS =
@@ -81,7 +84,7 @@ record LibraryCalls(WalkPoint at) {
       }
     }
     Guards after =
-        GATES.contains(call.name())
+        (GATES.contains(call.name()) && (step.isTested() || !call.name().equals("getAndSet")))
             ? Guards.NONE.with(Held.UNKNOWN)
             : (first instanceof ObjectPath && call.owner().startsWith("java/util/concurrent/"))
                 ? Guards.NONE.acquired()
@@ -139,6 +142,10 @@ record LibraryCalls(WalkPoint at) {
     String name = call.name();
     if (name.equals("clone") || name.equals("newInstance")) {
       return Untracked.FRESH;
+    } else if (name.startsWith("synchronized") && first == Untracked.FRESH) {
+      return first;
+    } else if (path != null && call.owner().equals("kotlin/Lazy")) {
+      return path.element();
     } else if (path == null || !call.owner().startsWith("java/") || call.valueClass().isEmpty()) {
       return Untracked.UNKNOWN;
     } else if (name.startsWith("unmodifiable") || name.equals("readLock")) {
@@ -155,23 +162,30 @@ record LibraryCalls(WalkPoint at) {
         : Untracked.UNKNOWN;
   }
 
+  /** A class with a thread of its own runs there what it queues, or keeps for other classes. */
+  void store(Closure callback, boolean isQueued) {
+    ScannedClass keeper = at.trace().method().owner;
+    ScannedClass author = at.walk().code.find(callback.creation().symbol().owner());
+    if (author != null
+        && (callback.creation().kind() == CodeStep.Kind.LAMBDA
+            || (author.isAnonymous
+                && !at.walk().code.externalBase(author.name).equals("java/lang/Thread")))
+        && at.walk().tasks.runsThreads(keeper)
+        && (isQueued || !author.nest.equals(keeper.nest))) {
+      new TaskLaunch(at, Start.HANDLER, List.of()).run(callback);
+    }
+  }
+
   private void runCallback(Closure callback, CodeSymbol call, int parameter, Referent receiver) {
     Type[] parameters = Type.getArgumentTypes(call.descriptor());
     if (parameter >= parameters.length
         || parameters[parameter].getDescriptor().equals("Ljava/lang/Object;")) {
-      return; // It is only stored.
+      store(callback, call.owner().startsWith("java/util/concurrent/"));
+      return;
     }
-    if (STARTS_TASK.matcher(call.owner() + "." + call.name()).matches()) {
-      // A constructor's new object is shared once a task has it.
-      ScannedMethod starter = at.trace().method();
-      List<Referent> captured = new ArrayList<>(callback.captured());
-      if (starter.name.equals("<init>")
-          && callback.creation().opcode() != Opcodes.INVOKESTATIC
-          && captured.indexOf(Untracked.FRESH) == 0) {
-        captured.set(0, at.walk().instanceOf(starter.owner));
-      }
-      new CallDispatch(new WalkPoint(at.walk(), at.trace(), Guards.NONE, Phase.TASK))
-          .run(new Closure(callback.creation(), captured), List.of());
+    if (DEFERS.matcher(call.owner() + "." + call.name()).matches()) {
+      new CallDispatch(new WalkPoint(at.walk(), at.trace(), Guards.NONE, Timing.of(Phase.TASK)))
+          .run(callback, List.of());
       return;
     }
     ObjectPath path = Referent.pathOf(receiver);

@@ -2,16 +2,21 @@ package dev.redflag.scan;
 
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeStep.Kind;
+import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.Sources;
+import dev.redflag.instrument.roles.MethodRole.Guard;
+import dev.redflag.instrument.roles.RoleFact;
 import dev.redflag.scan.CodeWalk.Context;
 import dev.redflag.scan.CodeWalk.Exit;
 import dev.redflag.scan.Guards.Held;
 import dev.redflag.scan.Referent.Closure;
 import dev.redflag.scan.Referent.Untracked;
+import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.FieldContents;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedField;
 import dev.redflag.scan.code.ScannedMethod;
+import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +28,9 @@ import org.objectweb.asm.Opcodes;
 final class MethodWalk {
   private static final Set<String> SIGNALS = Set.of("countDown", "notifyAll", "signalAll");
 
+  private static final Set<String> HAND_OVERS =
+      Set.of("put", "offer", "release", "complete", "set");
+
   private final CodeWalk walk;
   private final Context context;
   private final ScannedMethod method;
@@ -32,6 +40,7 @@ final class MethodWalk {
   /** The guards of all later steps, apart from the locks that the steps list themselves. */
   private Guards guards;
 
+  private int index;
   private Referent returned = Untracked.NULL;
   private Guards atExit = Guards.NONE;
 
@@ -54,28 +63,34 @@ final class MethodWalk {
       guards = guards.with(new Held(Referent.pathOf(monitor), false));
       noteAcquire();
     }
-    if (guards.locks().isEmpty()
-        && (method.annotations.contains("GuardedBy") || method.annotations.contains("Lock"))) {
-      guards = guards.with(Held.UNKNOWN);
+    Guard guard = walk.entries.roleOf(method).guard();
+    if (guard != Guard.NONE && (guard != Guard.CALLER || guards.locks().isEmpty())) {
+      ObjectPath bean = guard == Guard.CALLER ? null : Referent.pathOf(context.arguments().get(0));
+      guards = guards.with(new Held(bean, guard == Guard.READ && bean != null));
     }
+    boolean hasTasks = context.timing().task() != null || walk.tasks.runsThreads(method.owner);
     for (CodeStep step : method.steps) {
-      if (!guards.publishes()
-          && (!guards.locks().isEmpty() || !step.locks().isEmpty())
-          && publishes(step)) {
+      boolean isLocked = !guards.locks().isEmpty() || !step.locks().isEmpty();
+      if (!guards.publishes() && (isLocked || hasTasks) && publishes(step, isLocked)) {
         guards = guards.publishing();
       }
     }
-    for (int i = 0; i < values.length; i++) {
-      values[i] = evaluate(method.steps.get(i), i);
+    for (index = 0; index < values.length; index++) {
+      values[index] = evaluate(method.steps.get(index));
     }
     return new Exit(returned == Untracked.NULL ? Untracked.UNKNOWN : returned, atExit);
   }
 
-  private boolean publishes(CodeStep step) {
+  private boolean publishes(CodeStep step, boolean isLocked) {
     ScannedField field = step.kind() == Kind.WRITE ? walk.code.field(step.symbol()) : null;
-    return field == null
-        ? SIGNALS.contains(step.symbol().name())
-        : ((field.is(Opcodes.ACC_VOLATILE) && !method.updates(step)) || method.initializes(step));
+    if (field != null) {
+      return (field.is(Opcodes.ACC_VOLATILE) && !method.updates(step))
+          || (isLocked && method.initializes(step));
+    }
+    return SIGNALS.contains(step.symbol().name())
+        || (!isLocked
+            && HAND_OVERS.contains(step.symbol().name())
+            && step.symbol().owner().startsWith("java/util/concurrent/"));
   }
 
   private void noteAcquire() {
@@ -83,19 +98,19 @@ final class MethodWalk {
     atExit = atExit.acquired();
   }
 
-  private Referent evaluate(CodeStep step, int index) {
+  private Referent evaluate(CodeStep step) {
     switch (step.kind()) {
       case READ, WRITE -> {
-        return accessField(step, index);
+        return accessField(step);
       }
       case CALL -> {
         return call(step);
       }
       case NEW -> {
-        return Untracked.FRESH;
+        return isSharedLocal(step) ? walk.local(method, step) : Untracked.FRESH;
       }
       case LAMBDA -> {
-        return closure(step, operands(step));
+        return closure(step, 0);
       }
       case CLASS_LITERAL -> {
         return walk.classObject(walk.code.find(step.symbol().owner()));
@@ -113,16 +128,79 @@ final class MethodWalk {
     return Untracked.UNKNOWN;
   }
 
-  /** Closures do not nest, so that recursion cannot build ever larger ones. */
-  private static Closure closure(CodeStep creation, List<Referent> captured) {
-    return new Closure(
-        creation,
-        captured.stream()
-            .map(value -> value instanceof Closure ? Untracked.UNKNOWN : value)
-            .toList());
+  /**
+   * Returns true for an object that is created once, and captured, in a method that starts tasks.
+   */
+  private boolean isSharedLocal(CodeStep creation) {
+    if (creation.isInLoop() || !walk.tasks.startsTasks(method)) {
+      return false;
+    }
+    ScannedClass type = walk.code.find(creation.symbol().owner());
+    Sign sign = walk.shared.signOf(type);
+    return (type == null
+            || (!type.isAnonymous
+                && (sign == Sign.NONE || sign == Sign.LOCKS)
+                && !walk.tasks.hasTasks(type)))
+        && method.steps.stream()
+            .filter(step -> step.kind() == Kind.LAMBDA || createsClosure(step))
+            .flatMap(step -> step.operands().stream())
+            .anyMatch(operand -> operand.ids().contains(index));
   }
 
-  private Referent accessField(CodeStep step, int index) {
+  private boolean createsClosure(CodeStep step) {
+    ScannedClass created =
+        (step.opcode() == Opcodes.INVOKESPECIAL
+                && step.kind() == Kind.CALL
+                && step.symbol().name().equals("<init>"))
+            ? walk.code.find(step.symbol().owner())
+            : null;
+    return created != null
+        && (created.isAnonymous || walk.tasks.isTaskClass(created))
+        && !isSelf(step.operands().get(0));
+  }
+
+  private boolean isSelf(Sources value) {
+    return method.name.equals("<init>") && value.ids().contains(Sources.parameter(0));
+  }
+
+  /** Closures do not nest, so that recursion cannot build ever larger ones. */
+  private Closure closure(CodeStep creation, int firstOperand) {
+    List<Referent> captured = new ArrayList<>();
+    for (Sources operand : creation.operands().subList(firstOperand, creation.operands().size())) {
+      Referent value = valueOf(operand);
+      // A constructor's new object is shared once a task has it.
+      boolean escapes =
+          isSelf(operand) && value == Untracked.FRESH && walk.tasks.hasTasks(method.owner);
+      captured.add(
+          escapes
+              ? new Referent.Unfinished(walk.instanceOf(method.owner))
+              : value instanceof Closure ? Untracked.UNKNOWN : value);
+    }
+    return new Closure(creation, List.copyOf(captured));
+  }
+
+  /** Returns what a closure has captured in a field, if its constructor shows that. */
+  private Referent capturedIn(Closure closure, ScannedField field) {
+    CodeSymbol creation = closure.creation().symbol();
+    ScannedMethod constructor = walk.code.method(creation.owner(), creation);
+    int parameter =
+        (constructor == null || !constructor.isInitializer()) ? -1 : constructor.parameterIn(field);
+    return parameter > 0 ? shared(closure.captured().get(parameter - 1)) : Untracked.UNKNOWN;
+  }
+
+  /** Only a task, and the code that runs beside it, share an object that is being constructed. */
+  private Referent shared(Referent value) {
+    return value instanceof Referent.Unfinished object
+        ? (isConcurrent() ? object.instance() : Untracked.FRESH)
+        : value;
+  }
+
+  private boolean isConcurrent() {
+    Timing timing = timing();
+    return timing.phase() == Phase.TASK || !timing.beside().isEmpty();
+  }
+
+  private Referent accessField(CodeStep step) {
     if (step.symbol().name().startsWith("L$")) {
       // A resumed Kotlin function restores a variable, whose first value is known from the other
       // path.
@@ -136,17 +214,38 @@ final class MethodWalk {
     }
     ScannedField field = walk.code.field(step.symbol());
     if (field == null) {
+      if (step.symbol().owner().startsWith("kotlin/jvm/internal/Ref$")
+          && first(step) instanceof ObjectPath variable
+          && variable.isLocal) {
+        at(step).record(variable, null, step.kind() == Kind.WRITE); // A captured "var".
+      }
       return Untracked.UNKNOWN;
     }
     Referent base = field.is(Opcodes.ACC_STATIC) ? walk.classObject(field.owner) : first(step);
+    if (step.kind() == Kind.WRITE
+        && valueOf(step.stored()) instanceof Closure callback
+        && base != Untracked.FRESH) {
+      new LibraryCalls(at(step)).store(callback, false);
+    }
+    if (base instanceof Closure closure) {
+      Referent captured = capturedIn(closure, field);
+      if (step.kind() == Kind.READ
+          && (captured instanceof ObjectPath
+              || (captured == Untracked.FRESH && field.name.startsWith("this$")))) {
+        return captured;
+      }
+      base =
+          isConcurrent()
+              ? walk.instanceOf(walk.code.find(closure.creation().symbol().owner()))
+              : Untracked.UNKNOWN;
+    }
     if (field.name.startsWith("this$")) {
-      return base instanceof Closure inner
-          ? inner.captured().stream().findFirst().orElse(Untracked.UNKNOWN)
-          : (base instanceof ObjectPath path
-                  && !path.isStatic
-                  && path.rootClass.name.equals(field.symbol.valueClass()))
-              ? path.root
-              : walk.instanceOf(walk.code.find(field.symbol.valueClass()));
+      return (base instanceof ObjectPath path
+              && !path.isStatic
+              && !path.isLocal
+              && path.rootClass.name.equals(field.symbol.valueClass()))
+          ? path.root
+          : walk.instanceOf(walk.code.find(field.symbol.valueClass()));
     }
     if (!(base instanceof ObjectPath owner && owner.field(field) instanceof ObjectPath path)) {
       return base == Untracked.FRESH ? base : Untracked.UNKNOWN;
@@ -160,9 +259,18 @@ final class MethodWalk {
     if (claimsFlag(step)) {
       guards = guards.with(Held.UNKNOWN);
     }
+    ScannedClass held = path.isKnownShared ? null : walk.code.find(field.symbol.valueClass());
+    if (held != null
+        && !held.isAnonymous
+        && !held.is(Opcodes.ACC_INTERFACE)
+        && walk.tasks.hasTasks(held)) {
+      return walk.instanceOf(held); // Its own tasks know it by this path.
+    }
     return field.symbol.descriptor().length() == 1
         ? Untracked.UNKNOWN
-        : (path.isReplaceable() && isTakenOut(step, index)) ? Untracked.FRESH : path;
+        : (path.isReplaceable() && (isTakenOut(step) || isJustReplaced(step)))
+            ? Untracked.FRESH
+            : path;
   }
 
   /** Testing and setting a flag in a locked block lets one thread go on, like a compare-and-set. */
@@ -176,7 +284,7 @@ final class MethodWalk {
   }
 
   /** An object belongs to the thread that replaces it in its field under a lock. */
-  private boolean isTakenOut(CodeStep read, int index) {
+  private boolean isTakenOut(CodeStep read) {
     return (!guards.locks().isEmpty() || !read.locks().isEmpty())
         && method.steps.subList(index, values.length).stream()
             .anyMatch(
@@ -186,17 +294,36 @@ final class MethodWalk {
                         && !(read.isTested() && method.initializes(step)));
   }
 
+  /** A copy that has just replaced a field's object under a lock is still the thread's own. */
+  private boolean isJustReplaced(CodeStep read) {
+    for (int i = index - 1;
+        i >= 0
+            && read.kind() == Kind.READ
+            && (!guards.locks().isEmpty() || !read.locks().isEmpty());
+        i--) {
+      CodeStep step = method.steps.get(i);
+      if (step.kind() == Kind.WRITE && step.symbol().equals(read.symbol())) {
+        return step.locks().equals(read.locks())
+            && valueOf(step.stored()) == Untracked.FRESH
+            && !method.initializes(step);
+      }
+    }
+    return false;
+  }
+
   private Referent call(CodeStep step) {
     List<Referent> arguments = operands(step);
-    ScannedClass created =
-        (step.opcode() == Opcodes.INVOKESPECIAL && step.symbol().name().equals("<init>"))
-            ? walk.code.find(step.symbol().owner())
-            : null;
-    if (created != null && created.isAnonymous) {
+    if (createsClosure(step)) {
+      if (walk.tasks.isTaskClass(walk.code.find(step.symbol().owner()))) {
+        new CallDispatch(at(step)).call(step, arguments);
+      }
+      Closure closure = closure(step, 1);
       step.operands().get(0).ids().stream()
           .filter(id -> id >= 0)
-          .forEach(id -> values[id] = closure(step, arguments.stream().skip(1).limit(1).toList()));
+          .forEach(id -> values[id] = closure);
       return Untracked.UNKNOWN;
+    } else if (step.symbol().name().equals("<init>") && arguments.get(0) instanceof ObjectPath) {
+      arguments.set(0, Untracked.FRESH); // No task has this local object yet.
     }
     Exit exit = new CallDispatch(at(step)).call(step, arguments);
     for (Held lock : exit.guards().locks()) {
@@ -222,6 +349,12 @@ final class MethodWalk {
             && value == Untracked.UNKNOWN
             && method.producers(step.stored()).stream()
                 .anyMatch(made -> made.symbol().owner().equals("java/util/Collections"));
+    if (value instanceof Closure handler
+        && walk.entries.roleOf(method).facts().contains(RoleFact.PRODUCER)) {
+      new CallDispatch(
+              new WalkPoint(walk, at(step).trace(), Guards.NONE, Timing.of(Phase.OPERATION)))
+          .run(handler, List.of());
+    }
     returned = isEmptyDefault ? returned : Referent.either(returned, value);
     if (caller == null
         && walk.code.find(method.symbol.valueClass()) == null
@@ -235,7 +368,14 @@ final class MethodWalk {
     for (int lock : step.locks()) {
       here = here.with(lockOf(method.steps.get(lock)));
     }
-    return new WalkPoint(walk, new CallTrace(method, step, caller), here, context.phase());
+    return new WalkPoint(walk, new CallTrace(method, step, caller), here, timing());
+  }
+
+  private Timing timing() {
+    // Other threads wait for a static initializer.
+    return method.name.equals("<clinit>")
+        ? context.timing()
+        : context.timing().at(walk.tasks.positionOf(method, index));
   }
 
   private Held lockOf(CodeStep step) {
@@ -274,6 +414,13 @@ final class MethodWalk {
                     : parameter >= 0 ? context.arguments().get(parameter) : Untracked.UNKNOWN);
       }
     }
-    return value;
+    return (value == Untracked.FRESH && isSelf(sources) && hasStartedOwnTask())
+        ? walk.instanceOf(method.owner)
+        : value;
+  }
+
+  private boolean hasStartedOwnTask() {
+    return walk.tasks.positionOf(method, index).beside().stream()
+        .anyMatch(starter -> starter.owner.equals(method.owner));
   }
 }

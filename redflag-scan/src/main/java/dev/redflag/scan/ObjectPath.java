@@ -28,6 +28,9 @@ final class ObjectPath implements Referent {
   /** Whether the root is static or meant to be shared. Otherwise, only its locks suggest that. */
   final boolean isKnownShared;
 
+  /** Whether the first field stands for a local variable, which only tasks share. */
+  final boolean isLocal;
+
   /** Whether this is an element of the array or collection in the last field. */
   final boolean isElement;
 
@@ -36,8 +39,9 @@ final class ObjectPath implements Referent {
 
   private final Map<@Nullable ScannedField, ObjectPath> children = new HashMap<>();
 
-  /** Creates the path of a class object, or of the shared instance of a class. */
-  ObjectPath(ScannedClass rootClass, boolean isStatic, boolean isKnownShared) {
+  /** Creates the path of a class object, of its shared instance, or of its local variables. */
+  ObjectPath(ScannedClass rootClass, boolean isStatic, boolean isKnownShared, boolean isLocal) {
+    this.isLocal = isLocal;
     this.isKnownShared = isKnownShared;
     this.rootClass = rootClass;
     this.isStatic = isStatic;
@@ -51,6 +55,7 @@ final class ObjectPath implements Referent {
     rootClass = parent.rootClass;
     isStatic = parent.isStatic;
     root = parent.root;
+    isLocal = parent.isLocal;
     isKnownShared = parent.isKnownShared;
     fields = Stream.concat(parent.fields.stream(), Stream.ofNullable(field)).toList();
     isElement = field == null;
@@ -58,7 +63,7 @@ final class ObjectPath implements Referent {
   }
 
   Referent field(ScannedField field) {
-    return (fields.size() == (isKnownShared ? MAX_LENGTH : MAX_GUARDED_LENGTH)
+    return (fields.size() == ((isKnownShared || isLocal) ? MAX_LENGTH : MAX_GUARDED_LENGTH)
             || fields.contains(field))
         ? Untracked.UNKNOWN
         : children.computeIfAbsent(field, key -> new ObjectPath(this, key));

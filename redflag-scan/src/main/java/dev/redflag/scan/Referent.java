@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the walk knows about the object that a value refers to. */
-sealed interface Referent permits ObjectPath, Referent.Untracked, Referent.View, Referent.Closure {
+sealed interface Referent
+    permits ObjectPath, Referent.Untracked, Referent.View, Referent.Closure, Referent.Unfinished {
   /** An object whose accesses are not recorded. */
   enum Untracked implements Referent {
     UNKNOWN,
@@ -17,8 +18,11 @@ sealed interface Referent permits ObjectPath, Referent.Untracked, Referent.View,
   /** An iterator, view or wrapper of a shared collection, or the read lock of a shared lock. */
   record View(ObjectPath of, boolean isReadOnly) implements Referent {}
 
-  /** A lambda with its captured values, or an anonymous object with its enclosing instance. */
+  /** A lambda with its captured values, or an anonymous object or task with its arguments. */
   record Closure(CodeStep creation, List<Referent> captured) implements Referent {}
+
+  /** The object of a constructor, as a closure has captured it. */
+  record Unfinished(Referent instance) implements Referent {}
 
   /** Returns the shared object that a value is, or is a view of. */
   static @Nullable ObjectPath pathOf(Referent value) {

@@ -10,11 +10,14 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.instrument.effects.Sources;
 import dev.redflag.scan.code.CheckedNames;
 import dev.redflag.scan.code.ClassInputs;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedCode;
 import dev.redflag.scan.code.ScannedField;
+import dev.redflag.scan.code.ScannedMethod;
 import dev.redflag.text.FirstNames;
 import java.io.IOException;
 import java.net.URL;
@@ -28,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.objectweb.asm.Opcodes;
 
 /** Lists the candidates in compiled code. It loads and runs none of that code. */
@@ -102,20 +106,23 @@ public final class StaticScan {
     Set<ObjectPath> forOneThread = walk.log.mostlyUnguarded();
     walk.log.accesses.forEach(
         (variable, accesses) -> {
-          if (variable.path().isKnownShared || !forOneThread.contains(variable.path().root)) {
-            new ConflictRules(walk, variable, accesses).worstConflict().ifPresent(conflicts::add);
-          }
+          ObjectPath path = variable.path();
+          new ConflictRules(walk, variable, accesses)
+              .worstConflict(!path.isKnownShared && forOneThread.contains(path.root))
+              .ifPresent(conflicts::add);
         });
     conflicts.sort(
         Comparator.comparingInt(Conflict::score).thenComparingInt(Conflict::clarity).reversed());
     HiddenState ofCompilers = HiddenState.ofTools();
     Set<List<ScannedField>> starts = new HashSet<>();
     Map<ScannedField, Candidate> candidates = new LinkedHashMap<>();
+    Set<ScannedMethod> repeated = new HashSet<>();
     Map<ScannedClass, Integer> perClass = new HashMap<>();
     for (Conflict conflict : conflicts) {
       ObjectPath path = conflict.variable().path();
       boolean isFirst = starts.add(path.fields.subList(0, Math.min(2, path.fields.size())));
       if (isFirst
+          && isNewProblem(conflict, repeated)
           && path.fields.stream()
               .noneMatch(
                   field ->
@@ -131,6 +138,21 @@ public final class StaticScan {
                                 REPETITION, perClass.merge(path.rootClass, 1, Integer::sum) - 1)));
       }
     }
-    return List.copyOf(candidates.values());
+    List<Candidate> all = new ArrayList<>(StoredCounters.in(walk));
+    Set<String> stored = all.stream().map(Candidate::variable).collect(Collectors.toSet());
+    candidates.values().stream().filter(one -> !stored.contains(one.variable())).forEach(all::add);
+    return all;
+  }
+
+  /** A method that clears or describes ten fields beside a task is one problem. */
+  private static boolean isNewProblem(Conflict conflict, Set<ScannedMethod> repeated) {
+    CallTrace write = conflict.write().trace();
+    if (conflict.other().isDiagnostic()) {
+      return repeated.add(conflict.other().trace().entry());
+    }
+    return !conflict.involvesTask()
+        || write.step().kind() != CodeStep.Kind.WRITE
+        || !write.step().stored().ids().equals(List.of(Sources.NULL))
+        || repeated.add(write.method());
   }
 }

@@ -1,12 +1,11 @@
 package dev.redflag.scan;
 
-import dev.redflag.scan.code.EntryMethods.Phase;
 import org.jspecify.annotations.Nullable;
 
 /** The state of the walk at one step. */
-record WalkPoint(CodeWalk walk, CallTrace trace, Guards guards, Phase phase) {
+record WalkPoint(CodeWalk walk, CallTrace trace, Guards guards, Timing timing) {
   WalkPoint under(Guards other) {
-    return new WalkPoint(walk, trace, other, phase);
+    return new WalkPoint(walk, trace, other, timing);
   }
 
   void record(ObjectPath path, @Nullable String object, boolean isWrite) {
@@ -14,7 +13,7 @@ record WalkPoint(CodeWalk walk, CallTrace trace, Guards guards, Phase phase) {
     if (trace.method().owner.isChecked) {
       walk.log.record(
           new AccessLog.Variable(path, object),
-          new AccessLog.Manner(isWrite, guards, phase),
+          new AccessLog.Manner(isWrite, guards, timing),
           trace);
     }
   }

@@ -31,7 +31,12 @@ import org.objectweb.asm.Opcodes;
 /** The rules and the limits of the scan. In a program, a comment marks each expected candidate. */
 class StaticScanTest {
   private static final Path PROGRAMS = Path.of("src/test/resources/programs");
-  private static final Pattern MARK = Pattern.compile("(\\w+)(?: =[^;]*)?; // candidate: (\\S+)");
+  private static final Pattern MARK =
+      Pattern.compile(
+          "(\\w+)(?:(?: =[^;]*)?;|\\([^()]*\\)[\\w ]*\\{)\\s*// candidate: (\\S+(?: last)?)");
+
+  /** The highest score of a candidate that is ranked last. */
+  private static final int LAST = 18;
 
   @TempDir Path classes;
 
@@ -65,13 +70,29 @@ class StaticScanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Post", "Statics", "Locks", "Beans", "Libraries", "Incidental", "Lombok"})
+  @ValueSource(
+      strings = {
+        "Post",
+        "Statics",
+        "Locks",
+        "Beans",
+        "Libraries",
+        "Incidental",
+        "Lombok",
+        "Tasks",
+        "Shapes",
+        "Rows"
+      })
   void findsExactlyTheMarkedVariables(String name) throws Exception {
     Path source = PROGRAMS.resolve(name + ".java");
     compile(source);
     assertThat(scan(classes).open())
         .extracting(
-            c -> c.variable().substring(c.className().length() + 1) + " " + c.pattern().key())
+            c ->
+                c.variable().substring(c.className().length() + 1).replaceAll("\\$.*", "")
+                    + " "
+                    + c.pattern().key()
+                    + (c.score() <= LAST ? ", last" : ""))
         .containsExactlyInAnyOrderElementsOf(
             MARK.matcher(Files.readString(source))
                 .results()
@@ -92,6 +113,19 @@ class StaticScanTest {
     assertThat(candidate.write().stack())
         .containsExactly(
             "Statics$Blanks.clean(Statics.java:70)", "Statics$Page.title(Statics.java:106)");
+  }
+
+  @Test
+  void showsWhereATaskWasStarted() throws Exception {
+    compile(
+        """
+        int n; public int get() { return n; }
+        public void go() {
+          new Thread(() -> n++).start();
+        }""");
+    assertThat(scan(classes).open())
+        .extracting(candidate -> candidate.write().startedAt())
+        .containsExactly("A.go(A.java:3)");
   }
 
   @Test

@@ -40,13 +40,17 @@ public record Candidate(
    * @param stack the frames from the access to the method that a user calls; never empty
    * @param isEntryStatic whether the method that a user calls needs no instance
    * @param operation what is done to the object, as in "calling java.util.Map.put"
+   * @param startedAt the frame that started the task in which the access is made
+   * @param table the table whose row is changed, as far as the class shows its name
    */
   public record Use(
       boolean isWrite,
       List<String> locks,
       List<String> stack,
       boolean isEntryStatic,
-      @Nullable String operation) {
+      @Nullable String operation,
+      @Nullable String startedAt,
+      @Nullable String table) {
     public Use {
       locks = List.copyOf(locks);
       stack = List.copyOf(stack);

@@ -9,6 +9,7 @@ import org.objectweb.asm.Opcodes;
  * @param operands the values that it consumes, the receiver first
  * @param locks the indexes of the steps whose locks may be held here
  * @param isTested whether a branch compares its result with null, zero or another constant
+ * @param isInLoop whether a jump backward spans it
  */
 public record CodeStep(
     Kind kind,
@@ -17,7 +18,8 @@ public record CodeStep(
     List<Sources> operands,
     int line,
     List<Integer> locks,
-    boolean isTested) {
+    boolean isTested,
+    boolean isInLoop) {
   /** What a step does. */
   public enum Kind {
     READ,

@@ -54,6 +54,9 @@ final class SourceTracker extends Interpreter<Sources> {
 
   @Override
   public @Nullable Sources newOperation(AbstractInsnNode insn) throws AnalyzerException {
+    if (insn.getOpcode() == Opcodes.ICONST_1) {
+      return new Sources(1, List.of(Sources.CONSTANT), Sources.ONE);
+    }
     int constant = insn.getOpcode() == Opcodes.ACONST_NULL ? Sources.NULL : Sources.CONSTANT;
     return of(SIZES.newOperation(insn), stepOr(insn, List.of(constant)));
   }
@@ -69,6 +72,9 @@ final class SourceTracker extends Interpreter<Sources> {
     if (insn.getType() == AbstractInsnNode.JUMP_INSN) {
       tested.addAll(value.ids());
     }
+    if (insn.getOpcode() >= Opcodes.I2L && insn.getOpcode() <= Opcodes.I2S) {
+      return new Sources(SIZES.unaryOperation(insn, ANY).getSize(), value.ids(), value.shape());
+    }
     boolean describes =
         insn.getOpcode() == Opcodes.ARRAYLENGTH || insn.getOpcode() == Opcodes.INSTANCEOF;
     return of(
@@ -83,6 +89,9 @@ final class SourceTracker extends Interpreter<Sources> {
     if (insn.getType() == AbstractInsnNode.JUMP_INSN
         && (both.contains(Sources.NULL) || both.contains(Sources.CONSTANT))) {
       tested.addAll(both);
+    }
+    if (insn.getOpcode() >= Opcodes.IADD && insn.getOpcode() <= Opcodes.DSUB) {
+      return new Sources(left.size(), both, Sources.SUM);
     }
     return of(SIZES.binaryOperation(insn, ANY, ANY), stepOr(insn, both));
   }

@@ -8,13 +8,30 @@ import org.objectweb.asm.tree.analysis.Value;
  * Where a value may come from. Copies, casts and arithmetic keep the sources of their operands.
  *
  * @param ids indexes of {@link CodeStep steps}, parameters, and the constants of this class
+ * @param shape {@link #ONE}, {@link #SUM} or 0
  */
-public record Sources(int size, List<Integer> ids) implements Value {
+public record Sources(int size, List<Integer> ids, int shape) implements Value {
   public static final int NULL = -1;
   public static final int CONSTANT = -2;
+
+  /** The shape of the constant 1. */
+  public static final int ONE = 1;
+
+  /** The shape of a value that may be a sum or a difference. */
+  public static final int SUM = 2;
+
   static final int OTHER = -3;
   private static final int FIRST_PARAMETER = -4;
   private static final int MAX_IDS = 4;
+
+  Sources(int size, List<Integer> ids) {
+    this(size, ids, 0);
+  }
+
+  /** Returns true if the value has a shape. */
+  public boolean has(int wanted) {
+    return shape == wanted;
+  }
 
   /** Converts between an id and a parameter's index. It is negative for the id of anything else. */
   public static int parameter(int idOrIndex) {
@@ -30,7 +47,10 @@ public record Sources(int size, List<Integer> ids) implements Value {
   @Override
   public boolean equals(@Nullable Object other) {
     return this == other
-        || (other instanceof Sources that && size == that.size && ids.equals(that.ids));
+        || (other instanceof Sources that
+            && size == that.size
+            && shape == that.shape
+            && ids.equals(that.ids));
   }
 
   @Override
@@ -39,17 +59,15 @@ public record Sources(int size, List<Integer> ids) implements Value {
   }
 
   Sources with(Sources other) {
-    if (ids.size() >= MAX_IDS) {
-      return this;
-    }
+    int both = (shape == other.shape) ? shape : ((shape | other.shape) & SUM);
     List<Integer> all = ids;
-    for (int i = 0; i < other.ids.size(); i++) {
+    for (int i = 0; i < other.ids.size() && ids.size() < MAX_IDS; i++) {
       if (!ids.contains(other.ids.get(i))) {
         Integer[] more = all.toArray(new Integer[all.size() + 1]);
         more[all.size()] = other.ids.get(i);
         all = List.of(more);
       }
     }
-    return all.size() == ids.size() ? this : new Sources(size, all);
+    return (all.size() == ids.size() && both == shape) ? this : new Sources(size, all, both);
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.instrument.effects;
 import dev.redflag.instrument.effects.CodeStep.Kind;
 import dev.redflag.instrument.flow.Elements;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -29,8 +31,23 @@ public final class StepReader extends Analyzer<Sources> {
   private static final long MAX_CELLS = 10_000_000;
 
   private static final Set<String> ACQUIRES = Set.of("lock", "lockInterruptibly", "tryLock");
+
+  /** A subclass of {@code StampedLock} is the owner of its own calls of these. */
+  private static final Set<String> STAMPED =
+      Set.of(
+          "writeLock()J",
+          "readLock()J",
+          "tryWriteLock()J",
+          "tryReadLock()J",
+          "writeLockInterruptibly()J",
+          "readLockInterruptibly()J",
+          "unlockWrite(J)V",
+          "unlockRead(J)V",
+          "unlock(J)V");
+
   private static final CodeStep UNREACHABLE =
-      new CodeStep(Kind.UNREACHABLE, Opcodes.NOP, CodeSymbol.NONE, List.of(), 0, List.of(), false);
+      new CodeStep(
+          Kind.UNREACHABLE, Opcodes.NOP, CodeSymbol.NONE, List.of(), 0, List.of(), false, false);
 
   private final MethodNode method;
   private final int[] stepAt;
@@ -66,6 +83,7 @@ public final class StepReader extends Analyzer<Sources> {
     SourceTracker tracker = new SourceTracker(method, stepAt);
     Frame<Sources>[] frames = new StepReader(tracker, method, stepAt, kinds).analyze(owner, method);
     List<CodeStep> steps = new ArrayList<>(kinds.size());
+    BitSet loops = loopsOf(method);
     int line = 0;
     for (int i = 0; i < frames.length; i++) {
       AbstractInsnNode insn = method.instructions.get(i);
@@ -81,12 +99,23 @@ public final class StepReader extends Analyzer<Sources> {
                 frame.top(operandCount(insn, kind)),
                 line,
                 frame.held,
-                tracker.tested.contains(stepAt[i])));
+                tracker.tested.contains(stepAt[i]),
+                loops.get(i)));
       } else if (stepAt[i] >= 0) {
         steps.add(UNREACHABLE);
       }
     }
     return steps;
+  }
+
+  private static BitSet loopsOf(MethodNode method) {
+    BitSet loops = new BitSet(0);
+    for (int i = 0; i < method.instructions.size(); i++) {
+      if (method.instructions.get(i) instanceof JumpInsnNode jump) {
+        loops.set(Math.min(i, method.instructions.indexOf(jump.label)), i);
+      }
+    }
+    return loops;
   }
 
   private static @Nullable Kind kindOf(AbstractInsnNode insn) {
@@ -114,8 +143,9 @@ public final class StepReader extends Analyzer<Sources> {
   private static Kind kindOfCall(MethodInsnNode call) {
     if (call.getOpcode() == Opcodes.INVOKESTATIC) {
       return Kind.CALL;
-    } else if (call.owner.equals("java/util/concurrent/locks/StampedLock")
-        && !call.name.startsWith("as")) {
+    } else if (STAMPED.contains(call.name + call.desc)
+        || (call.owner.equals("java/util/concurrent/locks/StampedLock")
+            && !call.name.startsWith("as"))) {
       return call.name.startsWith("unlock")
           ? Kind.UNLOCK
           : call.desc.endsWith("J") ? Kind.LOCK : Kind.CALL;
@@ -183,7 +213,9 @@ public final class StepReader extends Analyzer<Sources> {
   @Override
   protected boolean newControlFlowExceptionEdge(int index, TryCatchBlockNode handler) {
     AbstractInsnNode insn = method.instructions.get(index);
-    if (insn.getOpcode() != Opcodes.ATHROW
+    if (handler.type != null && insn.equals(handler.start)) {
+      return true; // Instructions other than calls can throw too.
+    } else if (insn.getOpcode() != Opcodes.ATHROW
         && !(insn instanceof MethodInsnNode call
             && kinds.get(stepAt[index]) == Kind.CALL
             && !call.owner.endsWith("Lock"))) {

@@ -25,7 +25,8 @@ public final class DeclaredFacts {
   private static final String SPRING_SCOPE = "org/springframework/context/annotation/Scope";
 
   final ClassOutlines outlines;
-  private final Map<String, Set<String>> hierarchies = Collections.synchronizedMap(new HashMap<>());
+  private final Map<String, List<String>> frameworkTypes =
+      Collections.synchronizedMap(new HashMap<>());
 
   public DeclaredFacts(ClassFiles files) {
     outlines = new ClassOutlines(files);
@@ -86,27 +87,29 @@ public final class DeclaredFacts {
 
   /** Returns a class and all its supertypes, the nearest first. */
   Set<String> hierarchyOf(String type) {
-    Set<String> found = hierarchies.get(type);
-    if (found == null) {
-      found = new LinkedHashSet<>();
-      Deque<String> left = new ArrayDeque<>(List.of(type));
-      while (!left.isEmpty()) {
-        String next = left.remove();
-        if (found.add(next)) {
-          left.addAll(outlines.outsideJdk(next).supertypes);
-        }
+    Set<String> found = new LinkedHashSet<>();
+    Deque<String> left = new ArrayDeque<>(List.of(type));
+    while (!left.isEmpty()) {
+      String next = left.remove();
+      if (found.add(next)) {
+        left.addAll(outlines.outsideJdk(next).supertypes);
       }
-      hierarchies.put(type, found);
     }
     return found;
   }
 
   /** Returns the simple names of the frameworks' types among a class and its supertypes. */
   List<String> frameworkTypesOf(String type) {
-    return hierarchyOf(type).stream()
-        .filter(RoleFact.FRAMEWORK::lists)
-        .map(name -> name.substring(name.lastIndexOf('/') + 1))
-        .toList();
+    List<String> names = frameworkTypes.get(type);
+    if (names == null) {
+      names =
+          hierarchyOf(type).stream()
+              .filter(RoleFact.FRAMEWORK::lists)
+              .map(name -> name.substring(name.lastIndexOf('/') + 1))
+              .toList();
+      frameworkTypes.put(type, names);
+    }
+    return names;
   }
 
   static boolean forbidsSharing(Set<RoleFact> facts) {

@@ -51,12 +51,23 @@ public enum RoleFact {
   ONE_THREAD_TYPE,
   /** The platform calls the method before or after all other use. */
   CALLED_ALONE,
+  /** A type whose {@link #SUBMISSION} methods run their argument in another thread. */
+  TASK_RUNNER,
+  SINGLE_THREAD_RUNNER,
+  SUBMISSION,
+  /** A library's method that keeps a callback, and calls it in its own thread. */
+  HANDLER_REGISTRATION,
+  /** The simple name of an annotation of classes whose objects are stored as rows. */
+  ENTITY,
+  MAPPER,
+  ROW_LOCK,
   INITIALIZING,
   STARTING,
   ENDING,
   SETTING,
   SWITCHING,
   REGISTERING,
+  LISTING,
   EXPECTING_LOCK;
 
   private record Row(Set<String> names, List<String> patterns) {}

@@ -54,6 +54,7 @@ public final class ScanJson {
         JsonReport.strings(out.name("locks"), access.locks());
         JsonReport.strings(out.name("stack"), access.stack());
         out.name("operation").value(access.operation());
+        out.name("startedAt").value(access.startedAt()).name("table").value(access.table());
         out.name("staticEntry").value(access.isEntryStatic()).endObject();
       }
       out.endArray().endObject();
@@ -99,6 +100,8 @@ public final class ScanJson {
         strings(o, "locks"),
         strings(o, "stack"),
         JsonMembers.isSet(o, "staticEntry"),
-        optional(o, "operation"));
+        optional(o, "operation"),
+        optional(o, "startedAt"),
+        optional(o, "table"));
   }
 }

@@ -33,21 +33,47 @@ final class SarifCandidate {
     JsonObject result = new JsonObject();
     result.addProperty("ruleId", RULE);
     result.addProperty("level", "note");
-    result.add(
-        "message",
+    JsonObject message =
         SarifResult.message(
             "Candidate %s: %s. Fix: %s. %s"
                 .formatted(
                     ScanText.title(candidate),
                     candidate.reason(),
                     candidate.fix(),
-                    ScanText.status(candidate))));
+                    ScanText.status(candidate)));
+    message.addProperty(
+        "text", message.get("text").getAsString() + " It conflicts with [this write](1).");
+    result.add("message", message);
     JsonObject fingerprints = new JsonObject();
     fingerprints.addProperty("redflagCandidate/v1", candidate.id());
     result.add("partialFingerprints", fingerprints);
     result.add("locations", location(candidate.other(), sources));
-    result.add("relatedLocations", location(candidate.write(), sources));
+    JsonArray related = location(candidate.write(), sources);
+    related.get(0).getAsJsonObject().addProperty("id", 1); // GitHub shows only linked locations.
+    result.add("relatedLocations", related);
+    JsonArray flows = new JsonArray();
+    candidate.accesses().forEach(access -> flows.add(flowOf(access, sources)));
+    JsonObject codeFlow = new JsonObject();
+    codeFlow.add("threadFlows", flows);
+    result.add("codeFlows", SarifResult.array(codeFlow));
     return result;
+  }
+
+  /** A flow runs from the outermost call to the access. */
+  private static JsonObject flowOf(Candidate.Use access, SourceRoots sources) {
+    JsonArray steps = new JsonArray();
+    for (int i = access.stack().size() - 1; i >= 0; i--) {
+      String frame = access.stack().get(i);
+      JsonObject step = new JsonObject();
+      step.add(
+          "location",
+          SarifResult.location(frame, i == 0 ? ScanText.describe(access) : frame, sources));
+      steps.add(step);
+    }
+    JsonObject flow = new JsonObject();
+    flow.add("message", SarifResult.message(ScanText.describe(access)));
+    flow.add("locations", steps);
+    return flow;
   }
 
   private static JsonArray location(Candidate.Use access, SourceRoots sources) {

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class ScanText {
   private static final int SHOWN = 10;
 
+  private static final String MISSES =
+      "the scan misses most races. It sees only code that shows a sign of sharing, and named about one in five of the fields that libraries later made thread-safe.";
+
   private ScanText() {}
 
   /**
@@ -68,6 +71,9 @@ public final class ScanText {
             + " suppressed) in "
             + Plural.of(scan.classes(), "class")
             + (scan.skipped().isEmpty() ? "." : "; " + scan.skipped().size() + " skipped."));
+    if (open == 0) {
+      lines.add(MISSES);
+    }
     return lines;
   }
 
@@ -101,6 +107,7 @@ public final class ScanText {
   public static String describe(Candidate.Use access) {
     return (access.isWrite() ? "Write" : "Read")
         + (access.operation() == null ? "" : " by " + access.operation())
+        + (access.startedAt() == null ? "" : " in a task started at " + access.startedAt())
         + ", holding "
         + (access.locks().isEmpty() ? "no lock" : String.join(" and ", access.locks()));
   }

@@ -14,6 +14,7 @@ public abstract class Declaration {
   /** The simple names of its annotations. */
   public final List<String> annotations;
 
+  final List<AnnotationNode> annotationNodes;
   private final int access;
 
   Declaration(
@@ -23,18 +24,42 @@ public abstract class Declaration {
       @Nullable List<AnnotationNode> invisible) {
     this.name = Objects.requireNonNull(name);
     this.access = access;
-    this.annotations =
+    this.annotationNodes =
         (visible == null && invisible == null)
             ? List.of()
             : Stream.concat(Stream.ofNullable(visible), Stream.ofNullable(invisible))
                 .flatMap(List::stream)
-                .map(Declaration::simpleName)
                 .toList();
+    this.annotations =
+        annotationNodes.isEmpty()
+            ? List.of()
+            : annotationNodes.stream().map(Declaration::simpleName).toList();
   }
 
   private static String simpleName(AnnotationNode annotation) {
     String type = Type.getType(annotation.desc).getInternalName();
     return type.substring(Math.max(type.lastIndexOf('/'), type.lastIndexOf('$')) + 1);
+  }
+
+  /** Returns the strings and the names of the enum constants in its annotations. */
+  public final List<String> annotationValues() {
+    return annotationNodes.stream()
+        .flatMap(annotation -> Stream.ofNullable(annotation.values))
+        .flatMap(List::stream)
+        .map(value -> value instanceof String[] constant ? constant[1] : value.toString())
+        .toList();
+  }
+
+  /** Returns the first of some string elements of an annotation, given by its simple name. */
+  public final @Nullable String annotationText(String type, String... elements) {
+    int index = annotations.indexOf(type);
+    List<Object> values = index < 0 ? null : annotationNodes.get(index).values;
+    for (int i = 0; values != null && i < values.size(); i += 2) {
+      if (List.of(elements).contains(values.get(i)) && values.get(i + 1) instanceof String text) {
+        return text;
+      }
+    }
+    return null;
   }
 
   /** Returns true if it has one of these access flags. */

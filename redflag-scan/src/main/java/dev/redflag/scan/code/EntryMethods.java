@@ -3,6 +3,10 @@ package dev.redflag.scan.code;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.roles.MethodPurposes;
+import dev.redflag.instrument.roles.MethodRole;
+import dev.redflag.instrument.roles.MethodRole.Guard;
+import dev.redflag.instrument.roles.MethodRole.Purpose;
+import dev.redflag.instrument.roles.RoleFact;
 import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
@@ -21,39 +25,12 @@ import org.objectweb.asm.Opcodes;
 public final class EntryMethods {
 
   private static final int MAX_CALLER_DEPTH = 4;
-  private static final Pattern CALLED_BY_CONTAINER =
-      Pattern.compile(".*(Mapping|Listener)|Scheduled|Async|GET|POST|PUT|DELETE");
-  private static final Pattern CONFIGURES =
-      Pattern.compile(
-          "set[A-Z]\\w*\\(\\[*(\\w|L[^;]+;)\\)V|(init|initiali[sz]e|configure|preDestroy)\\(.*V");
-  private static final Pattern CALLER_LOCKS =
-      Pattern.compile("(?!is|[gs]etLocked).+(Locked|Unlocked|NoLock|Unsafe|Unsynchronized)");
-
-  /** One event thread runs the components, models and listeners of a user interface. */
-  private static final Pattern USER_INTERFACE =
-      Pattern.compile("(javax/swing|java/awt/event|javafx/scene)/.*");
-
-  private static final Pattern INTERNAL = Pattern.compile("/internals?/");
-  private static final Pattern STARTS =
-      Pattern.compile("start|init|initiali[sz]e|afterPropertiesSet");
-  private static final Pattern REGISTERS = Pattern.compile("(add|remove|reset|clear)[A-Z].*V");
-  private static final Set<String> CALLED_ALONE =
-      Set.of(
-          "<clinit>",
-          "main",
-          "premain",
-          "finalize",
-          "clone",
-          "readExternal",
-          "readResolve",
-          "writeReplace",
-          "preRegister");
 
   /** When code runs. A method passes its phase on to those that it calls. */
   public enum Phase {
     /** In any number of threads at once. */
     OPERATION,
-    /** Like an operation, but its name suggests that it is meant for start-up. */
+    /** Like an operation, but its name suggests that it is meant for start-up or for the end. */
     REGISTRATION,
     /** In a background task, which overlaps operations but not itself. */
     TASK,
@@ -65,6 +42,8 @@ public final class EntryMethods {
 
   private final ScannedCode code;
   private final SharedClasses shared;
+  private final TaskStarts tasks;
+  private final Map<ScannedMethod, MethodRole> roles = new ConcurrentHashMap<>();
 
   private final Map<ScannedMethod, Set<ScannedMethod>> callers = new HashMap<>();
   private final Map<ScannedMethod, Phase> phases = new ConcurrentHashMap<>();
@@ -78,12 +57,13 @@ public final class EntryMethods {
   private final Set<ScannedMethod> lockedByClients = new HashSet<>();
 
   /** Reads all calls. */
-  public EntryMethods(ScannedCode code, SharedClasses shared) {
+  public EntryMethods(ScannedCode code, SharedClasses shared, TaskStarts tasks) {
+    this.tasks = tasks;
     this.code = code;
     this.shared = shared;
 
     for (ScannedClass type : code.classes()) {
-      if (code.inherits(type, USER_INTERFACE)) {
+      if (code.inherits(type, RoleFact.EVENT_THREAD_TYPE::lists)) {
         userInterface.add(type);
       }
       for (ScannedMethod method : type.methods.values()) {
@@ -130,21 +110,16 @@ public final class EntryMethods {
     if (method.steps.isEmpty()
         || type.isAnonymous
         || (method.is(Opcodes.ACC_SYNTHETIC) && !method.is(Opcodes.ACC_BRIDGE))
-        || method.annotations.contains("VisibleForTesting")) {
+        || (tasks.isTaskClass(type) && method.equals(tasks.bodyOf(type.name)))) {
       return false;
-    } else if (method.annotations.stream().anyMatch(CALLED_BY_CONTAINER.asMatchPredicate())) {
+    } else if (roleOf(method).isCalledByContainer()) {
       return true;
     } else if (method.is(Opcodes.ACC_PRIVATE)
-        || (shared.signOf(type) == Sign.LOCKS && expectsLock(method))) {
+        || (shared.signOf(type) == Sign.LOCKS && lockedByClients.contains(method))) {
       return false;
     } else if (shared.signOf(type) == Sign.BEAN
         && (hasOutsideCaller(method) || isOnlyCalledAtStartUp(method, 0))) {
       return false;
-    } else if (shared.signOf(type) == Sign.LOCKS
-        && INTERNAL.matcher(type.name).find()
-        && !method.is(Opcodes.ACC_STATIC)
-        && !method.isInitializer()) {
-      return isPublic(method) && implementsApi(type, method);
     } else if (isPublic(method)) {
       return (type.is(Opcodes.ACC_PUBLIC) && !type.fields.containsKey("this$0"))
           || !isCalledInternally(type, method);
@@ -163,10 +138,6 @@ public final class EntryMethods {
     return mayBeUsed && !callers.containsKey(method) && !isCalledInternally(type, method);
   }
 
-  private boolean expectsLock(ScannedMethod method) {
-    return lockedByClients.contains(method) || CALLER_LOCKS.matcher(method.name).matches();
-  }
-
   /** Nested classes are inside. One of them resumes each of Kotlin's suspending functions. */
   private boolean hasOutsideCaller(ScannedMethod method) {
     return callers.getOrDefault(method, Set.of()).stream()
@@ -174,15 +145,6 @@ public final class EntryMethods {
             caller ->
                 !caller.owner.equals(method.owner)
                     && !caller.owner.name.startsWith(method.owner.name + "$"));
-  }
-
-  private boolean implementsApi(ScannedClass type, ScannedMethod method) {
-    return method.name.equals("run")
-        || code.ancestors(type.name).stream()
-            .anyMatch(
-                above ->
-                    !INTERNAL.matcher(above.name).find()
-                        && above.methods.containsKey(method.symbol.signature()));
   }
 
   /** Kotlin's internal methods, and the overrides of protected ones, are public only in form. */
@@ -245,59 +207,109 @@ public final class EntryMethods {
     return phases.getOrDefault(method, Phase.OPERATION);
   }
 
+  /** Returns what a method is for. Private helpers have the role of their callers. */
+  public MethodRole roleOf(ScannedMethod method) {
+    return roles.getOrDefault(method, MethodRole.UNKNOWN);
+  }
+
+  /** Returns true if a method only stores its arguments or constants. */
+  public boolean isPlainSetter(ScannedMethod method) {
+    return roleOf(method).purpose() == Purpose.SETTER;
+  }
+
+  /** Returns the methods that call a method, or that make a lambda of it. */
+  public Set<ScannedMethod> callersOf(ScannedMethod method) {
+    return callers.getOrDefault(method, Set.of());
+  }
+
+  /** Returns true if the scanned code calls a method, and only under a lock. */
+  public boolean isLockedByCallers(ScannedMethod method) {
+    return isAlwaysCalled(
+        method, (caller, step) -> caller.is(Opcodes.ACC_SYNCHRONIZED) || !step.locks().isEmpty());
+  }
+
+  /** Returns true if the scanned code calls a method, and only before a start or after a join. */
+  public boolean isOrderedByCallers(ScannedMethod method) {
+    return isAlwaysCalled(
+        method,
+        (caller, step) -> {
+          TaskStarts.Position at = tasks.positionOf(caller, caller.indexOf(step));
+          return step.kind() == CodeStep.Kind.CALL
+              && at.beside().isEmpty()
+              && (at.joins() > 0 || !at.before().isEmpty());
+        });
+  }
+
+  private boolean isAlwaysCalled(ScannedMethod method, BiPredicate<ScannedMethod, CodeStep> test) {
+    return callers.containsKey(method)
+        && callersOf(method).stream()
+            .allMatch(
+                caller ->
+                    caller.steps.stream()
+                        .filter(
+                            step ->
+                                step.symbol().name().equals(method.name)
+                                    && step.symbol()
+                                        .descriptor()
+                                        .equals(method.symbol.descriptor()))
+                        .allMatch(step -> test.test(caller, step)));
+  }
+
   /** {@link MethodPurposes} keeps all code that it reads, so each package gets its own. */
   private void decidePhases(List<ScannedClass> types) {
-    MethodPurposes purposes = new MethodPurposes(code);
+    MethodPurposes purposes = new MethodPurposes(code, shared.design.facts);
     for (ScannedClass type : types) {
-      type.methods.values().forEach(method -> phases.put(method, decide(method, purposes)));
+      for (ScannedMethod method : type.methods.values()) {
+        if (!method.steps.isEmpty()
+            && !method.isInitializer()
+            && (!method.is(Opcodes.ACC_PRIVATE) || !method.annotations.isEmpty())) {
+          MethodRole role = purposes.of(type.name, method.name, method.symbol.descriptor());
+          if (role.purpose() != Purpose.OPERATION
+              || role.guard() != Guard.NONE
+              || !role.facts().isEmpty()) {
+            roles.put(method, role);
+          }
+        }
+        phases.put(method, decide(method));
+      }
     }
   }
 
-  private Phase decide(ScannedMethod method, MethodPurposes purposes) {
-    if (method.steps.isEmpty()
-        || CALLED_ALONE.contains(method.name)
-        || method.annotations.contains("PostConstruct")) {
+  private Phase decide(ScannedMethod method) {
+    if (method.steps.isEmpty() || RoleFact.CALLED_ALONE.lists(method.name)) {
       return Phase.ALONE;
     } else if (!method.is(Opcodes.ACC_STATIC) && userInterface.contains(method.owner)) {
       return Phase.TASK;
     } else if (method.isInitializer()) {
-      return shared.signOf(method.owner) == Sign.BEAN ? Phase.ALONE : Phase.OPERATION;
-    } else if (method.is(Opcodes.ACC_PRIVATE) && method.annotations.isEmpty()) {
-      return refine(method, Phase.OPERATION); // A helper has the phase of its callers.
+      Sign sign = shared.signOf(method.owner);
+      return (sign == Sign.BEAN || sign == Sign.STATIC) ? Phase.ALONE : Phase.OPERATION;
     }
-    return switch (purposes
-        .of(method.owner.name, method.name, method.symbol.descriptor())
-        .purpose()) {
-      case OPERATION -> refine(method, Phase.OPERATION);
-      case MAYBE_START_UP -> refine(method, Phase.REGISTRATION);
+    return switch (roleOf(method).purpose()) {
+      case OPERATION ->
+          isRunnable(method)
+              ? Phase.TASK
+              : isNamedLikeSetting(method) ? Phase.REGISTRATION : Phase.OPERATION;
+      case MAYBE_START_UP, MAYBE_LIFECYCLE -> Phase.REGISTRATION;
       case SERIAL -> Phase.TASK;
-      case SETTER, LIFECYCLE, MAYBE_LIFECYCLE ->
-          STARTS.matcher(method.name).matches() ? Phase.ALONE : Phase.SETTING;
+      case SETTER -> Phase.SETTING;
+      case LIFECYCLE -> method.annotations.contains("PostConstruct") ? Phase.ALONE : Phase.SETTING;
     };
   }
 
-  /**
-   * No test shows how a method is used here, so its name counts for more than it does for twins.
-   */
-  private Phase refine(ScannedMethod method, Phase phase) {
-    String signature = method.symbol.signature();
-    if (method.annotations.stream().anyMatch(CALLED_BY_CONTAINER.asMatchPredicate())) {
-      return phase;
-    } else if (method.is(Opcodes.ACC_STATIC)) {
-      return CONFIGURES.matcher(signature).matches()
-          ? Phase.SETTING
-          : REGISTERS.matcher(signature).matches() ? Phase.REGISTRATION : phase;
-    } else if (shared.signOf(method.owner) == Sign.DECLARED) {
-      return phase;
-    } else if (shared.signOf(method.owner) == Sign.BEAN
-        && phase == Phase.OPERATION
-        && CONFIGURES.matcher(signature).matches()) {
-      return Phase.REGISTRATION;
-    }
-    boolean isTask =
-        signature.equals("run()V")
-            && (shared.signOf(method.owner) != Sign.NONE
-                || method.owner.fields.containsKey("this$0"));
-    return isTask ? Phase.TASK : CONFIGURES.matcher(signature).matches() ? Phase.SETTING : phase;
+  private boolean isRunnable(ScannedMethod method) {
+    return method.symbol.signature().equals("run()V")
+        && (shared.signOf(method.owner) != Sign.NONE || method.owner.fields.containsKey("this$0"));
+  }
+
+  /** No test shows how a method is used here, so more names lower its rank than for twins. */
+  private boolean isNamedLikeSetting(ScannedMethod method) {
+    return method.symbol.descriptor().endsWith("V")
+        && !roleOf(method).isCalledByContainer()
+        && (method.is(Opcodes.ACC_STATIC)
+            ? (RoleFact.SWITCHING.listsVerbOf(method.name)
+                || RoleFact.LISTING.listsVerbOf(method.name))
+            : (method.arity == 2
+                && shared.signOf(method.owner) != Sign.DECLARED
+                && RoleFact.SETTING.listsVerbOf(method.name)));
   }
 }

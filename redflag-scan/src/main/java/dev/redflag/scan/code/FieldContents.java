@@ -4,8 +4,12 @@ import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.JdkEffects;
 import dev.redflag.instrument.effects.Sources;
+import dev.redflag.instrument.roles.RoleFact;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.FieldNode;
 
 /** Finds out which objects the code stores in each field, and in the collection that it holds. */
 public final class FieldContents {
@@ -30,7 +35,9 @@ public final class FieldContents {
     FOREIGN,
     SYNCHRONIZED_WRAPPER,
     ACCESS_ORDER,
-    READ_LOCK
+    READ_LOCK,
+    /** It is an executor with one thread. */
+    SINGLE_THREAD
   }
 
   /** The objects in one field, or the elements of those. */
@@ -40,12 +47,30 @@ public final class FieldContents {
 
   private record Slot(ScannedField field, boolean elements) {}
 
+  private record Call(ScannedMethod caller, CodeStep step) {}
+
   private final ScannedCode code;
+  private final Map<CodeSymbol, List<Call>> creations = new HashMap<>();
+  private final Map<CodeStep, ScannedField> locals = new IdentityHashMap<>();
   private final Map<Slot, Contents> slots = new HashMap<>();
 
   /** Reads all assignments. */
   public FieldContents(ScannedCode code) {
     this.code = code;
+    for (ScannedClass type : code.classes()) {
+      for (ScannedMethod method : type.methods.values()) {
+        for (CodeStep step : method.steps) {
+          if (step.opcode() == Opcodes.INVOKESPECIAL
+              && step.kind() == CodeStep.Kind.CALL
+              && step.symbol().descriptor().contains("Ljava/")
+              && step.symbol().name().equals("<init>")) {
+            creations
+                .computeIfAbsent(step.symbol(), key -> new ArrayList<>(2))
+                .add(new Call(method, step));
+          }
+        }
+      }
+    }
     for (ScannedClass type : code.classes()) {
       for (ScannedMethod method : type.methods.values()) {
         for (CodeStep step : method.steps) {
@@ -64,6 +89,45 @@ public final class FieldContents {
   /** Returns what a field holds, or what the collection in it holds. */
   public Contents of(ScannedField field, boolean elements) {
     return slots.getOrDefault(new Slot(field, elements), Contents.UNKNOWN);
+  }
+
+  /** Returns what is known about the result of a step. */
+  public Contents of(ScannedMethod method, CodeStep made) {
+    ScannedField field = made.kind() == CodeStep.Kind.READ ? code.field(made.symbol()) : null;
+    if (field != null) {
+      return of(field, false);
+    }
+    Contents contents = new Contents(new TreeSet<>(), new HashSet<>());
+    trace(method, new Sources(1, List.of(method.indexOf(made)), 0), contents, 0);
+    return contents;
+  }
+
+  /**
+   * Returns a field that stands for the local variable with a new object, as {@code run$HashMap}.
+   */
+  public ScannedField local(ScannedMethod method, CodeStep creation) {
+    ScannedField field = locals.get(creation);
+    if (field == null) {
+      String type = creation.symbol().owner();
+      long earlier =
+          method.steps.subList(0, method.indexOf(creation)).stream()
+              .filter(
+                  step ->
+                      step.kind() == CodeStep.Kind.NEW && step.symbol().equals(creation.symbol()))
+              .count();
+      String name =
+          method.name.replaceAll("[<>]", "")
+              + '$'
+              + (type.isEmpty() ? "array" : type.replaceAll(".*[/$]", ""))
+              + (earlier == 0 ? "" : earlier + 1);
+      String descriptor = type.isEmpty() ? "[I" : 'L' + type + ';';
+      field =
+          new ScannedField(
+              method.owner, new FieldNode(Opcodes.ACC_FINAL, name, descriptor, null, null));
+      locals.put(creation, field);
+      slots.put(new Slot(field, false), of(method, creation));
+    }
+    return field;
   }
 
   /** Returns the JDK class that makes some contents unsafe, unless others are concurrent. */
@@ -101,14 +165,12 @@ public final class FieldContents {
       if (step != null
           && (step.kind() == CodeStep.Kind.NEW || step.symbol().name().equals("<init>"))) {
         into.classes.add(step.symbol().owner());
-        if (code.externalBase(step.symbol().owner()).equals("java/util/LinkedHashMap")
-            && method.steps.stream()
-                .anyMatch(
-                    call ->
-                        call.isInstanceCall()
-                            && call.operands().get(0).ids().contains(id)
-                            && call.symbol().descriptor().contains("IFZ"))) {
-          into.traits.add(Trait.ACCESS_ORDER);
+        for (CodeStep call : step.symbol().owner().isEmpty() ? List.<CodeStep>of() : method.steps) {
+          if (call.opcode() == Opcodes.INVOKESPECIAL
+              && call.isInstanceCall()
+              && call.operands().get(0).ids().contains(id)) {
+            addTraits(call, into);
+          }
         }
       } else if (step != null
           && (step.kind() == CodeStep.Kind.CALL || step.kind() == CodeStep.Kind.LAMBDA)) {
@@ -122,18 +184,30 @@ public final class FieldContents {
     }
   }
 
-  /**
-   * Follows a constructor's parameter into the other constructors and the factories of its class.
-   */
-  private void traceArgument(ScannedMethod constructor, int index, Contents into, int depth) {
-    for (ScannedMethod caller : constructor.owner.methods.values()) {
-      if (caller.isInitializer() || caller.is(Opcodes.ACC_STATIC)) {
-        caller.steps.stream()
-            .filter(call -> call.isInstanceCall() && call.symbol().equals(constructor.symbol))
-            .limit(MAX_DEPTH)
-            .forEach(call -> trace(caller, call.operands().get(index), into, depth));
-      }
+  /** Adds what the arguments of a constructor or a factory say about its result. */
+  private void addTraits(CodeStep call, Contents into) {
+    String owner = call.symbol().owner();
+    String name = call.symbol().name();
+    List<Sources> arguments =
+        call.operands().subList(call.isInstanceCall() ? 1 : 0, call.operands().size());
+    int threads = call.symbol().descriptor().startsWith("(II") ? 1 : 0; // The maximum is second.
+    if (call.symbol().descriptor().contains("IFZ")
+        && code.externalBase(owner).equals("java/util/LinkedHashMap")) {
+      into.traits.add(Trait.ACCESS_ORDER);
+    } else if (name.equals("readLock")) {
+      into.traits.add(Trait.READ_LOCK);
+    } else if (RoleFact.TASK_RUNNER.lists(owner)
+        && (RoleFact.SINGLE_THREAD_RUNNER.lists(name.equals("<init>") ? owner : name)
+            || (arguments.size() > threads && arguments.get(threads).has(Sources.ONE)))) {
+      into.traits.add(Trait.SINGLE_THREAD);
     }
+  }
+
+  /** Follows a constructor's parameter into its first few callers. */
+  private void traceArgument(ScannedMethod constructor, int index, Contents into, int depth) {
+    creations.getOrDefault(constructor.symbol, List.of()).stream()
+        .limit(MAX_DEPTH)
+        .forEach(call -> trace(call.caller, call.step.operands().get(index), into, depth));
   }
 
   private void traceCall(ScannedMethod method, CodeStep step, Contents into, int depth) {
@@ -145,6 +219,9 @@ public final class FieldContents {
           .filter(exit -> exit.opcode() == Opcodes.ARETURN)
           .limit(MAX_DEPTH)
           .forEach(exit -> trace(target, exit.stored(), into, depth));
+    } else if (call.owner().endsWith("/Collectors") && call.descriptor().contains("Supplier;")) {
+      int index = call.name().startsWith("to") ? step.operands().size() - 1 : 1;
+      trace(method, step.operands().get(Math.min(index, step.operands().size() - 1)), into, depth);
     } else if (factory.matches() && step.opcode() == Opcodes.INVOKESTATIC) {
       into.classes.add(
           call.name().contains("Map")
@@ -159,9 +236,7 @@ public final class FieldContents {
     } else {
       into.classes.add(call.valueClass());
       into.traits.add(Trait.FOREIGN);
-      if (call.name().equals("readLock")) {
-        into.traits.add(Trait.READ_LOCK);
-      }
+      addTraits(step, into);
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -113,14 +113,14 @@ public final class ScannedCode implements ClassFiles {
   }
 
   /** Returns true if the name of a class's supertype matches, whether or not that was scanned. */
-  boolean inherits(ScannedClass type, Pattern names) {
+  boolean inherits(ScannedClass type, Predicate<String> names) {
     return ancestors(type.name).stream()
         .flatMap(above -> above.supertypes.stream())
-        .anyMatch(names.asMatchPredicate());
+        .anyMatch(names);
   }
 
   /** Returns the first class that was not scanned among a class and its superclasses. */
-  String externalBase(String name) {
+  public String externalBase(String name) {
     ScannedClass type = find(name);
     return type == null ? name : externalBase(type.supertypes.get(0));
   }

@@ -37,6 +37,16 @@ public final class ScannedMethod extends Declaration {
             || steps.stream().anyMatch(step -> step.kind() == CodeStep.Kind.LOCK));
   }
 
+  /** Returns the index of a step. Two steps of one line can be equal. */
+  @SuppressWarnings("ReferenceEquality")
+  public int indexOf(CodeStep step) {
+    int index = 0;
+    while (steps.get(index) != step) {
+      index++;
+    }
+    return index;
+  }
+
   /** Returns the steps that may produce a value. */
   public List<CodeStep> producers(Sources value) {
     return value.ids().stream().filter(id -> id >= 0).map(steps::get).toList();
@@ -58,10 +68,20 @@ public final class ScannedMethod extends Declaration {
    * Returns true if a write sets a field that the method has tested, as lazy initialization does.
    */
   public boolean initializes(CodeStep write) {
-    return steps.subList(0, steps.indexOf(write)).stream()
+    return steps.subList(0, indexOf(write)).stream()
             .anyMatch(step -> step.isTested() && step.symbol().equals(write.symbol()))
         && !write.stored().ids().equals(List.of(Sources.NULL))
         && !updates(write);
+  }
+
+  /** Returns the index of the parameter that this constructor stores in a field, or -1. */
+  public int parameterIn(ScannedField field) {
+    for (CodeStep step : steps) {
+      if (step.kind() == CodeStep.Kind.WRITE && step.symbol().equals(field.symbol)) {
+        return step.stored().ids().size() == 1 ? Sources.parameter(step.stored().ids().get(0)) : -1;
+      }
+    }
+    return -1;
   }
 
   /** Returns true for a call inside a block that is synchronized on the same variable. */

@@ -1,33 +1,27 @@
 package dev.redflag.scan.code;
 
 import dev.redflag.instrument.config.NamePattern;
+import dev.redflag.instrument.roles.RoleFact;
 import dev.redflag.instrument.roles.SharedByDesign;
-import java.util.Collections;
+import dev.redflag.instrument.roles.Wiring;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
 /** Finds the classes whose code shows that several threads use one instance. */
 public final class SharedClasses {
-  private static final Set<String> PROMISES = Set.of("ThreadSafe", "Immutable", "Sharable");
-
-  /**
-   * One thread at a time uses such an object. It locks by tradition, or so that others can close
-   * it.
-   */
-  private static final Pattern FOR_ONE_THREAD =
-      Pattern.compile(
-          "java/(io|nio|sql|lang)/.*(InputStream|Reader|Channel|Statement|ResultSet|Exception|Error)");
-
   /** Why a class is taken to be shared. */
   public enum Sign {
     NONE,
+    /** It is a task or starts some, which says something only about the state that they use. */
+    TASKS,
     /** It takes locks, which says something only about the state that they guard. */
     LOCKS,
+    /** Static fields hold all its instances. */
+    STATIC,
     /** An annotation or the user says that it is thread-safe. */
     DECLARED,
     /** A container shares it, and its callers are among the scanned classes. */
@@ -39,16 +33,23 @@ public final class SharedClasses {
     }
   }
 
+  public final SharedByDesign design;
   private final Map<ScannedClass, Sign> signs = new HashMap<>();
   private final Set<String> inStaticFields = new HashSet<>();
 
   /** Classifies all classes, given the user's patterns of thread-safe ones. */
-  public SharedClasses(ScannedCode code, FieldContents contents, NamePattern threadSafe) {
-    SharedByDesign design = new SharedByDesign(code, threadSafe);
+  public SharedClasses(
+      ScannedCode code, FieldContents contents, TaskStarts tasks, NamePattern threadSafe) {
+    design = new SharedByDesign(code, threadSafe);
+    Wiring wiring = new Wiring();
     Set<String> locking = new HashSet<>();
     for (ScannedClass type : code.classes()) {
       boolean locks = type.methods.values().stream().anyMatch(ScannedMethod::locks);
+      type.methods
+          .values()
+          .forEach(method -> wiring.add(type.name, method.annotationNodes, method.steps, design));
       for (ScannedField field : type.fields.values()) {
+        locks |= field.annotations.contains("GuardedBy");
         if (field.is(Opcodes.ACC_STATIC)) {
           inStaticFields.add(field.symbol.valueClass());
           inStaticFields.addAll(contents.of(field, false).classes());
@@ -66,20 +67,22 @@ public final class SharedClasses {
       }
     }
     for (ScannedClass type : code.classes()) {
-      Set<ScannedClass> ancestors = code.ancestors(type.name);
-      if (design.intentOf(type.name) != SharedByDesign.Intent.NONE) {
-        boolean declared =
-            ancestors.stream()
-                .anyMatch(
-                    above ->
-                        design.isDeclared(above.name)
-                            || !Collections.disjoint(above.annotations, PROMISES));
-        signs.put(type, declared ? Sign.DECLARED : Sign.BEAN);
-      } else if (!type.annotations.contains("NotThreadSafe")
-          && ancestors.stream().anyMatch(above -> locking.contains(above.name))
-          && !code.inherits(type, FOR_ONE_THREAD)) {
-        signs.put(type, Sign.LOCKS);
+      Sign sign =
+          switch (design.intentOf(type.name, wiring)) {
+            case THREAD_SAFE, IMMUTABLE -> Sign.DECLARED;
+            case SHARED -> Sign.BEAN;
+            case STATIC -> Sign.STATIC;
+            case NONE -> Sign.NONE;
+          };
+      if (sign == Sign.NONE
+          && !type.annotations.contains("NotThreadSafe")
+          && code.ancestors(type.name).stream().anyMatch(above -> locking.contains(above.name))
+          && !code.inherits(type, RoleFact.ONE_THREAD_TYPE::lists)) {
+        sign = Sign.LOCKS;
       }
+      signs.put(
+          type,
+          (sign == Sign.NONE && !type.isAnonymous && tasks.hasTasks(type)) ? Sign.TASKS : sign);
     }
   }
 
@@ -90,6 +93,8 @@ public final class SharedClasses {
 
   /** Returns true if a class may have only one instance, whose lock can then guard static state. */
   public boolean maybeSingleton(ScannedClass type) {
-    return signOf(type) == Sign.BEAN || inStaticFields.contains(type.name);
+    return signOf(type) == Sign.BEAN
+        || signOf(type) == Sign.STATIC
+        || inStaticFields.contains(type.name);
   }
 }
