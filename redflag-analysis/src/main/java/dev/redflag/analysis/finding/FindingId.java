@@ -12,7 +12,8 @@ public final class FindingId {
 
   private FindingId() {}
 
-  static String of(String variable, Site a, Site b) {
+  /** Returns the id of the race on a variable between two sites. */
+  public static String of(String variable, Site a, Site b) {
     String first = place(a);
     String second = place(b);
     boolean ordered = first.compareTo(second) <= 0;

@@ -54,11 +54,16 @@ final class Elements {
   private static String method(String frame) {
     String qualified = frame.substring(0, frame.indexOf('('));
     int dot = qualified.lastIndexOf('.');
-    String name = NormalizedNames.method(qualified.substring(dot + 1));
+    return method(qualified.substring(0, Math.max(dot, 0)), qualified.substring(dot + 1));
+  }
+
+  /** Returns the element whose annotations cover the accesses in a method. */
+  static String method(String className, String method) {
+    String name = NormalizedNames.method(method);
     if (name.startsWith(LAMBDA)) {
       name = name.substring(LAMBDA.length());
       name = name.equals("new") ? "<init>" : name;
     }
-    return qualified.substring(0, dot + 1) + name + "()";
+    return className + '.' + name + "()";
   }
 }

@@ -8,6 +8,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppression.Kind;
+import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
 import dev.redflag.text.TextException;
@@ -18,6 +19,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The suppressions of a run: those of the user's files, those of a baseline, those by annotations
@@ -169,6 +171,15 @@ public final class Suppressions {
       }
     }
     return methods;
+  }
+
+  /**
+   * Returns what finds the sites that the user's lines and the annotations single out.
+   *
+   * @param hasAnnotations says whether a class, or one of its methods, has such an annotation
+   */
+  public ExcusedSites.Rules siteRules(Predicate<String> hasAnnotations) {
+    return new SuppressedSites(lines, annotations, hasAnnotations);
   }
 
   /** The lines by which accesses are not even checked. */

@@ -103,7 +103,7 @@ final class FastTrackAtomics {
   }
 
   /** The atomic accesses to a location, made now where there were none. */
-  private static AtomicAccesses get(long slot, Object side, int site) {
+  static AtomicAccesses get(long slot, Object side, int site) {
     if (!ofFields && !(side instanceof TableShadow)) {
       ofFields = true;
     }
@@ -133,19 +133,39 @@ final class FastTrackAtomics {
     return sets != null && sets.atomics() != null;
   }
 
-  /** Whether a plain access, which is entered, races with an atomic one. */
+  /** Whether a plain access, which is entered, races with an atomic or an excused one. */
   static boolean raceWith(ThreadState t, long slot, Object side, int site, boolean write) {
     AtomicAccesses atomic = find(slot, side, site);
-    return atomic != null && races(t, atomic, write);
+    return atomic != null && withExcused(t, atomic, site, write, races(t, atomic, write));
   }
 
-  /** Whether a read that was held back, and may be atomic itself, races with an atomic write. */
-  static boolean raceWithHeld(ThreadState t, long slot, Object side, int site) {
-    AtomicAccesses atomic = find(slot, side, site);
-    return atomic != null && !isAtomic(site) && races(t, atomic, false);
+  /**
+   * Completes the check of an access that the words do not hold.
+   *
+   * @param atomic whether the access cannot race with atomic ones
+   * @param hasRace whether it races with an access in the words
+   */
+  static boolean finishCheck(
+      ThreadState t,
+      long slot,
+      Object side,
+      int site,
+      boolean write,
+      boolean atomic,
+      boolean hasRace) {
+    AtomicAccesses all = find(slot, side, site);
+    if (all == null) {
+      return hasRace;
+    }
+    return withExcused(t, all, site, write, hasRace || (!atomic && races(t, all, write)));
   }
 
-  private static boolean isAtomic(int site) {
+  private static boolean withExcused(
+      ThreadState t, AtomicAccesses all, int site, boolean write, boolean hasRace) {
+    return all.excused.length == 0 ? hasRace : ExcusedAccesses.races(t, all, site, write, hasRace);
+  }
+
+  static boolean isAtomic(int site) {
     Site known = Sites.site(site);
     return known != null && known.isAtomic();
   }

@@ -12,6 +12,7 @@ import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
@@ -37,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Atomic accesses have no shadow words and are kept by {@link FastTrackAtomics}. The same-epoch
- * rules can ignore them, because a later atomic access was checked against the word.
+ * rules can ignore them, because a later atomic access was checked against the word. The same holds
+ * for {@link ExcusedAccesses}.
  */
 @NullMarked
 public class FastTrackDetector extends HappensBeforeDetector implements FastPath {
@@ -93,14 +95,18 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    return counts(t) == null && OwnerAccesses.tryRecordField(t, target, slot, site, write);
+    return counts(t) == null
+        && !ExcusedSites.contains(site)
+        && OwnerAccesses.tryRecordField(t, target, slot, site, write);
   }
 
   @Override
   @ForceInline
   public boolean tryRecordOwnElement(
       ThreadState t, TableShadow shadow, int index, int site, boolean write) {
-    return counts(t) == null && OwnerAccesses.tryRecordElement(t, shadow, index, site, write);
+    return counts(t) == null
+        && !ExcusedSites.contains(site)
+        && OwnerAccesses.tryRecordElement(t, shadow, index, site, write);
   }
 
   @Override
@@ -152,7 +158,10 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
       SharedSites.noteRead(t, site, w);
     }
     int ranges = RangedAccesses.state(side, slot);
-    if (t.heldReads == null && LockFreeRules.isOrdered(t, w, r) && !ElementRuns.isOpen(ranges)) {
+    if (t.heldReads == null
+        && !ExcusedSites.contains(site)
+        && LockFreeRules.isOrdered(t, w, r)
+        && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryReadExclusive(t, base, slot, site, w, r);
       if (recorded && RangedAccesses.state(side, slot) == ranges) {
         return FastTrackAtomics.raceWith(t, slot, side, site, false);
@@ -167,7 +176,9 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
       SharedSites.noteWrite(t, site, w, r);
     }
     int ranges = RangedAccesses.state(side, slot);
-    if (LockFreeRules.isOrdered(t, w, r) && !ElementRuns.isOpen(ranges)) {
+    if (!ExcusedSites.contains(site)
+        && LockFreeRules.isOrdered(t, w, r)
+        && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryWriteExclusive(t, base, slot, site, w, r);
       if (recorded && RangedAccesses.state(side, slot) == ranges) {
         return FastTrackAtomics.raceWith(t, slot, side, site, true);
@@ -182,31 +193,42 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (held != null && held.hold(base, slot, side, site)) {
       return false; // an optimistic read, checked when its stamp is validated
     }
+    if (ExcusedAccesses.includes(site, slot)) {
+      return accessExcused(t, base, slot, side, site, false, false);
+    }
     return RangedAccesses.access(t, base, slot, side, site, false, counts(t))
         || FastTrackAtomics.raceWith(t, slot, side, site, false);
   }
 
   @DontInline
   final boolean writeSlow(ThreadState t, Object base, long slot, Object side, int site) {
+    if (ExcusedAccesses.includes(site, slot)) {
+      return accessExcused(t, base, slot, side, site, true, false);
+    }
     return RangedAccesses.access(t, base, slot, side, site, true, counts(t))
         || FastTrackAtomics.raceWith(t, slot, side, site, true);
   }
 
   @Override
   public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
-    return RangedAccesses.accessRange(t, shadow, from, to, site, write);
+    return ExcusedSites.contains(site)
+        ? from
+        : RangedAccesses.accessRange(t, shadow, from, to, site, write);
   }
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    return RangedAccesses.check(t, base, slot, side, site, false)
-        || FastTrackAtomics.raceWithHeld(t, slot, side, site);
+    boolean race = RangedAccesses.check(t, base, slot, side, site, false);
+    return FastTrackAtomics.finishCheck(
+        t, slot, side, site, false, FastTrackAtomics.isAtomic(site), race);
   }
 
   @Override
   public boolean checkAtomicRead(
       ThreadState t, Object base, long slot, Object side, int site, HeldReads held) {
-    return RangedAccesses.check(t, base, slot, side, site, false) && held.isStillValid();
+    boolean race = RangedAccesses.check(t, base, slot, side, site, false);
+    return FastTrackAtomics.finishCheck(t, slot, side, site, false, true, race)
+        && held.isStillValid();
   }
 
   @Override
@@ -225,9 +247,25 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   private static boolean accessAtomically(
       ThreadState t, Object base, long slot, Object side, int site, boolean write) {
-    if (!FastTrackAtomics.enter(t, slot, side, site, write)) {
+    if (ExcusedAccesses.includes(site, slot)) {
+      return accessExcused(t, base, slot, side, site, write, true);
+    } else if (!FastTrackAtomics.enter(t, slot, side, site, write)) {
       return false; // already recorded in this epoch; later plain accesses were checked against it
     }
+    return checkBesideWords(t, base, slot, side, site, write, true);
+  }
+
+  private static boolean accessExcused(
+      ThreadState t, Object base, long slot, Object side, int site, boolean write, boolean atomic) {
+    if (!ExcusedAccesses.tryRecord(t, FastTrackAtomics.get(slot, side, site), site, write)) {
+      return false;
+    }
+    return checkBesideWords(t, base, slot, side, site, write, atomic);
+  }
+
+  /** Checks an access that has just been recorded outside the shadow words. */
+  private static boolean checkBesideWords(
+      ThreadState t, Object base, long slot, Object side, int site, boolean write, boolean atomic) {
     boolean isField =
         !(side instanceof TableShadow table) || table.holds() == TableShadow.Holds.STATICS;
     if (isField && ShadowWords.readWord(base, slot) == Epoch.NONE) {
@@ -242,6 +280,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
       }
     }
     Stacks.remember(t, site);
-    return RangedAccesses.check(t, base, slot, side, site, write);
+    boolean race = RangedAccesses.check(t, base, slot, side, site, write);
+    return FastTrackAtomics.finishCheck(t, slot, side, site, write, atomic, race);
   }
 }

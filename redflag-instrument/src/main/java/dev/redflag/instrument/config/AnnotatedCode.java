@@ -3,6 +3,7 @@ package dev.redflag.instrument.config;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,9 @@ public final class AnnotatedCode {
 
   /** By class, field ({@code a.B.f}) or method ({@code a.B.m()}). Guarded by itself. */
   private final Map<String, List<String>> byElement = new HashMap<>();
+
+  /** Includes each class that is annotated or has an annotated method. Guarded by the map. */
+  private final Set<String> classes = new HashSet<>();
 
   /**
    * @param wanted the simple names to note
@@ -38,6 +42,8 @@ public final class AnnotatedCode {
         if (!there.contains(name)) {
           there.add(name);
         }
+        classes.add(
+            element.endsWith("()") ? element.substring(0, element.lastIndexOf('.')) : element);
       }
     }
   }
@@ -46,6 +52,13 @@ public final class AnnotatedCode {
   public List<String> of(String element) {
     synchronized (byElement) {
       return List.copyOf(byElement.getOrDefault(element, List.of()));
+    }
+  }
+
+  /** Returns true if a class, or one of its methods, bears a wanted annotation. */
+  public boolean concerns(String className) {
+    synchronized (byElement) {
+      return classes.contains(className);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -94,7 +95,7 @@ public final class RangeHooks {
           Races.element(t, array, i, site, write);
         }
       }
-      if (cached && t.heldReads == null) {
+      if (cached && t.heldReads == null && !ExcusedSites.contains(site)) {
         CheckedRanges.add(t, shadow, begin, end, write);
       }
     } catch (Throwable error) {

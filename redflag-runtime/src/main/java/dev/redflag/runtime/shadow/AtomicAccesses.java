@@ -9,12 +9,16 @@ import dev.redflag.runtime.memory.Memory;
  */
 public final class AtomicAccesses {
   private static final long LOCK = Memory.offset(AtomicAccesses.class, "lock");
+  private static final long[] NONE = {};
 
   /** Words of atomic reads. */
-  public long[] reads = new long[2];
+  public long[] reads = NONE;
 
   /** Words of atomic writes. */
-  public long[] writes = new long[2];
+  public long[] writes = NONE;
+
+  /** Words of the accesses at excused sites, which the location's own words must not hold. */
+  public long[] excused = NONE;
 
   @SuppressWarnings("unused") // through LOCK
   private volatile int lock;

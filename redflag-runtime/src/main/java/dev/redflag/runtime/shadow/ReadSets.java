@@ -90,7 +90,7 @@ public final class ReadSets {
 
   /** The word of a thread in a set, or {@link Epoch#NONE}. */
   public static long wordOf(long[] set, int thread) {
-    long word = set[thread & set.length - 1];
+    long word = set.length == 0 ? Epoch.NONE : set[thread & set.length - 1];
     if (word != Epoch.NONE && Epoch.thread(word) == thread) {
       return word;
     }
@@ -124,7 +124,7 @@ public final class ReadSets {
         return set;
       }
     }
-    long[] larger = new long[set.length << 1];
+    long[] larger = new long[Math.max(2, set.length << 1)];
     for (long old : set) {
       add(larger, old);
     }

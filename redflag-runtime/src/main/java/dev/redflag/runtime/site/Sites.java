@@ -60,8 +60,12 @@ public final class Sites {
   /** Registers a site. Returns its id, or 0 if none is left; the site is then not checked. */
   public static int register(Site site) {
     ClassRecords.dropUnloaded();
+    int[] tags = ExcusedSites.tagsOf(site);
     synchronized (Sites.class) {
       int number = add(site);
+      if (number != 0) {
+        ExcusedSites.set(number, tags);
+      }
       if (number != 0 && site.owner() != null) {
         site.owner().add(number);
       }
@@ -130,6 +134,7 @@ public final class Sites {
   private static void free(int number) {
     SITES[page(number)][index(number)] = SITES[page(number)][index(number)].ofGoneLoader();
     SiteBindings.clear(number);
+    ExcusedSites.set(number);
     if (freeCount == freeIds.length) {
       int[] longer = new int[freeCount << 1];
       for (int i = 0; i < freeCount; i++) {

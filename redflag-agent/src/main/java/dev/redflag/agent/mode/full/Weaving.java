@@ -48,6 +48,7 @@ import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.lone.LoneThread;
+import dev.redflag.runtime.site.ExcusedSites;
 import java.lang.instrument.Instrumentation;
 import java.redflag.TestHook;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ record Weaving(
       Instrumentation instrumentation,
       Runnable beforeTest,
       @Nullable Feature allocationSites) {
+    ExcusedSites.add(suppressions.siteRules(annotated::concerns));
     Consumer<String> warnings = StandardError::say;
     OwnRules appliedRules = new OwnRules(warnings);
     appliedRules.add(customRules);
