@@ -72,6 +72,11 @@ public final class ExplorationLog {
     return hasTest(test -> ExploredTest.OUT_OF_TIME.equals(test.reason()));
   }
 
+  /** Returns true if a subject has run, but none of its schedules has ended. */
+  public boolean hasOnlyUnfinished() {
+    return hasTest(test -> ExploredTest.NONE_ENDED.equals(test.reason()));
+  }
+
   private synchronized boolean hasTest(Predicate<ExploredTest> condition) {
     return Stream.concat(finished.stream(), Stream.ofNullable(current))
         .flatMap(part -> part.tests().stream())

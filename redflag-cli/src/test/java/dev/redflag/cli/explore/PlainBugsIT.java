@@ -58,6 +58,41 @@ class PlainBugsIT {
     assertThat(user.run().failures()).as(outcome.stderr()).isEmpty();
   }
 
+  @Test
+  void aReaderFallsIntoABriefStateOfALongRunningWriter() throws IOException {
+    assertFails(user(Jdk.running()), "BriefState", "ArrayIndexOutOfBoundsException");
+  }
+
+  @Test
+  void aJoinUnderANeededMonitorIsADeadlockAndNoMatterOfTime() throws IOException {
+    Failure failure =
+        assertFails(
+            user(Jdk.running()),
+            "JoinUnderLock",
+            "blocked in a deadlock",
+            "Release the lock before the join");
+    assertThat(failure.margin()).isNull();
+  }
+
+  @Test
+  void aWaitThatOnlyATimeoutOfHoursEndsIsASuspectedHang() throws IOException {
+    Exploring user = user(Jdk.running());
+    assertThat(user.explore("--schedules 5", "LongWait").status()).isZero();
+    assertThat(user.run().failures())
+        .singleElement()
+        .matches(hang -> hang.suspected() && hang.kind() == Failure.Kind.HANG);
+    assertPasses(user, 5, "LongWait sleeps");
+  }
+
+  @Test
+  void aSearchThatAnInitializerUsesUpNamesItAndAsksForTime() throws IOException {
+    Outcome outcome = user(Jdk.running()).explore("--for 4s", "EndlessInitializer");
+    assertThat(outcome.status()).isEqualTo(69);
+    assertThat(outcome.stderr())
+        .contains("class initializer of EndlessInitializer$Table", "a longer limit")
+        .doesNotContain("needs a main class");
+  }
+
   @ParameterizedTest
   @MethodSource("jdks")
   void aParallelStreamLosesAnUpdate(Jdk jdk) throws IOException {

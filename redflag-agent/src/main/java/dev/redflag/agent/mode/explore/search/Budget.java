@@ -5,6 +5,7 @@ import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.schedule.InitializerTimes;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -20,6 +21,9 @@ final class Budget {
 
   private static final int MAX_ABANDONED = 3;
 
+  /** A class initializer that takes this long is worth naming. */
+  private static final long SLOW_MILLIS = 200;
+
   /** Of the schedules that the user has asked for, one in this many may be doubtful. */
   private static final int SCHEDULES_PER_DOUBT = 100;
 
@@ -33,6 +37,8 @@ final class Budget {
   private int doubts;
   private long millisOfEnded;
   private @Nullable String outside;
+  private InitializerTimes.@Nullable Cost slowest;
+  private long millisInInitializers;
 
   /**
    * Creates the budget of one search.
@@ -111,6 +117,33 @@ final class Budget {
     }
   }
 
+  /** Notes the slowest class initializer of a schedule. */
+  void onInitializer(InitializerTimes.@Nullable Cost cost) {
+    if (cost != null && cost.millis() >= SLOW_MILLIS) {
+      millisInInitializers += cost.millis();
+      slowest = (slowest == null || cost.millis() > slowest.millis()) ? cost : slowest;
+    }
+  }
+
+  /** Returns a sentence about a class initializer that has taken most of the time, if one has. */
+  @Nullable String describeCost(String subject, boolean isProgram, Stop stop) {
+    if (slowest == null
+        || stop.kind() == Stopped.FAILURE
+        || stop.sequel() != Stop.Sequel.NONE
+        || !(isProgram || stop.kind() == Stopped.TIME)
+        || 2 * millisInInitializers < millis.getAsLong()) {
+      return null;
+    }
+    return "the class initializer of "
+        + slowest.className()
+        + " took most of the time for "
+        + subject
+        + ", so few schedules could run."
+        + (isProgram
+            ? " Each schedule of a program initializes its classes again; a test does so only once."
+            : "");
+  }
+
   /** Returns the limit that the search has reached. */
   @Nullable Stop check(boolean hasStallsLeft) {
     boolean extended =
@@ -140,8 +173,6 @@ final class Budget {
             stop.kind(),
             stop.reason(),
             outside);
-    return completed > 0
-        ? test
-        : test.stoppedBy(Stopped.NOT_EXPLORED, "no schedule ended within its limits");
+    return completed > 0 ? test : test.stoppedBy(Stopped.NOT_EXPLORED, ExploredTest.NONE_ENDED);
   }
 }

@@ -37,6 +37,8 @@ public record Limits(
   /** The time for which a search checks and shrinks its failures, besides its own. */
   public static final long ANALYSIS_MILLIS = 30_000;
 
+  private static final long MIN_ANALYSIS_MILLIS = 5_000;
+
   /**
    * What the earlier searches of one subject have found.
    *
@@ -59,6 +61,13 @@ public record Limits(
       Earlier earlier,
       Set<String> stillAlive) {
     this(schedules, exact, extraSchedules, millis, seed, inSuite, earlier, stillAlive, null);
+  }
+
+  /** Returns the time for checking and shrinking failures. A program's limit also bounds that. */
+  long analysisMillis(boolean isProgram) {
+    return (isProgram && millis > 0)
+        ? Math.min(ANALYSIS_MILLIS, Math.max(MIN_ANALYSIS_MILLIS, millis / 2))
+        : ANALYSIS_MILLIS;
   }
 
   /** Returns true if this JVM runs only one schedule of the search. */

@@ -40,6 +40,11 @@ final class Rotation {
    */
   private static final int SPURIOUS_PERIOD = 7;
 
+  /**
+   * The first schedule that may have a trailing thread. The simpler holds find most bugs sooner.
+   */
+  private static final int FIRST_TRAILER = 4 * ROUND;
+
   /** The kind of one schedule. */
   record Choice(Rules.Granularity granularity, PriorityStrategy strategy) {}
 
@@ -126,7 +131,10 @@ final class Rotation {
         return new PartialOrderSampling(seed);
       }
       String thread = threads.deal();
-      return Postponing.ofThread(seed, thread, threads.occurrence(thread));
+      int step = threads.occurrence(thread);
+      return (count >= FIRST_TRAILER && dice.nextInt(2) == 0)
+          ? Postponing.trailing(seed, thread, step)
+          : Postponing.ofThread(seed, thread, step);
     }
 
     PriorityStrategy changePriorities(long seed) {

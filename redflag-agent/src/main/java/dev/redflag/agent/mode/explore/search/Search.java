@@ -59,6 +59,10 @@ final class Search {
       stop = stop == null ? budget.check(planner.hasStallsLeft()) : stop;
       if (stop != null) {
         memoryNotices.publish(subject.name());
+        String cost = budget.describeCost(subject.name(), subject.isProgram(), stop);
+        if (cost != null) {
+          RunNotices.add(Notice.Kind.WARNING, cost);
+        }
         return resultOf(stop, false);
       }
       SearchResult soFar = resultOf(Stop.TIME, false);
@@ -72,7 +76,9 @@ final class Search {
   /** Runs one schedule, and returns why the search ends with it, if it does. */
   private @Nullable Stop run(Attempt attempt) {
     Plan plan = attempt.plan();
+
     Outcome outcome = plan.run(attempt.strategy(), budget.scheduleMillis());
+    budget.onInitializer(outcome.trace().slowestInitializer());
     Meaning meaning = Meaning.of(attempt.kind(), outcome, subject.isSkipped(), experience);
     record(attempt, outcome, meaning);
     return switch (meaning) {

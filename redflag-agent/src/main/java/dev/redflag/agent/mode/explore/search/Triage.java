@@ -25,6 +25,9 @@ final class Triage {
   private static final String LATE =
       "This does not fail the run, unless the option max-stall is at least this margin.";
 
+  private static final String LONG_WAIT =
+      "Only a timeout of an hour or more ends this wait. That may be intended, so it does not fail the run.";
+
   private final Explorer explorer;
   private final Subject subject;
   private final Limits limits;
@@ -65,7 +68,7 @@ final class Triage {
     this.limits = limits;
     this.experience = experience;
     this.planner = planner;
-    this.verifier = new Verifier(subject);
+    this.verifier = new Verifier(subject, limits.analysisMillis(subject.isProgram()));
     this.onAnalysis = onAnalysis;
   }
 
@@ -79,8 +82,24 @@ final class Triage {
     if (experience.passes() == 0) {
       doubtful.values().removeIf(failure -> failure.notes().contains(Doubt.SLEEPS.note));
     }
+    Ending.Hang wait = outcome.trace().longWait();
+    if (wait != null) {
+      onLongWait(outcome.endingIn(wait));
+    }
     verifier.onPassed(plan, outcome);
     damaged |= outcome.leftBusyThreads(); // They would slow down the class's other tests.
+  }
+
+  /** The schedule passes in virtual time, so there is none to replay. */
+  private void onLongWait(Outcome waiting) {
+    Failure failure = Failures.describe(subject.name(), waiting, List.of());
+    if (!limits.earlier().failures().contains(failure.id())) {
+      doubtful.putIfAbsent(
+          failure.id(),
+          failure
+              .asSuspected(LONG_WAIT)
+              .withSuppression(explorer.suppressions.coveringId(failure, subject.name())));
+    }
   }
 
   /** Notes that the threads of a schedule were aborted, wherever they were. */
@@ -119,7 +138,8 @@ final class Triage {
       if (!isKnown(failure) && late == null) {
         late = suspected(Verifier.scheduleOf(plan, shown, failure), LATE);
       }
-    } else if (margin <= explorer.options.stalls().failingMillis()) {
+    } else if (margin <= explorer.options.stalls().failingMillis()
+        || Failures.isJoinDeadlock(shown)) {
       Suspect first =
           verifier.firstEvidence(plan, shown, failure, experience.passes(), contaminated);
       suspect = verifier.check(plan, shown, diagnosis, first);

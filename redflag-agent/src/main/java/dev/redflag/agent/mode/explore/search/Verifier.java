@@ -45,10 +45,13 @@ final class Verifier {
   record Run(Plan plan, Outcome outcome) {}
 
   private final Subject subject;
+  private final long maxMillis;
   private @Nullable Run passed;
   private long nanos;
 
-  Verifier(Subject subject) {
+  /** Creates the verifier, given the time for all its experiments. */
+  Verifier(Subject subject, long maxMillis) {
+    this.maxMillis = maxMillis;
     this.subject = subject;
   }
 
@@ -83,9 +86,7 @@ final class Verifier {
 
   /** Returns false if a failure has left the subject unable to pass. */
   boolean mayGoOn() {
-    return passed == null
-        || millis() >= Limits.ANALYSIS_MILLIS
-        || passesAgain(passed.plan.seed() + nanos);
+    return passed == null || millis() >= maxMillis || passesAgain(passed.plan.seed() + nanos);
   }
 
   /** Returns what is known about a failure without running anything. */
@@ -306,7 +307,7 @@ final class Verifier {
 
   /** Runs a schedule, and returns null if no time is left. */
   private @Nullable Outcome run(Plan plan, Strategy strategy, long limitMillis) {
-    long left = Limits.ANALYSIS_MILLIS - millis();
+    long left = maxMillis - millis();
     long start = System.nanoTime();
     Outcome outcome = left <= 0 ? null : plan.run(strategy, Math.min(limitMillis, left));
     nanos += System.nanoTime() - start;

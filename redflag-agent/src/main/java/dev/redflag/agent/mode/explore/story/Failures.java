@@ -6,6 +6,7 @@ import dev.redflag.analysis.explore.Failure.Need;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
 import dev.redflag.runtime.mode.explore.schedule.Trace;
 import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
@@ -39,7 +40,7 @@ public final class Failures {
     Diagnosis diagnosis = Diagnosis.of(subject, outcome);
     Trace trace = outcome.trace();
     ThreadNames names = new ThreadNames(outcome.threads());
-    Lateness late = Lateness.of(trace);
+    Lateness late = isJoinDeadlock(outcome) ? null : Lateness.of(trace);
     List<String> notes = new ArrayList<>(late == null ? List.of() : late.explain(trace, names));
     trace.steps().stream()
         .filter(step -> step.operation() == Operation.SPURIOUS)
@@ -95,6 +96,14 @@ public final class Failures {
         + (places.isEmpty()
             ? ""
             : " Its last steps were those of " + String.join(", ", places.values()) + ".");
+  }
+
+  /**
+   * Returns true for a deadlock through a join. It is the code's fault, however late a thread is.
+   */
+  public static boolean isJoinDeadlock(Outcome outcome) {
+    return outcome.ending() instanceof Ending.Hang hang
+        && HangText.joinsUnderLock(hang, new ThreadNames(outcome.threads()));
   }
 
   /** Returns true if a wait in test code has returned spuriously. */

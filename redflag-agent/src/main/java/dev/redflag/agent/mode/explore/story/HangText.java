@@ -14,7 +14,10 @@ import dev.redflag.runtime.mode.explore.schedule.Ending.Stuck;
 import dev.redflag.runtime.mode.explore.schedule.Initializers;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -49,12 +52,15 @@ final class HangText {
     if (threads.size() > shown) {
       details.add("and " + Plural.of(threads.size() - shown, "more thread"));
     }
-    String advice = adviceFor(hang);
+    String advice =
+        joinsUnderLock(hang, names)
+            ? "Release the lock before the join, because the joined thread may need it to end."
+            : adviceFor(hang);
     if (!advice.isEmpty()) {
       details.add(advice);
     }
     String id = FindingId.hash(subject, "hang", fingerprintOf(hang));
-    return new Diagnosis(id, Failure.Kind.HANG, "", messageOf(hang), location, details);
+    return new Diagnosis(id, Failure.Kind.HANG, "", messageOf(hang, names), location, details);
   }
 
   /**
@@ -128,13 +134,16 @@ final class HangText {
     };
   }
 
-  private static String messageOf(Ending.Hang hang) {
+  private static String messageOf(Ending.Hang hang, ThreadNames names) {
     int count = hang.threads().size();
     String blocked = Plural.of(count, "thread") + (count == 1 ? " is blocked" : " are blocked");
     boolean loops = hang.threads().stream().anyMatch(t -> t.kind() == Stuck.Kind.LOOP);
     return switch (hang.cause()) {
       case CYCLE -> blocked + " in a deadlock";
-      case BLOCKED, UNSERVED -> "no thread can continue, and " + blocked;
+      case BLOCKED, UNSERVED ->
+          joinsUnderLock(hang, names)
+              ? blocked + " in a deadlock"
+              : "no thread can continue, and " + blocked;
       case OVERRUN -> "a loop may never end, although every thread gets its turn";
       case SPIN, OVERDUE ->
           loops
@@ -142,6 +151,35 @@ final class HangText {
               : "only periodic tasks still run, and " + blocked;
       case LEFT_BEHIND -> "the test returns, but " + blocked + " for good";
     };
+  }
+
+  /**
+   * Returns true if a thread holds a lock and waits for the end of a thread that needs that lock.
+   */
+  static boolean joinsUnderLock(Ending.Hang hang, ThreadNames names) {
+    Map<String, String> awaited = new HashMap<>();
+    Set<String> joiners = new HashSet<>();
+    for (Stuck thread : hang.cause() == Ending.Cause.BLOCKED ? hang.threads() : List.<Stuck>of()) {
+      String name = names.quoted(thread.step().thread());
+      if (thread.kind() == Stuck.Kind.WAIT && thread.awaited() instanceof Thread joined) {
+        awaited.put(name, names.quoted(joined));
+        joiners.add(name);
+      } else if (thread.owner() != null) {
+        awaited.put(name, names.quoted(thread.owner()));
+      }
+    }
+    for (String joiner : joiners) {
+      Set<String> chain = new HashSet<>();
+      for (String next = awaited.get(joiner);
+          next != null && !chain.contains(next);
+          next = awaited.get(next)) {
+        chain.add(next);
+      }
+      if (chain.contains(joiner) && !joiners.containsAll(chain)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String adviceFor(Ending.Hang hang) {

@@ -209,6 +209,9 @@ public final class Results {
       RunNotices.nothingChecked(
           "the total time ended before any test was explored. It includes the start of each worker JVM,"
               + " so raise the option total, or run fewer test JVMs at once.");
+    } else if (log().hasOnlyUnfinished()) {
+      RunNotices.nothingChecked(
+          "no schedule ended in time. Give the search a longer limit with the option for, or give the code less work.");
     } else {
       RunNotices.nothingChecked(
           "nothing could be explored. Exploration needs a main class on the class path, or a test"

@@ -69,6 +69,9 @@ public final class InitializerHooks {
       Scheduler scheduler = Turns.schedulerOf(me);
       alone = scheduler == null || scheduler.living().size() == 1;
       Initializers.begin(me, name);
+      if (scheduler != null) {
+        scheduler.referee().initializers.begin(me.id, name);
+      }
     } finally {
       SchedulerLock.unlock();
     }
@@ -81,7 +84,16 @@ public final class InitializerHooks {
   public static void onEnd(String name) {
     ProgramThread me = ProgramThreads.current();
     if (me != null) {
-      release(me, name);
+      SchedulerLock.lock();
+      try {
+        Scheduler scheduler = Turns.schedulerOf(me);
+        if (scheduler != null) {
+          scheduler.referee().initializers.end(me.id);
+        }
+        Initializers.release(me, name);
+      } finally {
+        SchedulerLock.unlock();
+      }
     }
   }
 

@@ -255,6 +255,15 @@ public final class ProgramThread {
     return awaits(Wait.Kind.PERMIT) && awaitedTask != Task.NONE;
   }
 
+  /** Returns true if the thread waits for another one, and not for a sleep or a delayed task. */
+  public boolean awaitsEvent() {
+    return (awaits(Wait.Kind.PERMIT) || awaits(Wait.Kind.NOTIFICATION))
+        && awaitedTask == Task.NONE
+        && !call.subject.endsWith("LockSupport.parkNanos")
+        && !call.subject.contains("DelayQueue.")
+        && !thread.getClass().getName().equals("java.util.TimerThread");
+  }
+
   /** Returns true for an idle worker, and for an older thread that has not run in this schedule. */
   public boolean isBystander() {
     return isIdleWorker() || (older && steps == 0);

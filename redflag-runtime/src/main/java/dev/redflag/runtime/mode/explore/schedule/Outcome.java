@@ -25,4 +25,18 @@ public record Outcome(
     Set<String> survivors,
     Set<String> uncaught,
     boolean drewRandomNumbers,
-    boolean leftBusyThreads) {}
+    boolean leftBusyThreads) {
+  /** Returns this outcome with another ending. */
+  public Outcome endingIn(Ending other) {
+    return new Outcome(
+        other,
+        trace,
+        threads,
+        outsideCause,
+        hasty,
+        survivors,
+        uncaught,
+        drewRandomNumbers,
+        leftBusyThreads);
+  }
+}

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.mode.explore.schedule;
 
 import dev.redflag.runtime.mode.explore.model.ProgramThread;
+import dev.redflag.runtime.mode.explore.model.Wait;
 import dev.redflag.runtime.mode.explore.schedule.Ending.Cause;
 import java.util.HashSet;
 import java.util.List;
@@ -24,10 +25,14 @@ public final class Referee {
   /** A thread that has run within this many steps is part of an endless loop. */
   private static final int RECENT_STEPS = 20_000;
 
+  /** Slightly less than an hour, because a timeout of one hour has begun a moment ago. */
+  private static final long LONG_WAIT_NANOS = 59 * 60_000 * VirtualClock.NANOS_PER_MILLI;
+
   private final Settings settings;
   private final Roster roster;
   private final Trace trace;
   private final Progress progress;
+  public final InitializerTimes initializers = new InitializerTimes();
   private final Throwables throwables = new Throwables();
   private final Set<String> uncaught = new HashSet<>();
 
@@ -150,6 +155,31 @@ public final class Referee {
     }
   }
 
+  /** Notes that no thread can run until a wait gives up, at least an hour from now. */
+  void checkLongWait(long now) {
+    long earliest = Timekeeper.nextDeadline(roster.living);
+    if (earliest == Wait.NEVER
+        || earliest - now < LONG_WAIT_NANOS
+        || returned != null
+        || settings.isSetUp()
+        || trace.longWait() != null) {
+      return;
+    }
+    boolean givesUp = false;
+    for (ProgramThread thread : roster.living) {
+      if (thread.deadline() != Wait.NEVER && !thread.isBystander()) {
+        if (!thread.awaitsEvent()) {
+          return; // The program means to let this much time pass.
+        }
+        givesUp |= thread.deadline() == earliest;
+      }
+    }
+    if (givesUp) {
+      trace.setLongWait(
+          Hangs.describe(Cause.BLOCKED, roster.living, settings.rules(), Long.MAX_VALUE));
+    }
+  }
+
   void onLoop() {
     sinceReturn += (returned == null || settings.isProgram()) ? 0 : LOOP_STEPS;
   }
@@ -164,6 +194,7 @@ public final class Referee {
       over = true;
       ending = ending == null ? how : ending;
       survivors = roster.survivors();
+      trace.setSlowestInitializer(initializers.slowest());
       trace.close(Integer.MAX_VALUE, progress.longest());
       Cleanup.assignExits(
           settings, how, returned == null ? roster.all.get(0) : returned, roster.all);

@@ -367,6 +367,9 @@ public final class Scheduler {
   /** Advances time when no thread can run. Otherwise the schedule is over, or it must wait. */
   private boolean tryAdvance() {
     referee.beforeJump();
+    if (!isOver() && !mayBeWokenLate() && !hasOutsideWork()) {
+      referee.checkLongWait(clock.now());
+    }
     if (!isOver() && timekeeper.tryJump(living)) {
       referee.onJump();
       return true;

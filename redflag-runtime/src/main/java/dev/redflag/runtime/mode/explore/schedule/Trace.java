@@ -54,6 +54,8 @@ public final class Trace {
   private final BitSet nearDeadline = new BitSet();
   private boolean hasDeadlines;
   private boolean hasUntriedOrders;
+  private InitializerTimes.@Nullable Cost slowestInitializer;
+  private Ending.@Nullable Hang longWait;
   private long longestRepetition;
   private boolean truncated;
   private boolean closed;
@@ -253,5 +255,25 @@ public final class Trace {
   /** Returns true if the schedule had too many steps to record. */
   public boolean isTruncated() {
     return truncated;
+  }
+
+  void setLongWait(Ending.Hang threads) {
+    longWait = threads;
+  }
+
+  /**
+   * Returns the threads at the first moment at which only a timeout of an hour or more was left.
+   */
+  public Ending.@Nullable Hang longWait() {
+    return longWait;
+  }
+
+  void setSlowestInitializer(InitializerTimes.@Nullable Cost cost) {
+    slowestInitializer = cost;
+  }
+
+  /** Returns the class initializer that has taken the most real time in this schedule. */
+  public InitializerTimes.@Nullable Cost slowestInitializer() {
+    return slowestInitializer;
   }
 }

@@ -23,14 +23,14 @@ public class PartialOrderSampling extends PriorityStrategy {
     for (int i = 0; i < candidates.size(); i++) {
       ProgramThread other = candidates.get(i);
       if (other != chosen && other.conflictsWith(chosen)) {
-        onConflict(other);
+        onConflict(other, chosen);
       }
     }
     return chosen;
   }
 
   /** Reports that an operation runs that conflicts with the pending operation of a thread. */
-  protected void onConflict(ProgramThread thread) {
+  protected void onConflict(ProgramThread thread, ProgramThread running) {
     thread.priority = dice.nextFraction();
   }
 }

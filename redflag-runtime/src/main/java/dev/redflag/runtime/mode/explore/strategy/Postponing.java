@@ -30,6 +30,11 @@ public final class Postponing extends PartialOrderSampling {
   private int arrivalsToSkip;
   private int holdsLeft;
 
+  /**
+   * Whether the thread is held at each later step too, until a conflicting operation lets it go.
+   */
+  private boolean trails;
+
   /** If a crowd is held, the arrivals at the place by thread. */
   private @Nullable Map<String, Integer> arrivals;
 
@@ -63,9 +68,31 @@ public final class Postponing extends PartialOrderSampling {
     return new Postponing(seed, null, threadId, step);
   }
 
+  /**
+   * Holds one thread at each step from a given one. It may take a step right after an operation on
+   * the same variable, so it sees states that last for one step of a long-running thread.
+   */
+  public static Postponing trailing(long seed, String threadId, int step) {
+    Postponing strategy = ofThread(seed, threadId, step);
+    strategy.trails = true;
+    return strategy;
+  }
+
   @Override
   public void onArrival(ProgramThread thread) {
     super.onArrival(thread);
+    if (trails) {
+      boolean isTrailer = thread.id.equals(threadId);
+      if (isTrailer
+          && thread.steps >= step
+          && thread.target != null
+          && thread.operation != Operation.RESUME) {
+        thread.priority -= 1;
+      } else if (isTrailer) {
+        thread.priority = 1; // It must arrive before the others have finished.
+      }
+      return;
+    }
     boolean atPlace =
         place != null
             && thread.point == place.point
@@ -89,9 +116,14 @@ public final class Postponing extends PartialOrderSampling {
   }
 
   @Override
-  protected void onConflict(ProgramThread thread) {
-    if (!holds(thread) || dice.nextFraction() < release) {
-      super.onConflict(thread);
+  protected void onConflict(ProgramThread thread, ProgramThread running) {
+    if (trails && holds(thread)) {
+      // The fields of one object have one target.
+      boolean isSameVariable =
+          thread.operation == Operation.CALL || thread.point.subject.equals(running.point.subject);
+      thread.priority = (isSameVariable && dice.nextInt(2) == 0) ? 1 : thread.priority;
+    } else if (!holds(thread) || dice.nextFraction() < release) {
+      super.onConflict(thread, running);
     }
   }
 }
