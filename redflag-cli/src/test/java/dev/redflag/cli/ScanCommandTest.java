@@ -65,7 +65,7 @@ class ScanCommandTest {
             "Candidate 1: Stored.hits",
             "at Stored.take(Stored.java:5)",
             "at Stored.isFull(Stored.java:6)",
-            "-Dredflag.threadSafe=Stored",
+            "--thread-safe=Stored",
             "2 candidates (0 suppressed) in 1 class");
     assertThat(redflag(66, "scan --fail-on-candidates --thread-safe Stored,Typo ~"))
         .contains("Stored.plain", "'Typo' matches no scanned class");

@@ -262,7 +262,10 @@ record Conflict(
     } else if (cause == Cause.NO_LOCK
         || (cause == Cause.TASK && !write.manner.isLocked() && !other.manner.isLocked())
         || pattern() == RaceClass.DOUBLE_CHECKED_LOCKING) {
-      return Advice.ofObject(String.valueOf(object), pattern());
+      return object == null
+          ? Advice.ofField(
+              pattern(), variable.path().isStatic && variable.path().fields.size() == 1)
+          : Advice.ofObject(object, pattern());
     }
     return other.handsOut()
         ? "return a copy that is made under the lock"

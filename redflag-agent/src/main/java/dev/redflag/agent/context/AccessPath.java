@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
 
 /** The calls that lead from the project's code, through libraries, to one access of a race. */
 final class AccessPath {
@@ -109,6 +110,23 @@ final class AccessPath {
     return call != null && callee != null && search(call).callsStatic(callee.getMethodName());
   }
 
+  /** Returns true if the project calls an object in a field that it inherits from a library. */
+  boolean callsInheritedPart() {
+    Holder holder = entersStatically() ? null : holderInProject();
+    for (String name = holder == null ? null : holder.className();
+        holder != null && name != null;
+        name = classes.superclassOf(name)) {
+      ClassNode type = classes.classFile(name);
+      if (type != null
+          && type.fields.stream().anyMatch(field -> field.name.equals(holder.name()))) {
+        return !classes.isOfProject(name)
+            && projectCall != null
+            && classes.extendsClass(projectCall.frame().getClassName(), name);
+      }
+    }
+    return false;
+  }
+
   /** Returns the field from which the accessing code takes the racing array or JDK object. */
   @Nullable Holder holderAtAccess() {
     Call innermost = libraryCalls.isEmpty() ? projectCall : libraryCalls.get(0);
@@ -123,7 +141,7 @@ final class AccessPath {
       return null;
     }
     return entersStatically()
-        ? search(call).ofOperand(callee.getMethodName(), this::mayHoldObject)
+        ? search(call).ofOperand(callee.getMethodName(), access.write(), this::mayHoldObject)
         : holderAt(call);
   }
 
@@ -139,7 +157,10 @@ final class AccessPath {
     return operation == null
         ? search(call).ofElement(access.write(), race.variable())
         : search(call)
-            .ofOperand(operation.substring(operation.lastIndexOf('.') + 1), this::mayHoldObject);
+            .ofOperand(
+                operation.substring(operation.lastIndexOf('.') + 1),
+                access.write(),
+                this::mayHoldObject);
   }
 
   private HolderSearch search(Call call) {

@@ -18,10 +18,14 @@ import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.SiteIndex;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
@@ -29,6 +33,13 @@ import org.objectweb.asm.tree.ClassNode;
  * removes such a race, but the code still does things in the wrong order.
  */
 record Causes(ProgramClasses classes) {
+  private static final Set<RaceClass> ADVISE_VOLATILE =
+      Set.of(
+          RaceClass.FLAG,
+          RaceClass.SAME_VALUE_WRITE,
+          RaceClass.TORN_VALUE,
+          RaceClass.STATIC_FIELD,
+          RaceClass.UNORDERED);
   private static final String KEEP_LOCAL =
       "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call";
 
@@ -56,6 +67,11 @@ record Causes(ProgramClasses classes) {
   }
 
   private Finding ofField(RaceRecord race, Finding finding) {
+    if (escapesConstructor(race)) {
+      return withFix(
+          finding,
+          "the constructor lets another thread use the object before it has set this field; start the thread or register the object last, best after the constructor has returned");
+    }
     if (isWrittenAfterHandOver(race)) {
       return withCause(
           finding,
@@ -73,10 +89,59 @@ record Causes(ProgramClasses classes) {
           finding,
           (isStatic ? "this static field" : "this " + owner + " object")
               + " is shared between threads, and each replaces what another has stored; "
-              + (isStatic ? "use a ThreadLocal or" : "give each thread its own instance, use")
+              + ((isStatic || classes.isEnum(owner))
+                  ? "use a ThreadLocal or"
+                  : "give each thread its own instance, use")
               + " a local variable, or hold one lock from the write to the last use");
     }
+    if (ADVISE_VOLATILE.contains(finding.raceClass()) && isUpdatedWithoutLock(race)) {
+      return withFix(
+          finding,
+          "other code computes this field from its old value, so guard every access with one lock, or use an atomic class such as AtomicInteger or AtomicLong; volatile alone is not enough");
+    }
     return finding;
+  }
+
+  /**
+   * Returns true if a constructor sets a final field too late, or has started the reading thread.
+   */
+  private boolean escapesConstructor(RaceRecord race) {
+    AccessRecord write = race.current().write() ? race.current() : race.earlier();
+    AccessRecord other = race.current().write() ? race.earlier() : race.current();
+    Site site = write.site();
+    if (race.kind() != RaceRecord.LocationKind.FIELD
+        || site == null
+        || !site.method().equals("<init>")) {
+      return false;
+    }
+    ClassNode type = classes.classFile(site.className());
+    boolean isFinal =
+        type != null
+            && type.fields.stream()
+                .anyMatch(
+                    field ->
+                        field.name.equals(site.field()) && (field.access & Opcodes.ACC_FINAL) != 0);
+    return isFinal
+        || (has(write, AccessShape.ON_THIS)
+            && Stream.of(other.threadCreation())
+                .anyMatch(
+                    frame ->
+                        frame.getMethodName().equals("<init>")
+                            && frame.getClassName().equals(site.className())));
+  }
+
+  /** A volatile field would remove the race, and still lose the updates of any such code. */
+  private static boolean isUpdatedWithoutLock(RaceRecord race) {
+    Site raced = race.current().site();
+    return raced != null
+        && raced.field() != null
+        && SiteIndex.BY_NAME.sites(raced.field()).stream()
+            .anyMatch(
+                site ->
+                    Objects.equals(site.fieldOwner(), raced.fieldOwner())
+                        && !site.method().startsWith("<")
+                        && AccessShape.has(site.shape(), UPDATE)
+                        && !AccessShape.has(site.shape(), AccessShape.LOCKED));
   }
 
   /** Returns the advice for a test that does not wait properly for another thread, or null. */

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds its context to a finding. Safe for use by several threads. */
@@ -45,7 +46,17 @@ public final class FindingContexts {
    * the finding counts as the project's.
    */
   public synchronized Finding findingOf(RaceRecord record) {
-    return withRoot(record, classify(record));
+    return withRoot(record, classify(withDoubtOfFrozenArray(record)));
+  }
+
+  private RaceRecord withDoubtOfFrozenArray(RaceRecord record) {
+    try {
+      classes.expire();
+      String doubt = new FrozenArrays(classes::classFile).doubt(record);
+      return doubt == null ? record : record.withDoubt(doubt);
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      return record;
+    }
   }
 
   private Finding classify(RaceRecord record) {
@@ -83,14 +94,17 @@ public final class FindingContexts {
   }
 
   /** Adds the path of a race between twins, and the advice for its root. */
-  private static Finding withRoot(RaceRecord record, Finding finding) {
+  private Finding withRoot(RaceRecord record, Finding finding) {
     SharedPath path = record.sharedPath();
     if (path == null) {
       return finding;
     }
     FindingContext context = finding.context().withSharedThrough(path.fields(), path.narrowest());
+    boolean inEnum =
+        Stream.of(path.root(), path.narrowest())
+            .anyMatch(field -> classes.isEnum(field.substring(0, field.lastIndexOf('.'))));
     return finding.withContext(
-        context.fix() == null ? context.withFix(Advice.ofRoot(finding, path)) : context);
+        context.fix() == null ? context.withFix(Advice.ofRoot(finding, path, inEnum)) : context);
   }
 
   private FindingContext contextOf(
@@ -107,7 +121,8 @@ public final class FindingContexts {
           objectOf(finding, record, current, earlier),
           doubt);
     }
-    if (finding.kind().isRace() && misuse.explains(finding, current, earlier)) {
+    if (finding.kind().isRace()
+        && misuse.explains(finding, current, earlier, record.sharedPath())) {
       SharedObject object = libraryObjectOf(finding, current, earlier);
       return new FindingContext(Origin.PROJECT, jar, module, List.of(), object, doubt)
           .withFix(Advice.ofLibraryObject(object.type(), misuse.isDeclaredUnsafe(current)));

@@ -99,20 +99,58 @@ final class HolderSearch {
   /**
    * Returns the field that holds the receiver or an argument of the line's calls of a method.
    *
-   * @param mayHold tests whether a field's type can hold the racing object
+   * @param write whether the call changes the racing object
+   * @param mayHold tests whether a type can hold the racing object
    */
-  @Nullable Holder ofOperand(String method, Predicate<Type> mayHold) {
+  @Nullable Holder ofOperand(String method, boolean write, Predicate<Type> mayHold) {
     return only(
         use -> isCall(use, method),
         use -> {
+          List<Integer> candidates = racingOperands(use, write, mayHold);
           List<Holder> all = new ArrayList<>();
-          int operands = argumentCount(use) + (isStatic(use) ? 0 : 1);
-          for (int depth = 0; depth < operands; depth++) {
-            all.addAll(holders(use, depth));
+          for (int depth : candidates) {
+            List<Holder> found = holders(use, depth);
+            if (found.isEmpty() && candidates.size() > 1) {
+              return List.of(); // The racing object may be the one that no field holds.
+            }
+            all.addAll(found);
           }
-          all.removeIf(holder -> operands > 1 && !mayHold.test(holder.type()));
+          if (candidates.isEmpty()) { // The declared types are too general, so the fields' decide.
+            int operands = argumentCount(use) + (isStatic(use) ? 0 : 1);
+            for (int depth = 0; depth < operands; depth++) {
+              all.addAll(holders(use, depth));
+            }
+            all.removeIf(holder -> operands > 1 && !mayHold.test(holder.type()));
+          }
           return all;
         });
+  }
+
+  private static List<Integer> racingOperands(Use call, boolean write, Predicate<Type> mayHold) {
+    return racingOperands((MethodInsnNode) call.instruction(), write, mayHold);
+  }
+
+  /** Returns the stack depths of the operands of a call that can be the racing object. */
+  static List<Integer> racingOperands(MethodInsnNode call, boolean write, Predicate<Type> mayHold) {
+    if (call.name.equals("arraycopy")) {
+      return List.of(write ? 2 : 4);
+    }
+    Type[] arguments = Type.getArgumentTypes(call.desc);
+    List<Integer> depths = new ArrayList<>();
+    if (call.getOpcode() != Opcodes.INVOKESTATIC
+        && !call.name.equals("<init>")
+        && mayHold.test(Type.getObjectType(call.owner))) {
+      depths.add(arguments.length);
+      if (write) {
+        return depths; // A call such as addAll changes its receiver, and only reads its argument.
+      }
+    }
+    for (int i = 0; i < arguments.length; i++) {
+      if (mayHold.test(arguments[i])) {
+        depths.add(arguments.length - 1 - i);
+      }
+    }
+    return depths;
   }
 
   /** Returns true if the line calls a static method of this name. */
@@ -183,7 +221,7 @@ final class HolderSearch {
   }
 
   /** Returns the distance of an array's load or store opcode from that of {@code int[]}. */
-  private static int elementKind(String arrayType) {
+  static int elementKind(String arrayType) {
     int load =
         switch (arrayType) {
           case "int[]" -> Opcodes.IALOAD;

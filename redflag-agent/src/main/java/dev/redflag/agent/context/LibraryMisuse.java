@@ -2,12 +2,15 @@ package dev.redflag.agent.context;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.runtime.race.SharedPath;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
@@ -38,7 +41,11 @@ final class LibraryMisuse {
     this.classes = classes;
   }
 
-  boolean explains(Finding finding, AccessPath current, AccessPath earlier) {
+  /**
+   * Returns true if the project is to blame, given the path to the object of a race between twins.
+   */
+  boolean explains(
+      Finding finding, AccessPath current, AccessPath earlier, @Nullable SharedPath shared) {
     if (finding.kind() == Finding.Kind.STATIC
         || current.projectFrame() == null
         || current.jar() == null
@@ -51,6 +58,10 @@ final class LibraryMisuse {
     }
     List<String> path = current.libraryClasses();
     String called = path.get(path.size() - 1);
+    if (current.callsInheritedPart()
+        || (shared != null && !current.entersStatically() && !isShared(called, finding, shared))) {
+      return false;
+    }
     boolean unsafe =
         safetyOf(called) == ThreadSafety.DECLARED_UNSAFE
             || (!signs.contains(ThreadSafety.INTENDED) && !isCaching(finding, called));
@@ -59,6 +70,25 @@ final class LibraryMisuse {
       return true;
     }
     return false;
+  }
+
+  /**
+   * Returns false if each twin has called an object of its own, which reaches the race through the
+   * library's inner structures. A wrapper around an object that the project holds is no such case.
+   */
+  private boolean isShared(String called, Finding finding, SharedPath shared) {
+    List<String> owners =
+        Stream.concat(
+                shared.fields().stream(),
+                Stream.ofNullable(finding.kind() == Finding.Kind.FIELD ? finding.variable() : null))
+            .distinct()
+            .map(field -> field.substring(0, field.lastIndexOf('.')))
+            .toList();
+    return owners.stream().filter(owner -> !classes.isOfProject(owner)).count() <= 1
+        || owners.stream()
+            .anyMatch(
+                owner ->
+                    classes.extendsClass(called, owner) || classes.extendsClass(owner, called));
   }
 
   /** Returns true if the class that the project calls says that threads must not share it. */

@@ -75,6 +75,30 @@ final class ProgramClasses {
     return known.orElse(null);
   }
 
+  /** Returns true for a loaded class of the project. */
+  boolean isOfProject(String className) {
+    CodeLocation location = locationOf(className);
+    return location != null && location.isProject();
+  }
+
+  /** Returns the superclass of a loaded class outside the JDK. */
+  @Nullable String superclassOf(String className) {
+    Class<?> type = find(className);
+    Class<?> parent = type == null ? null : type.getSuperclass();
+    return parent == null ? null : parent.getName();
+  }
+
+  /** Returns true if a loaded class outside the JDK is another one, or a subclass of it. */
+  boolean extendsClass(@Nullable String className, String other) {
+    return className != null
+        && (className.equals(other) || extendsClass(superclassOf(className), other));
+  }
+
+  /** Returns true for a loaded enum, and for the class of one of its constants. */
+  boolean isEnum(String className) {
+    return extendsClass(className, Enum.class.getName());
+  }
+
   private @Nullable Class<?> find(String className) {
     if (stale && !loaded.containsKey(className)) {
       scan();

@@ -96,8 +96,12 @@ public final class Advice {
             + ". If its documentation says that it is, the race is the library's: upgrade it, or report the race to its authors";
   }
 
-  /** Returns the fix for a race between twins, or null if the usual one fits its root. */
-  public static @Nullable String ofRoot(Finding finding, SharedPath path) {
+  /**
+   * Returns the fix for a race between twins, or null if the usual one fits its root.
+   *
+   * @param inEnum whether the state belongs to an enum, whose constants nobody can create
+   */
+  public static @Nullable String ofRoot(Finding finding, SharedPath path, boolean inEnum) {
     String field = path.narrowest();
     boolean isVariable = field.equals(finding.variable());
     boolean holdsJdkObject =
@@ -105,17 +109,26 @@ public final class Advice {
     boolean isLazy =
         finding.raceClass() == RaceClass.LAZY_INITIALIZATION
             || finding.raceClass() == RaceClass.DOUBLE_CHECKED_LOCKING;
+    boolean isOfConstructor =
+        finding.raceClass() == RaceClass.UNSAFE_PUBLICATION
+            && finding.accesses().stream()
+                .anyMatch(access -> NormalizedNames.place(access).endsWith(".<init>"));
     if (!finding.kind().isRace()
         || holdsJdkObject
         || finding.raceClass().benign()
-        || (isVariable && isLazy)) {
+        || isLazy
+        || isOfConstructor) {
       return null;
     }
-    String remedy =
-        isVariable
-            ? "if the value belongs to one call, keep it in a local variable; otherwise "
-                + finding.raceClass().repair()
-            : "create that object for each call and keep it in a local variable, or make it thread-safe";
+    String remedy;
+    if (isVariable || inEnum) {
+      remedy =
+          "if the value belongs to one call, keep it in a local variable; otherwise "
+              + ofPattern(finding);
+    } else {
+      remedy =
+          "create that object for each call and keep it in a local variable, or make it thread-safe";
+    }
     String cause =
         "all callers share "
             + (isVariable ? "" : "the object in ")
@@ -124,7 +137,7 @@ public final class Advice {
             + "; ";
     return cause
         + remedy
-        + (path.isStatic()
+        + ((path.isStatic() || inEnum)
             ? ""
             : ". A bean with state for one caller can also get the request or prototype scope");
   }
@@ -155,9 +168,23 @@ public final class Advice {
           + " does not synchronize; give each thread its own instance, or guard every use with"
           + " one lock";
     }
+    return ofPattern(finding);
+  }
+
+  private static String ofPattern(Finding finding) {
     return finding.kind() == Finding.Kind.OBJECT
         ? ofObject(finding.variable(), finding.raceClass())
-        : finding.raceClass().repair();
+        : ofField(finding.raceClass(), finding.kind() == Finding.Kind.STATIC);
+  }
+
+  /** Returns the fix of a pattern. Only a static field can be set by a static initializer. */
+  public static String ofField(RaceClass pattern, boolean isStatic) {
+    if (!isStatic && pattern == RaceClass.DOUBLE_CHECKED_LOCKING) {
+      return "make the field volatile, or set it in the constructor and make it final";
+    } else if (!isStatic && pattern == RaceClass.LAZY_INITIALIZATION) {
+      return "initialize the field in the constructor and make it final, or under one lock that readers also take";
+    }
+    return pattern.repair();
   }
 
   /** Returns the fix for a shared object of a class, or else the usual fix of a pattern. */

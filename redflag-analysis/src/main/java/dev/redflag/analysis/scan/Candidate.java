@@ -1,5 +1,6 @@
 package dev.redflag.analysis.scan;
 
+import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
@@ -109,6 +110,25 @@ public record Candidate(
         other,
         newSuppression,
         finding);
+  }
+
+  /** Returns this candidate with the finding that proves it, if any, and with that one's advice. */
+  Candidate withProof(@Nullable Finding finding) {
+    return finding == null
+        ? withStatus(suppression, null)
+        : new Candidate(
+            variable,
+            object,
+            sharedThrough,
+            undeclaredClass,
+            pattern,
+            score,
+            reason,
+            Advice.of(finding),
+            write,
+            other,
+            suppression,
+            finding.id());
   }
 
   /** Returns true if a finding is a proved race on this variable, or on the object in it. */

@@ -45,13 +45,8 @@ public record Scan(
   public Scan withProofs(List<Finding> findings) {
     return map(
         candidate ->
-            candidate.withStatus(
-                candidate.suppression(),
-                findings.stream()
-                    .filter(candidate::isProvedBy)
-                    .map(Finding::id)
-                    .findFirst()
-                    .orElse(null)));
+            candidate.withProof(
+                findings.stream().filter(candidate::isProvedBy).findFirst().orElse(null)));
   }
 
   /** Combines two scans, of which either may be null. */

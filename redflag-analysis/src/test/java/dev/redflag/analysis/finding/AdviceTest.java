@@ -3,6 +3,8 @@ package dev.redflag.analysis.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.Races;
+import dev.redflag.runtime.race.SharedPath;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,5 +26,25 @@ class AdviceTest {
   @Test
   void doesNotAskToChangeADependencysCode() {
     assertThat(Advice.of(Races.inJar("lib.jar", "lib.A.f"))).contains("upgrade it");
+  }
+
+  @Test
+  void offersAStaticInitializerOnlyForAStaticField() {
+    for (RaceClass pattern :
+        List.of(RaceClass.LAZY_INITIALIZATION, RaceClass.DOUBLE_CHECKED_LOCKING)) {
+      assertThat(Advice.ofField(pattern, true)).contains("static initializer");
+      assertThat(Advice.of(Races.onField("a.B.f", "a.B.m", "a.B.m").withClass(pattern, "")))
+          .contains("constructor")
+          .doesNotContain("static");
+    }
+  }
+
+  @Test
+  void neverAsksToCreateAnEnumConstant() {
+    Finding race =
+        Races.onField("a.Coin.uses", "a.Coin.m", "a.Coin.m").withClass(RaceClass.LOST_UPDATE, "");
+    SharedPath path = new SharedPath(List.of("a.Coin.DIME"), true, "a.Coin.DIME");
+    assertThat(Advice.ofRoot(race, path, false)).contains("create that object for each call");
+    assertThat(Advice.ofRoot(race, path, true)).contains("under one lock").doesNotContain("create");
   }
 }

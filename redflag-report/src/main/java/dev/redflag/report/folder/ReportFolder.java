@@ -40,7 +40,7 @@ public final class ReportFolder {
     try (Writer out = WellFormedWriter.open(folder.resolve(JUNIT))) {
       JunitReport.write(run, policy, out);
     }
-    HtmlReport.write(run, sources, folder);
+    HtmlReport.write(run, policy, sources, folder);
   }
 
   /** Deletes the files that state a run's result, so that they cannot pass for a later run's. */

@@ -1,6 +1,7 @@
 package dev.redflag.report.html;
 
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
@@ -35,12 +36,14 @@ public final class HtmlReport {
   private static final int MAX_FINDINGS = 5_000;
 
   private final Run run;
+  private final FailurePolicy policy;
   private final SourceRoots sources;
   private final List<RaceGroup> groups;
   private final Overview overview;
   private final Map<RaceGroup, Integer> positions = new IdentityHashMap<>();
 
-  private HtmlReport(Run run, SourceRoots sources) {
+  private HtmlReport(Run run, FailurePolicy policy, SourceRoots sources) {
+    this.policy = policy;
     this.run = run;
     this.sources = sources;
     this.groups = RaceGroup.of(run.findings());
@@ -51,10 +54,12 @@ public final class HtmlReport {
   /**
    * Writes the pages into a folder that is there.
    *
+   * @param policy selects the findings that the heading counts
    * @param sources where the program's source files are looked for
    */
-  public static void write(Run run, SourceRoots sources, Path folder) throws IOException {
-    HtmlReport report = new HtmlReport(run, sources);
+  public static void write(Run run, FailurePolicy policy, SourceRoots sources, Path folder)
+      throws IOException {
+    HtmlReport report = new HtmlReport(run, policy, sources);
     for (int page = 0; page < report.pages(); page++) {
       try (Writer out = WellFormedWriter.open(folder.resolve(name(page)))) {
         report.page(page, new Html(out));
@@ -84,8 +89,7 @@ public final class HtmlReport {
   private void page(int page, Html html) throws IOException {
     int first = page * A_PAGE;
     List<RaceGroup> here = groups.subList(first, Math.min(shown(), first + A_PAGE));
-    List<RaceGroup> open =
-        groups.stream().filter(group -> !group.findings().get(0).suppressed()).toList();
+    List<RaceGroup> open = RaceGroup.of(run.findings().stream().filter(policy::fails).toList());
     int failed = run.openFailures().size();
     html.begin(
         "Redflag: "

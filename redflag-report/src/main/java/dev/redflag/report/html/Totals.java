@@ -16,18 +16,28 @@ final class Totals {
   /**
    * Writes the totals.
    *
-   * @param open the groups of findings that are not suppressed
+   * @param open the groups of findings that fail the run
    */
   static void write(Run run, List<RaceGroup> open, Html html) throws IOException {
     html.markup("<nav class=\"headline\" aria-label=\"totals\">\n");
     boolean onlyRaces = open.stream().allMatch(group -> group.lead().kind().isRace());
-    String detail = open.size() == run.open() ? "" : " (" + run.open() + " findings)";
+    long failing = open.stream().mapToLong(group -> group.findings().size()).sum();
+    String detail = open.size() == failing ? "" : " (" + failing + " findings)";
     tile(
         html,
         "races",
         Integer.toString(open.size()),
         (onlyRaces ? "data race" : "problem") + (open.size() == 1 ? "" : "s") + detail,
         !open.isEmpty());
+    long others = run.open() - failing;
+    if (others > 0) {
+      tile(
+          html,
+          "races",
+          Long.toString(others),
+          others == 1 ? "finding does not fail the run" : "findings do not fail the run",
+          false);
+    }
     Exploration exploration = run.exploration();
     if (exploration == null) {
       tile(html, "schedules", "–", "schedules were not explored", false);

@@ -124,10 +124,13 @@ public final class ScanText {
     String write = shortName(candidate.write().entry());
     String other = shortName(candidate.other().entry());
     String twins =
-        "with -Dredflag.twins"
+        "with "
+            + OptionStyle.CURRENT.twins
             + (candidate.undeclaredClass() == null
                 ? ""
-                : " -Dredflag.threadSafe=" + candidate.undeclaredClass().replace('$', '?'));
+                : " "
+                    + OptionStyle.CURRENT.threadSafe(
+                        candidate.undeclaredClass().replace('$', '?')));
     return (write.equals(other) || candidate.write().locks().isEmpty())
         ? "run a test of " + write + " " + twins
         : "write a test that calls "

@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.report.Samples;
 import dev.redflag.report.source.SourceRoots;
 import java.io.File;
@@ -49,7 +50,8 @@ class BrowserTest {
   @Test
   void suppressedFindingsStartCollapsed() throws Exception {
     var suppressed = Samples.run().findings().stream().filter(f -> f.suppressed()).toList();
-    HtmlReport.write(Samples.run().withFindings(suppressed), SourceRoots.NONE, folder);
+    HtmlReport.write(
+        Samples.run().withFindings(suppressed), FailurePolicy.ALL, SourceRoots.NONE, folder);
     assertThat(folder.resolve("index.html"))
         .content()
         .contains("<details class=\"finding\"")
@@ -58,7 +60,7 @@ class BrowserTest {
 
   @Test
   void loadsFromDiskAndRunsItsScript() throws Exception {
-    HtmlReport.write(Samples.run(), SourceRoots.NONE, folder);
+    HtmlReport.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
     assertThat(dom("index.html#" + Samples.object().id()))
         .contains("3 of 3 shown")
         .containsPattern("id=\"" + Samples.object().id() + "\"[^>]* open=");
@@ -76,7 +78,7 @@ class BrowserTest {
 
   @Test
   void longNamesDoNotWidenThePageOnAPhone() throws Exception {
-    HtmlReport.write(Samples.run(), SourceRoots.NONE, folder);
+    HtmlReport.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
     String probe =
         """
         <script>
@@ -152,6 +154,7 @@ class BrowserTest {
         new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null);
     HtmlReport.write(
         Samples.run().withExploration(Exploration.of(test, 1, List.of(failure), Map.of())),
+        FailurePolicy.ALL,
         SourceRoots.of(List.of(sources)),
         folder);
     String probe =
@@ -220,7 +223,7 @@ class BrowserTest {
 
   /** What a script sees that is added to the page, in a frame of that width. */
   private JsonObject seen(int width, String... options) throws Exception {
-    HtmlReport.write(Samples.run(), SourceRoots.NONE, folder);
+    HtmlReport.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
     return seenInFrame(width, resource("probe.html"), options);
   }
 

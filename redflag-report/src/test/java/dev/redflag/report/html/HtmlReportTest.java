@@ -8,6 +8,7 @@ import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Golden;
 import dev.redflag.report.Samples;
@@ -25,7 +26,7 @@ class HtmlReportTest {
   @TempDir Path folder;
 
   private String page(Run run, String name) throws IOException {
-    HtmlReport.write(run, SourceRoots.NONE, folder);
+    HtmlReport.write(run, FailurePolicy.ALL, SourceRoots.NONE, folder);
     return Files.readString(folder.resolve(name));
   }
 
@@ -152,5 +153,31 @@ class HtmlReportTest {
         .doesNotContain("<init>")
         .doesNotContain("<odd>")
         .doesNotContain("<img");
+  }
+
+  @Test
+  void theHeadingCountsOnlyWhatFailsTheRun() throws IOException {
+    Finding own = on("own");
+    Finding foreign =
+        on("foreign")
+            .withContext(
+                new FindingContext(
+                    FindingContext.Origin.DEPENDENCY, "lib.jar", null, List.of(), null, null));
+    HtmlReport.write(
+        Samples.run().withFindings(List.of(own, foreign)),
+        FailurePolicy.PROJECT,
+        SourceRoots.NONE,
+        folder);
+    assertThat(folder.resolve("index.html"))
+        .content()
+        .contains("1 data race</h1>", "<b>1</b> finding does not fail the run");
+    HtmlReport.write(
+        Samples.run().withFindings(List.of(foreign)),
+        FailurePolicy.PROJECT,
+        SourceRoots.NONE,
+        folder);
+    assertThat(folder.resolve("index.html"))
+        .content()
+        .contains("0 data races</h1>", "<a href=\"#races\"><b>0</b>");
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Samples;
 import dev.redflag.report.source.SourceRoots;
@@ -36,7 +37,10 @@ class PageScriptTest {
     Finding known = Samples.element().withSuppression(Finding.BASELINE);
     List<Finding> findings = List.of(Samples.field(), Samples.object(), known);
     HtmlReport.write(
-        new Run(samples.tool(), findings, samples.coverage()), SourceRoots.NONE, folder);
+        new Run(samples.tool(), findings, samples.coverage()),
+        FailurePolicy.ALL,
+        SourceRoots.NONE,
+        folder);
     browser.getOptions().setThrowExceptionOnScriptError(true);
     page = browser.getPage(folder.resolve("index.html").toUri().toURL());
   }

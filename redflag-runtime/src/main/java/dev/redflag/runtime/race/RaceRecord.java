@@ -87,6 +87,26 @@ public record RaceRecord(
         newDoubt, object, ofTest, evidence, path);
   }
 
+  /** Returns this race as one that is only suspected. */
+  public RaceRecord withDoubt(String newDoubt) {
+    return new RaceRecord(
+        detector,
+        kind,
+        variable,
+        index,
+        proved,
+        level,
+        accuracy,
+        caught,
+        current,
+        earlier,
+        newDoubt,
+        object,
+        attribution,
+        evidence,
+        sharedPath);
+  }
+
   /** A record without a doubt, an object or tests. */
   public RaceRecord(
       String detector,
