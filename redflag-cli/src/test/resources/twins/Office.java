@@ -19,12 +19,8 @@ public class Office {
 
     static synchronized Post replace(Post post) {
       Post previous = standard;
-      setStandard(post);
-      return previous;
-    }
-
-    static void setStandard(Post post) {
       standard = post;
+      return previous;
     }
 
     public static void send() {
@@ -197,21 +193,17 @@ public class Office {
   }
 
   @Shop.Service
-  public static class StockCache {
-    final Shop.Stock stock;
-    Integer left;
+  public static class Tickets {
+    private int next;
 
-    public StockCache(Shop.Stock stock) {
-      this.stock = stock;
+    public void setNext(int first) {
+      next = first;
     }
 
-    public synchronized int left() {
-      return left == null ? (left = stock.left()) : left;
+    public int next() {
+      return next++;
     }
   }
-
-  @Shop.Service
-  public record Desk(String owner) {}
 
   public static class Meter {
     int count;

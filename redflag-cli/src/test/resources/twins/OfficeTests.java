@@ -1,14 +1,11 @@
 import static org.junit.jupiter.api.Assertions.*;
 import static org.mockito.Mockito.*;
 
-import dev.redflag.junit.Twins;
 import java.util.*;
 import java.util.concurrent.*;
 import java.util.stream.*;
 import org.junit.jupiter.api.*;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.mockito.*;
-import org.mockito.junit.jupiter.MockitoExtension;
 
 class PurposesTest {
   static final Phaser BOTH = new Phaser(2);
@@ -154,25 +151,6 @@ class CommonMockTest {
   }
 }
 
-@ExtendWith(MockitoExtension.class)
-class StrictTest {
-  @Mock Shop.Stock stock;
-
-  @Test
-  @Twins
-  void caches() {
-    when(stock.left()).thenReturn(3);
-    assertEquals(3, new Office.StockCache(stock).left());
-  }
-
-  @Test
-  @Twins
-  void hasItsOwnDesk() {
-    String name = Thread.currentThread().getName();
-    assertEquals(name, new Office.Desk(name).owner());
-  }
-}
-
 class CheckThenActTest {
   static final Map<String, String> OF_TESTS = new ConcurrentHashMap<>();
   final Office.Rooms rooms = new Office.Rooms();
@@ -218,24 +196,13 @@ class HalfSetUpTest {
 }
 
 class SwappedMockTest {
-  static final Phaser BOTH = new Phaser(2);
   static final Office.Post REAL = Office.Post.standard;
 
-  /** One twin restores the field before the other uses it. */
   @RepeatedTest(2)
-  void restoresInTheTestMethod(RepetitionInfo run) {
-    boolean isEarly = Thread.currentThread().getName().endsWith(" " + run.getCurrentRepetition());
-    Office.Post mock = mock(Office.Post.class);
-    Office.Post saved = Office.Post.replace(mock);
-    BOTH.arriveAndAwaitAdvance();
-    if (isEarly) {
-      Office.Post.replace(saved);
-    }
-    BOTH.arriveAndAwaitAdvance();
-    if (!isEarly) {
-      Office.Post.standard.deliver();
-      Office.Post.replace(saved);
-    }
+  void restoresInTheTestMethod() {
+    Office.Post saved = Office.Post.replace(mock(Office.Post.class));
+    Office.Post.standard.deliver();
+    Office.Post.replace(saved);
   }
 
   @Nested
@@ -270,5 +237,30 @@ class MeterTest {
   @Test
   void marks() {
     new Office.Meter().mark();
+  }
+}
+
+class UncheckedTest {
+  static final java.util.Set<String> ROWS = ConcurrentHashMap.newKeySet();
+
+  @Test
+  void arranges() {
+    if (!ROWS.add("guest")) {
+      throw new IllegalStateException("duplicate key");
+    }
+    new Office.Meter().mark();
+  }
+
+  @Test
+  void overbooks() {
+    new Office.Meter().mark();
+    assertTrue(ROWS.add("locker"));
+  }
+
+  @Test
+  void setsAndCounts() {
+    Office.Tickets tickets = new Office.Tickets();
+    tickets.setNext(5);
+    tickets.next();
   }
 }

@@ -61,14 +61,17 @@ public final class TwinHook {
         : installed().onObtain(object, site, isQuery);
   }
 
-  /** See {@link TwinEvents#beforeStaticStore}. */
-  public static @Nullable Object beforeStore(@Nullable Object value, String field) {
-    return installed().beforeStaticStore(value, field);
+  /** See {@link TwinEvents#onEntry}. */
+  @ForceInline
+  public static void enter(int site) {
+    if (TwinSites.isOpen(site)) {
+      enterSlowly(site);
+    }
   }
 
-  /** See {@link TwinEvents#afterStaticStore}. */
-  public static void afterStore() {
-    installed().afterStaticStore();
+  @DontInline
+  private static void enterSlowly(int site) {
+    installed().onEntry(site);
   }
 
   /** See {@link TwinEvents#onFixture}. */

@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param all whether every test was to run as twins, so that only findings decide the run
  * @param twinned the number of tests whose method ran in both twins at once
  * @param unfinished the tests that threw or blocked, and are reported as skipped
+ * @param failedAssertions those of them in which an assertion failed while they ran as twins
  * @param notTwinned the tests that did not run in two threads at once
  * @param dropped the variables whose races are no findings
  * @param onlyStatic whether the twins shared no instance
- * @param unshared the classes that the tests create most often, and that the twins did not share
+ * @param unshared the classes that the tests create most often, that the twins did not share, and
+ *     that main code does not create for one call
  */
 @NullMarked
 public record Twinning(
@@ -23,6 +25,7 @@ public record Twinning(
     long tests,
     long twinned,
     List<Entry> unfinished,
+    List<String> failedAssertions,
     List<Entry> notTwinned,
     List<Entry> dropped,
     boolean onlyStatic,
@@ -37,6 +40,7 @@ public record Twinning(
 
   public Twinning {
     unfinished = List.copyOf(unfinished);
+    failedAssertions = failedAssertions.stream().map(Printable::wellFormed).distinct().toList();
     unshared = unshared.stream().distinct().toList();
     notTwinned = List.copyOf(notTwinned);
     dropped = dropped.stream().distinct().toList();
@@ -52,6 +56,7 @@ public record Twinning(
         one.tests + other.tests,
         one.twinned + other.twinned,
         concat(one.unfinished, other.unfinished),
+        concat(one.failedAssertions, other.failedAssertions),
         concat(one.notTwinned, other.notTwinned),
         concat(one.dropped, other.dropped),
         one.onlyStatic && other.onlyStatic,

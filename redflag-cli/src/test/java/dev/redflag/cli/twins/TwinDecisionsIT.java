@@ -78,26 +78,30 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
-  void aStaticFieldKeepsAMockUntilBothTwinsHaveRemovedIt() throws IOException {
-    Result result = run("--twins", "SwappedMockTest");
+  void aTestThatSwapsAMockIntoSharedStateRunsOnce() throws IOException {
+    Result result = run("--twins", "SwappedMockTest MeterTest");
 
     assertThat(result.stdout())
         .doesNotContain("REAL mail")
-        .contains("3 tests successful", " 0 containers failed");
-    assertThat(result.twins().twinned()).isEqualTo(3);
+        .contains("4 tests successful", " 0 containers failed");
+    assertThat(result.twins().notTwinned())
+        .hasSize(3)
+        .allMatch(test -> test.reason().equals("it puts a mock or a fake into shared state"));
     assertThat(result.status()).isZero();
   }
 
   @Tag("full")
   @Test
-  void aMarkedTestToleratesUnusedStubsAndNamesAReplacedInstance() throws IOException {
-    Result result = run("", "StrictTest");
-
-    assertThat(result.stdout())
-        .contains(
-            "caches() [OK]",
-            "hasItsOwnDesk() [X]",
-            "Redflag replaced one twin's instance of Office$Desk");
+  void onlyWhatWasCheckedCountsAndASetterHidesNoRace() throws IOException {
+    Result result = run("--twins", "UncheckedTest");
+    assertThat(result.problems(false)).containsExactly("Office$Tickets.next");
+    assertThat(result.twins().twinned()).isEqualTo(2);
+    assertThat(result.twins().notTwinned())
+        .extracting(Twinning.Entry::name)
+        .containsExactly("UncheckedTest#arranges");
+    assertThat(result.twins().failedAssertions()).containsExactly("UncheckedTest#overbooks");
+    assertThat(result.stderr())
+        .containsPattern("Assertions failed as twins.*: UncheckedTest#overbooks\\.");
   }
 
   @Tag("full")
@@ -123,7 +127,7 @@ class TwinDecisionsIT {
         .contains(
             "1 of 4 tests ran as twins",
             "only static state was checked",
-            "-Dredflag.threadSafe=Office$Meter");
+            "--thread-safe=Office$Meter");
   }
 
   @Tag("full")

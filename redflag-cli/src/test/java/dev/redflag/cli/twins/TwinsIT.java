@@ -85,11 +85,16 @@ class TwinsIT {
     assertThat(result.twins().notTwinned())
         .extracting(Twinning.Entry::name)
         .containsExactlyInAnyOrder(
-            "OnceTest#annotated", "OnceTest#byPattern", "OnceTest#locked", "IsolatedTest#visits");
+            "OnceTest#annotated",
+            "OnceTest#byPattern",
+            "OnceTest#locked",
+            "IsolatedTest#visits",
+            "ThrowingTest#first",
+            "ThrowingTest#second");
     assertThat(result.stdout()).contains("2 tests aborted", "expected: <twin 2> but was: <twin 1>");
     assertThat(result.stderr())
         .contains(
-            "8 of 12 tests ran as twins",
+            "6 of 12 tests ran as twins",
             "does not replace the ordinary run",
             "on Shop$Settings.strict, because the test changes it as a setting",
             "on Shop$Parser.position, because no static field of main code");

@@ -12,6 +12,9 @@ record TwinsSection(Html html) {
   void write(Twinning twins) throws IOException {
     html.markup("<h2 id=\"twins\">Twins</h2>\n");
     html.element("p", TwinsText.of(twins));
+    if (!twins.failedAssertions().isEmpty()) {
+      html.element("p", TwinsText.ofFailedAssertions(twins));
+    }
     writeEntries("Tests that threw or blocked", "Test", twins.unfinished());
     writeEntries("Tests that were not twinned", "Test", twins.notTwinned());
     writeEntries("Dropped races", "Variable", twins.dropped());

@@ -24,6 +24,7 @@ final class TwinsJson {
     out.name("unfinished").value(twins.unfinished().size());
     out.name("dropped").value(twins.dropped().size());
     writeEntries(out.name("unfinishedTests"), twins.unfinished());
+    JsonReport.strings(out.name("failedAssertions"), twins.failedAssertions());
     writeEntries(out.name("notTwinned"), twins.notTwinned());
     writeEntries(out.name("droppedRaces"), twins.dropped());
     out.name("onlyStatic").value(twins.onlyStatic());
@@ -55,6 +56,7 @@ final class TwinsJson {
         required(twins, "tests").getAsLong(),
         required(twins, "twinned").getAsLong(),
         entries(twins, "unfinishedTests"),
+        JsonInput.strings(twins, "failedAssertions"),
         entries(twins, "notTwinned"),
         entries(twins, "droppedRaces"),
         JsonMembers.isSet(twins, "onlyStatic"),

@@ -28,6 +28,9 @@ public final class SharingText {
     if (twins != null && twins.all()) {
       List<String> untested = sharing.untested().stream().map(Sharing.ProjectClass::name).toList();
       lines.add(TwinsText.of(twins));
+      if (!twins.failedAssertions().isEmpty()) {
+        lines.add(TwinsText.ofFailedAssertions(twins));
+      }
       lines.add(
           ((untested.isEmpty() ? "" : ofClasses(sharing))
                   + TwinsText.adviseSharing(twins, untested))
@@ -54,7 +57,9 @@ public final class SharingText {
             .toList();
     return "To check "
         + Printable.of(FirstNames.of(names))
-        + " with the existing tests, run them as twins: -Dredflag.twins, or redflag run --twins.";
+        + " with the existing tests, run them as twins: "
+        + OptionStyle.CURRENT.twins
+        + ".";
   }
 
   /** Returns the sentences about the tests and the classes of a run. */

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The sentences about the tests that ran as twins. */
 @NullMarked
 public final class TwinsText {
   private static final int SUGGESTED_CLASSES = 3;
+  private static final int NAMED_TESTS = 20;
 
   private TwinsText() {}
 
@@ -37,12 +37,29 @@ public final class TwinsText {
     for (Twinning.Entry test : twins.notTwinned()) {
       byReason
           .computeIfAbsent(test.reason(), reason -> new LinkedHashSet<>())
-          .add(test.name().replaceFirst("^[^#]*\\.", ""));
+          .add(withoutPackage(test.name()));
     }
     byReason.forEach(
         (reason, names) ->
             out.append(" Not twinned, because " + reason + ": " + FirstNames.of(names) + "."));
     return Printable.of(out.toString());
+  }
+
+  /** Returns the sentence that names the tests whose assertions failed, or an empty string. */
+  public static String ofFailedAssertions(Twinning twins) {
+    List<String> tests = twins.failedAssertions().stream().map(TwinsText::withoutPackage).toList();
+    if (tests.isEmpty()) {
+      return "";
+    }
+    int named = Math.min(tests.size(), NAMED_TESTS);
+    return Printable.of(
+        "Assertions failed as twins, because of a concurrency bug or of the other twin's data, in: "
+            + String.join(", ", tests.subList(0, named))
+            + (named < tests.size() ? " and " + (tests.size() - named) + " more." : "."));
+  }
+
+  private static String withoutPackage(String test) {
+    return test.replaceFirst("^[^#]*\\.", "");
   }
 
   /**
@@ -53,17 +70,12 @@ public final class TwinsText {
   static String adviseSharing(Twinning twins, List<String> untested) {
     boolean onlyStatic = twins.onlyStatic() && twins.twinned() > 0;
     List<String> likely =
-        Stream.concat(
-                twins.unshared().stream().filter(untested::contains),
-                onlyStatic ? twins.unshared().stream() : Stream.empty())
-            .distinct()
-            .limit(SUGGESTED_CLASSES)
-            .toList();
+        twins.unshared().stream().filter(untested::contains).limit(SUGGESTED_CLASSES).toList();
     return (onlyStatic ? " The twins shared no instance, so only static state was checked." : "")
         + (likely.isEmpty()
             ? ""
             : " Name the classes that threads share in the option thread-safe, for example: "
                 + Printable.of(
-                    ShellWords.quote("-Dredflag.threadSafe=" + String.join(",", likely))));
+                    ShellWords.quote(OptionStyle.CURRENT.threadSafe(String.join(",", likely)))));
   }
 }

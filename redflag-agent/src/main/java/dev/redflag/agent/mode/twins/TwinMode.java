@@ -4,6 +4,7 @@ import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.roots.SettingSites;
 import dev.redflag.agent.mode.twins.round.CodeEvents;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
@@ -20,6 +21,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.text.Excerpt;
@@ -108,7 +110,8 @@ public final class TwinMode implements ClassFileTransformer, Feature {
                 log,
                 instrumentation::getAllLoadedClasses,
                 !scheduled && !Debugger.isPresent());
-        TwinSelection selection = new TwinSelection(options.twins(), log, rounds, this::instrument);
+        TwinSelection selection =
+            new TwinSelection(options.twins(), log, rounds, classes, this::instrument);
         known = new Parts(roles, log, rounds, selection);
         parts = known;
       }
@@ -133,7 +136,10 @@ public final class TwinMode implements ClassFileTransformer, Feature {
 
     Races.screen(known.rounds);
     TwinHook.install(new CodeEvents(known.rounds));
-    TwinPass created = new TwinPass(known.roles, classes, threadSafe, !scheduled);
+    SettingSites settings = new SettingSites(known.roles);
+    ExcusedSites.add(settings);
+    TwinPass created =
+        new TwinPass(known.roles, classes, threadSafe, !scheduled, settings, known.log);
     pass = created;
     if (!options.twins().all()) {
       created.applyToLoaded(instrumentation);
@@ -157,7 +163,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
     Twinning result = summary();
     if (result == null || result.twinned() == 0) {
       RunNotices.nothingChecked(
-          "no test ran as twins. The option twins needs tests of JUnit or TestNG that are not excluded, and whose set-up can run twice.");
+          "no test ran as twins. The option twins needs tests of JUnit or TestNG that are not excluded, and that can run twice at once.");
     } else if (!assemble().roles.hasMainCode()) {
       RunNotices.nothingChecked(
           "the twins ran no main code. If the project's classes are in a jar, name it in the option project-code.");

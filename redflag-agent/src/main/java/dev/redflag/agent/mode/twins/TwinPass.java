@@ -5,6 +5,8 @@ import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.roots.SettingSites;
+import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.Feature;
@@ -19,12 +21,23 @@ import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * Gives the project's classes, and a few of libraries, to the {@link TwinWeaver}. Callers have the
  * hooks off.
  */
-record TwinPass(CodeRoles roles, ClassRoles classes, NamePattern declared, boolean meets) {
+record TwinPass(
+    CodeRoles roles,
+    ClassRoles classes,
+    NamePattern declared,
+    boolean meets,
+    SettingSites settings,
+    TwinLog log) {
   /** Returns true if a class gets hooks. A class that is generated at run time gets none. */
   private boolean concerns(ClassLoader loader, String className, ProtectionDomain domain) {
     String name = className.replace('.', '/');
@@ -51,7 +64,26 @@ record TwinPass(CodeRoles roles, ClassRoles classes, NamePattern declared, boole
       if (role == Role.MAIN && location.isProject() && location.path() != null) {
         roles.addMainRoot(location.path());
       }
+      if (role == Role.MAIN) {
+        settings.add(received.tree(), definition.loader());
+        notePerCallClasses(received.tree());
+      }
       TwinWeaver.weave(received, role, meets, roles.readerOf(definition.loader()));
+    }
+  }
+
+  /** A constructor or a factory hands an object on. Other methods create one for their own work. */
+  private void notePerCallClasses(ClassNode type) {
+    for (MethodNode method : type.methods) {
+      for (AbstractInsnNode insn : method.instructions) {
+        if (insn.getOpcode() == Opcodes.NEW
+            && insn instanceof TypeInsnNode created
+            && !created.desc.startsWith("java/")
+            && !method.name.startsWith("<")
+            && !method.desc.endsWith(")L" + created.desc + ';')) {
+          log.addPerCallClass(created.desc.replace('/', '.'));
+        }
+      }
     }
   }
 

@@ -1,12 +1,15 @@
 package dev.redflag.agent.mode.twins;
 
+import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.mode.twins.round.GlobalMocks;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Round;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.SecondInstance;
+import dev.redflag.agent.mode.twins.round.SwappedDoubles;
 import dev.redflag.agent.mode.twins.round.ThreadMocks;
 import dev.redflag.agent.mode.twins.round.Twin;
+import dev.redflag.agent.mode.twins.round.TwinFailures;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.agent.tests.RaceFailure;
@@ -40,13 +43,16 @@ public final class TwinSelection {
   private final Rounds rounds;
   private final Runnable instrument;
   private final GlobalMocks globalMocks = new GlobalMocks();
+  private final ClassValue<SwappedDoubles> swappedDoubles;
 
   /** The mode of the test whose result the current thread reports next. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<@Nullable Mode> decided = new ThreadLocal<>();
 
   /** Creates the selection, given what instruments the project before the first twins. */
-  public TwinSelection(TwinOptions options, TwinLog log, Rounds rounds, Runnable instrument) {
+  public TwinSelection(
+      TwinOptions options, TwinLog log, Rounds rounds, ClassRoles classes, Runnable instrument) {
+    this.swappedDoubles = SwappedDoubles.byClass(classes);
     this.options = options;
     this.log = log;
     this.rounds = rounds;
@@ -66,7 +72,7 @@ public final class TwinSelection {
       boolean runsOnce =
           Hidden.get(
               () ->
-                  whyOnce(type, second.test(), mark) != null
+                  whyOnce(type, method, second.test(), mark) != null
                       || (mark.isEmpty() && hasObstacle.getAsBoolean()),
               true);
       rounds.prepare(runsOnce ? null : second);
@@ -97,7 +103,7 @@ public final class TwinSelection {
     if (!options.all() && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
-    String always = whyOnce(type, name, mark);
+    String always = whyOnce(type, method, name, mark);
     if (always == null && mark.equals(TWINS)) {
       return Mode.STRICT;
     }
@@ -110,14 +116,19 @@ public final class TwinSelection {
   }
 
   /** Returns why a test runs once even if it is marked, as a clause, or else null. */
-  private @Nullable String whyOnce(Class<?> type, String name, String mark) {
+  private @Nullable String whyOnce(
+      Class<?> type, @Nullable Method method, String name, String mark) {
     if (isExcluded(type, name, mark)) {
       return "it is excluded";
     } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
       return "a static or constructor mock was opened before its set-up, and applies in one thread only";
+    } else if (ThreadMocks.areUnreadable()) {
+      return "Redflag cannot see the static mocks of this Mockito version or mock maker";
+    } else if (globalMocks.get(type)) {
+      return "its class uses the global mocks of MockK, PowerMock or JMockit";
     }
-    return globalMocks.get(type)
-        ? "its class uses the global mocks of MockK, PowerMock or JMockit"
+    return swappedDoubles.get(type).appliesTo(method == null ? null : method.getName())
+        ? "it puts a mock or a fake into shared state"
         : null;
   }
 
@@ -179,7 +190,7 @@ public final class TwinSelection {
     Throwable failure = round.finish();
     if (failure
         instanceof OutOfMemoryError) { // JUnit would end the whole run for this class of error.
-      throw new AssertionError("the twins ran out of memory", failure);
+      throw new TwinFailures.Stopped("the twins ran out of memory", failure);
     } else if (failure != null) {
       throw mode == Mode.STRICT ? round.explain(failure) : failure;
     }

@@ -102,17 +102,6 @@ final class HookCalls {
     out.visitVarInsn(Opcodes.ASTORE, 0);
   }
 
-  /** Replaces the top of the stack with the object that a static field is to get. */
-  void beforeStore(String field, String type) {
-    out.visitLdcInsn(field);
-    call("beforeStore", "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;");
-    out.visitTypeInsn(Opcodes.CHECKCAST, type);
-  }
-
-  void afterStore() {
-    call("afterStore", "()V");
-  }
-
   private void pushSite() {
     out.visitLdcInsn(nextSite++ & (TwinSites.COUNT - 1));
   }

@@ -107,7 +107,7 @@ final class TestCodeHooks extends AnalyzerAdapter {
   }
 
   /** Code may receive a value whose class it cannot access, and a cast to that class would fail. */
-  static boolean canCast(MethodCode code, String type, SharedByDesign types) {
+  private static boolean canCast(MethodCode code, String type, SharedByDesign types) {
     return type.equals("java/lang/Object")
         || type.startsWith("java/util/function/")
         || packageOf(type).equals(packageOf(code.owner.name))

@@ -14,11 +14,8 @@ public interface TwinEvents {
   /** Main code is about to write a static field that it has read, as in lazy initialization. */
   void onStaticUpdate(int site);
 
-  /** The project's code is about to assign a static field. Returns the value to store instead. */
-  @Nullable Object beforeStaticStore(@Nullable Object value, String field);
-
-  /** The project's code has assigned a static field. */
-  void afterStaticStore();
+  /** A method of main code starts. */
+  void onEntry(int site);
 
   /** A method of main code starts on an instance. */
   void onUse(Object instance, int site);

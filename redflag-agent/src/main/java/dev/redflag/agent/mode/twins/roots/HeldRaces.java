@@ -60,6 +60,7 @@ public final class HeldRaces {
 
   private int objects;
   private boolean judged;
+  private volatile boolean hasReported;
 
   /** Creates an empty collection, given the receiver of each variable that is dropped. */
   public HeldRaces(MainCode code, Supplier<Roots> roots, BiConsumer<String, Ruling> dropped) {
@@ -149,7 +150,13 @@ public final class HeldRaces {
           }
         });
     held.clear();
+    hasReported = !kept.isEmpty();
     report(test, kept.values());
+  }
+
+  /** Returns true if the judgement has kept a race. */
+  public boolean hasReported() {
+    return hasReported;
   }
 
   /** Describing a race is expensive, so those that only the twins share are dropped here. */

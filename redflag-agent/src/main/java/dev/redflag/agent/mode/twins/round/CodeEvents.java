@@ -6,7 +6,6 @@ import dev.redflag.runtime.mode.twins.TwinEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 public final class CodeEvents implements TwinEvents {
   /** The objects of a test, and the twin that the current thread works for. */
   private record Caller(Instances instances, int twin) {}
-
-  private static final long STORE_SECONDS = 10;
 
   private final Rounds rounds;
 
@@ -46,39 +43,10 @@ public final class CodeEvents implements TwinEvents {
   }
 
   @Override
-  public @Nullable Object beforeStaticStore(@Nullable Object value, String field) {
-    Round round = rounds.current;
-    Twin twin = Rounds.twinIn(round);
-    if (round == null || twin == null) {
-      return value;
-    }
-    return Hidden.get(
-            () -> Optional.ofNullable(chooseValue(round, twin, field, value)),
-            Optional.ofNullable(value))
-        .orElse(null);
-  }
-
-  private @Nullable Object chooseValue(
-      Round round, Twin twin, String field, @Nullable Object value) {
-    SwappedFields fields = round.instances().swappedFields;
-    boolean isMock =
-        value != null
-            && (rounds.roles.isTest(value.getClass().getName()) || round.instances().isMock(value));
-    if (!isMock && !fields.contains(field)) {
-      return value;
-    }
-    fields.beginStore(rounds.hasTimeLimits ? STORE_SECONDS : 0);
-    return (value != null && isMock)
-        ? fields.storeMock(twin.index, field, value)
-        : fields.storeReal(
-            twin.index, field, value, round.otherThan(twin).stage == Twin.Stage.ENDED);
-  }
-
-  @Override
-  public void afterStaticStore() {
-    Round round = rounds.current;
+  public void onEntry(int site) {
+    Round round = roundAt(site);
     if (round != null) {
-      Hidden.run(round.instances().swappedFields::endStore);
+      Hidden.run(() -> round.onEntry(site));
     }
   }
 

@@ -45,6 +45,9 @@ public final class GlobalMocks extends ClassValue<Boolean> {
         type = type.getSuperclass()) {
       String name = Type.getInternalName(type);
       seen.add(name);
+      if (test.getResource('/' + name + ".class") == null) {
+        return true; // Code that cannot be read may use them.
+      }
       places.add(placeOf(test.getResource('/' + name + ".class"), name));
     }
     Deque<String> left = new ArrayDeque<>(seen);
@@ -73,7 +76,7 @@ public final class GlobalMocks extends ClassValue<Boolean> {
   }
 
   /** Returns the directory or jar of a class file. */
-  private static String placeOf(@Nullable URL file, String name) {
+  static String placeOf(@Nullable URL file, String name) {
     return String.valueOf(file).replaceFirst("(/[^/]*){" + name.split("/", -1).length + "}$", "");
   }
 

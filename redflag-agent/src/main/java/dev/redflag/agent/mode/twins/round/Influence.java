@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param leaky the earlier tests whose twins may have left threads that an ordinary run would stop
  */
 record Influence(@Nullable Round round, Set<TestCase> leaky) {
-  private static final int BOTH = 0b11;
 
   /**
    * Returns the parties of the current thread's race, or null if it has nothing to do with twins.
@@ -43,7 +42,7 @@ record Influence(@Nullable Round round, Set<TestCase> leaky) {
     boolean isByTwin = isOfTwin(round, earlier);
     if ((twinsBehind(round, current, t)
             | twinsBehind(round, earlier, isByTwin ? null : threadOf(earlierEpoch)))
-        != BOTH) {
+        != ReachedCode.BOTH) {
       return Parties.ONE_TWIN;
     }
     return (isByTwin || isOfTwin(round, current)) ? Parties.TWIN_AND_THIRD : Parties.BOTH_TWINS;
@@ -51,6 +50,12 @@ record Influence(@Nullable Round round, Set<TestCase> leaky) {
 
   private static boolean isOfTwin(Round round, @Nullable Work work) {
     return work != null && work.isCertain() && round.twinOf(work) != null;
+  }
+
+  /** Returns one bit for each twin that the current thread may act for. */
+  static int twinsOfCurrentThread(Round round) {
+    ThreadState t = Threads.current();
+    return twinsBehind(round, t.history.work, t);
   }
 
   /** Returns one bit for each twin that a thread may act for. */

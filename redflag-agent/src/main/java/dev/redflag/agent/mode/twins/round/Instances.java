@@ -35,7 +35,6 @@ final class Instances {
   private record Mock(Object mock, Object settings, @Nullable Object interceptor) {}
 
   final CommonMocks commonMocks = new CommonMocks();
-  final SwappedFields swappedFields = new SwappedFields();
 
   /** The classes of main code of which each twin has its own instances. */
   final Set<Class<?>> unshared = ConcurrentHashMap.newKeySet();
@@ -149,10 +148,6 @@ final class Instances {
     offers.clear();
     mocksByType.clear();
     counterparts.forEach(Map::clear);
-  }
-
-  synchronized boolean isMock(Object object) {
-    return mocks.contains(object) || sharedSpies.stream().anyMatch(spy -> spy == object);
   }
 
   synchronized boolean hasMocks() {

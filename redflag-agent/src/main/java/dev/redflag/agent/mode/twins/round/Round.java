@@ -43,6 +43,7 @@ public final class Round {
   private final HeldRaces races;
 
   private final Supervision supervision;
+  private final ReachedCode reached = new ReachedCode();
   private final Object judgement = new Object();
   private final CompletableFuture<Boolean> secondMayStart = new CompletableFuture<>();
   private final CompletableFuture<Boolean> replacedMayEnd = new CompletableFuture<>();
@@ -345,7 +346,12 @@ public final class Round {
     if (failure != null || hasOneFixture() || !instances.replacedClasses().isEmpty()) {
       rounds.leaky.add(test);
     }
-    if (overlapped) {
+    if (overlapped
+        && failure != null
+        && !races.hasReported()
+        && twins().stream().anyMatch(this::endedEarly)) {
+      rounds.log.addEndedEarly(test.name());
+    } else if (overlapped) {
       rounds.log.addTwinned(test.name(), instances.hasShared(), instances.unshared);
     } else {
       rounds.log.addNotTwinned(
@@ -353,6 +359,18 @@ public final class Round {
           (outOfStep || failure != null)
               ? "its set-up threw or blocked"
               : "no twin reached the test method");
+    }
+  }
+
+  private boolean endedEarly(Twin twin) {
+    Throwable failure = twin.failure;
+    return failure != null && reached.endedEarly(twin.index, TwinFailures.isAssertion(failure));
+  }
+
+  /** Notes that the current thread enters a method of main code. The hooks are off. */
+  void onEntry(int site) {
+    if (!isInTestMethod() || reached.add(site, Influence.twinsOfCurrentThread(this))) {
+      TwinSites.close(site);
     }
   }
 

@@ -200,10 +200,11 @@ final class Supervision {
     StackTraceElement[] stack = blocked.worker.getStackTrace();
     boolean isSlow = activity == Activity.COMPUTING || now() - activitySince < PROGRESS_MILLIS;
     AssertionError error =
-        new AssertionError(
+        new TwinFailures.Stopped(
             blocked.thread.getName()
                 + (isSlow ? " is slow: at its time limit, it was still working" : " is blocked")
-                + placeOf(stack));
+                + placeOf(stack),
+            null);
     error.setStackTrace(stack);
     for (Twin twin : active) {
       twin.worker.interrupt();

@@ -1,11 +1,13 @@
 package dev.redflag.agent.mode.twins.round;
 
 import dev.redflag.agent.tests.Reflective;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The mocks of static methods and constructors that one thread has open. Mockito applies them only
@@ -16,27 +18,61 @@ import java.util.Objects;
 public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
   static final ThreadMocks NONE = new ThreadMocks(Map.of());
 
+  private static final String MOCK_UTIL = "org.mockito.internal.util.MockUtil";
+  private static final List<String> TABLES =
+      List.of("mockedStatics", "mockedConstruction", "mockedSingletons");
+
   /** Returns the mocks of the current thread. */
   @SuppressWarnings("unchecked")
   public static ThreadMocks ofCurrentThread() {
     IdentityHashMap<Object, Map<Object, Object>> open = new IdentityHashMap<>(2);
-    for (Object constant : LibraryObjects.staticsOf("org.mockito.internal.util.MockUtil")) {
-      for (Object maker :
-          constant instanceof Map<?, ?> makers ? makers.values() : List.of(constant)) {
-        Object inline =
-            Objects.requireNonNullElse(
-                Reflective.field(maker, "inlineDelegateByteBuddyMockMaker"), maker);
-        for (String name : List.of("mockedStatics", "mockedConstruction", "mockedSingletons")) {
-          Object local = Reflective.field(inline, name);
-          if (local != null
-              && Reflective.call(local, "get") instanceof Map<?, ?> table
-              && !table.isEmpty()) {
-            open.put(local, (Map<Object, Object>) table);
-          }
+    for (Object maker : makers()) {
+      for (String name : TABLES) {
+        Object local = Reflective.field(maker, name);
+        if (local != null
+            && Reflective.call(local, "get") instanceof Map<?, ?> table
+            && !table.isEmpty()) {
+          open.put(local, (Map<Object, Object>) table);
         }
       }
     }
     return new ThreadMocks(open);
+  }
+
+  /** Returns true if Mockito is in use, and may have static mocks that this class cannot see. */
+  public static boolean areUnreadable() {
+    List<Object> makers = makers();
+    return makers.isEmpty()
+        ? !LibraryObjects.staticsOf(MOCK_UTIL).isEmpty()
+            && LibraryObjects.find("org.mockito.MockedStatic") != null
+        : makers.stream().anyMatch(ThreadMocks::hidesMocks);
+  }
+
+  /** Returns true if a mock maker can mock static methods or constructors, and lacks the table. */
+  static boolean hidesMocks(Object maker) {
+    return (declares(maker, "createStaticMock") && Reflective.field(maker, TABLES.get(0)) == null)
+        || (declares(maker, "createConstructionMock")
+            && Reflective.field(maker, TABLES.get(1)) == null);
+  }
+
+  private static boolean declares(Object maker, String name) {
+    return Stream.of(maker.getClass().getMethods())
+        .anyMatch(method -> method.getName().equals(name) && !method.isDefault());
+  }
+
+  private static List<Object> makers() {
+    Class<?> type = LibraryObjects.find("org.mockito.plugins.MockMaker");
+    List<Object> makers = new ArrayList<>();
+    for (Object constant : LibraryObjects.staticsOf(MOCK_UTIL)) {
+      for (Object maker : constant instanceof Map<?, ?> all ? all.values() : List.of(constant)) {
+        if (type != null && type.isInstance(maker)) {
+          makers.add(
+              Objects.requireNonNullElse(
+                  Reflective.field(maker, "inlineDelegateByteBuddyMockMaker"), maker));
+        }
+      }
+    }
+    return makers;
   }
 
   /**

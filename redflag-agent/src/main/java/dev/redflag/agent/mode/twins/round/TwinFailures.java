@@ -6,7 +6,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns what the two twins have thrown into the failure of their test. */
 public final class TwinFailures {
+  /** A failure that Redflag raises itself. Frameworks treat it like a failed assertion. */
+  public static final class Stopped extends AssertionError {
+    private static final long serialVersionUID = 1L;
+
+    public Stopped(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+
+    @Override
+    public String toString() {
+      return String.valueOf(getMessage());
+    }
+  }
+
   private TwinFailures() {}
+
+  /** Returns true if a test's own check has failed. */
+  static boolean isAssertion(Throwable failure) {
+    return failure instanceof AssertionError && !(failure instanceof Stopped);
+  }
 
   /** Returns the failure that counts, if any. */
   static @Nullable Throwable of(Twin first, Twin second, boolean hasOneFixture) {

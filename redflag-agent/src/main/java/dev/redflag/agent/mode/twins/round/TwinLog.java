@@ -8,11 +8,13 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Twinning;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** What became of the tests and the races of this JVM's twins. Safe for use by several threads. */
@@ -22,9 +24,17 @@ public final class TwinLog {
   private final boolean all;
   private final boolean verbose;
   private final List<Twinning.Entry> unfinished = new ArrayList<>();
+  private final List<String> failedAssertions = new ArrayList<>();
   private final List<Twinning.Entry> notTwinned = new ArrayList<>();
   private final Map<String, Set<Ruling>> dropped = new LinkedHashMap<>();
   private final Map<String, Integer> unshared = new TreeMap<>();
+
+  /** The tests whose method has run in both twins at once, even if one of them ended early. */
+  private final Set<String> overlapped = new HashSet<>();
+
+  /** The classes that main code creates for the work of one call. */
+  private final Set<String> perCall = ConcurrentHashMap.newKeySet();
+
   private long twinned;
   private boolean sharedInstance;
 
@@ -36,6 +46,7 @@ public final class TwinLog {
   /** Counts a test, given the classes of which each twin had its own instances. */
   synchronized void addTwinned(String test, boolean hasShared, Set<Class<?>> classes) {
     twinned++;
+    overlapped.add(test);
     sharedInstance |= hasShared;
     for (Class<?> type : classes) {
       String name = type.getName();
@@ -47,6 +58,17 @@ public final class TwinLog {
         unshared.merge(name, test.startsWith(name) ? 4 : 1, Integer::sum);
       }
     }
+  }
+
+  /** Counts a test of which one twin did not get as far as the code under test. */
+  synchronized void addEndedEarly(String test) {
+    overlapped.add(test);
+    addNotTwinned(test, "a twin threw before it reached the code under test");
+  }
+
+  /** Notes a class that main code creates and uses within one call, so that no threads share it. */
+  public void addPerCallClass(String className) {
+    perCall.add(className);
   }
 
   /** Counts a test that did not run in two threads at once. */
@@ -63,6 +85,9 @@ public final class TwinLog {
     String shown = reason.length() <= 300 ? reason : reason.substring(0, 300) + "...";
     synchronized (this) {
       unfinished.add(new Twinning.Entry(test, shown));
+      if (TwinFailures.isAssertion(failure) && overlapped.contains(test)) {
+        failedAssertions.add(test);
+      }
     }
     return "With twins, only a race fails a test. This test did not finish: " + shown;
   }
@@ -92,11 +117,21 @@ public final class TwinLog {
         unshared.entrySet().stream()
             .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
             .map(Map.Entry::getKey)
+            .filter(name -> !perCall.contains(name))
             .limit(MAX_UNSHARED)
             .toList();
     long tests = twinned + notTwinned.size();
     return (all || tests > 0)
-        ? new Twinning(all, tests, twinned, unfinished, notTwinned, races, !sharedInstance, likely)
+        ? new Twinning(
+            all,
+            tests,
+            twinned,
+            unfinished,
+            failedAssertions,
+            notTwinned,
+            races,
+            !sharedInstance,
+            likely)
         : null;
   }
 }
