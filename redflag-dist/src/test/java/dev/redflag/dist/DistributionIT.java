@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The archives, and the start script in unusual surroundings. */
 class DistributionIT {
+  private static final Path RELEASED_NAMES = Path.of("src/test/resources/compat/0.2.0");
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String EXAMPLE =
@@ -146,5 +148,32 @@ class DistributionIT {
     assertThat(
             Execution.of(directory, Map.of(), List.of("bash", "-c", script, file)).passed().lines())
         .contains("doctor", "--suppressions");
+  }
+
+  private static String pluginFile(String artifact, String name) throws IOException {
+    Path jar =
+        Distribution.HOME.resolve(
+            String.format(
+                "repository/dev/redflag/%1$s/%2$s/%1$s-%2$s.jar", artifact, Distribution.VERSION));
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return new String(
+          zip.getInputStream(zip.getEntry(name)).readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  @Test
+  void noMavenGoalOrParameterWasRemoved() throws IOException {
+    String descriptor = pluginFile("redflag-maven-plugin", "META-INF/maven/plugin.xml");
+    assertThat(List.of("prepare-agent", "prepare-agent-integration", "check", "report", "baseline"))
+        .allMatch(goal -> descriptor.contains("<goal>" + goal + "</goal>"));
+    assertThat(Files.readAllLines(RELEASED_NAMES.resolve("maven-parameters.txt")))
+        .isNotEmpty()
+        .allMatch(name -> descriptor.contains("<name>" + name + "</name>"));
+  }
+
+  @Test
+  void noGradleParameterWasRemoved() throws IOException {
+    assertThat(pluginFile("redflag-gradle-plugin", "dev/redflag/gradle/RedflagExtension.class"))
+        .contains(Files.readAllLines(RELEASED_NAMES.resolve("gradle-parameters.txt")));
   }
 }

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs {@code redflag explore} in a directory, on the programs of the test resources. */
-record Exploring(Jdk jdk, Path directory, Path classes) {
-  static final Path SOURCES = Path.of("src/test/resources/explore").toAbsolutePath();
+public record Exploring(Jdk jdk, Path directory, Path classes) {
+  public static final Path SOURCES = Path.of("src/test/resources/explore").toAbsolutePath();
 
   static final String JAR = Path.of("target/redflag-cli.jar").toAbsolutePath().toString();
 
@@ -37,7 +37,7 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   }
 
   /** Returns the jars of JUnit and Redflag's annotations, from the class path of these tests. */
-  static String junit() {
+  public static String junit() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .filter(
             entry ->
@@ -47,7 +47,7 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   }
 
   /** Runs JUnit classes. The words of the second text are JVM options and then class names. */
-  Outcome test(String options, String classNames) {
+  public Outcome test(String options, String classNames) {
     List<String> words = new ArrayList<>(List.of("run", "--json", "run.json"));
     words.addAll(Stream.of(options.split(" ", -1)).filter(word -> !word.isEmpty()).toList());
     words.addAll(
@@ -64,7 +64,7 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
     return run().exploration().tests();
   }
 
-  Outcome redflag(String... arguments) {
+  public Outcome redflag(String... arguments) {
     return ForkedJvm.of(Jdk.running())
         .in(directory)
         .within(Duration.ofMinutes(5)) // Thousands of schedules take a minute on idle cores.
@@ -73,7 +73,7 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   }
 
   /** Explores a program. Both texts are lists of words, separated by spaces. */
-  Outcome explore(String options, String program) {
+  public Outcome explore(String options, String program) {
     List<String> words = new ArrayList<>(List.of("explore", "--json", "run.json"));
     words.addAll(List.of(options.split(" ", -1)));
     words.addAll(
@@ -83,7 +83,7 @@ record Exploring(Jdk jdk, Path directory, Path classes) {
   }
 
   /** Returns the report of the latest exploration. */
-  Run run() throws IOException {
+  public Run run() throws IOException {
     return JsonInput.read(directory.resolve("run.json"));
   }
 }
