@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
@@ -51,6 +52,9 @@ final class DoubleFlow {
   private static final int FRESH = 2;
   private static final int SHARED = 4;
 
+  /** A new object that was built around a shared one, so its parts may be shared. */
+  private static final int AROUND_SHARED = 8;
+
   private static final int MAX_DEPTH = 12;
 
   /** How many nested calls of main code are followed to find the origin of a result. */
@@ -70,6 +74,15 @@ final class DoubleFlow {
       Pattern.compile(
           ".*\\.((set|write\\w*)Field(Value)?|setInternalState)"
               + "|java/lang/(reflect/(Field\\.set|Method\\.invoke)|invoke/(VarHandle\\.\\w*[sS]et\\w*|MethodHandle\\.invoke\\w*))");
+
+  /** An object whose class has no other supertypes cannot stand in for a collaborator. */
+  private static final Set<String> VALUE_TYPES =
+      Set.of(
+          "java/lang/Object",
+          "java/lang/Record",
+          "java/lang/Comparable",
+          "java/lang/Cloneable",
+          "java/io/Serializable");
 
   /** A reference. Its source is the allocation or the string constant that it certainly is. */
   private static final class Ref extends BasicValue {
@@ -111,14 +124,15 @@ final class DoubleFlow {
   /** What the fields of test code hold, by their names. */
   private final Map<String, Integer> fields = new HashMap<>();
 
-  /** The allocations whose object has received a double. */
-  private final Set<AbstractInsnNode> holders = Collections.newSetFromMap(new IdentityHashMap<>());
+  /** By allocation, what its object has received. */
+  private final IdentityHashMap<AbstractInsnNode, Integer> contents = new IdentityHashMap<>();
 
   /** The calls and stores of test code that install a double, and those that pass on none. */
   private final Set<String> installs = new HashSet<>();
 
   private final Set<String> others = new HashSet<>();
   private boolean swaps;
+  private boolean hasMocks;
   private boolean learned;
 
   /** What a field without a known assignment holds; nothing until all assignments are known. */
@@ -143,7 +157,8 @@ final class DoubleFlow {
   /** Forgets what was learned about another test. */
   void startTest() {
     fields.clear();
-    holders.clear();
+    contents.clear();
+    hasMocks = false;
   }
 
   void forgetSwaps() {
@@ -181,8 +196,7 @@ final class DoubleFlow {
         name,
         key ->
             Objects.requireNonNullElseGet(
-                files.parse(key, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES),
-                ClassNode::new));
+                files.parse(key, ClassReader.SKIP_FRAMES), ClassNode::new));
   }
 
   /** Returns true for a class of the JDK, of a language's runtime, or of a test library. */
@@ -200,6 +214,12 @@ final class DoubleFlow {
         key ->
             testClasses.stream().anyMatch(test -> (key + '$').startsWith(test + '$'))
                 || (!isLibrary(key) && isAmongTests.test(key)));
+  }
+
+  private boolean isInFileOfTest(String name) {
+    String file = classOf(name).sourceFile;
+    return file != null
+        && testClasses.stream().anyMatch(test -> file.equals(classOf(test).sourceFile));
   }
 
   private static boolean marksMock(@Nullable List<AnnotationNode> marks) {
@@ -245,7 +265,7 @@ final class DoubleFlow {
     }
 
     private int kindsOf(BasicValue value) {
-      return value instanceof Ref ref ? ref.kinds | (holders.contains(ref.source) ? MOCKED : 0) : 0;
+      return value instanceof Ref ref ? ref.kinds | contents.getOrDefault(ref.source, 0) : 0;
     }
 
     private BasicValue as(BasicValue plain, int kinds) {
@@ -284,11 +304,12 @@ final class DoubleFlow {
     private boolean isFake(String name) {
       if (!inTest
           || isLibrary(name)
-          || (!isTestCode(name) && !FAKE_NAMES.matcher(name).matches())) {
+          || (!isTestCode(name) && !FAKE_NAMES.matcher(name).matches() && !isInFileOfTest(name))) {
         return false;
       }
       ClassNode type = classOf(name);
-      return !type.interfaces.isEmpty() || !"java/lang/Object".equals(type.superName);
+      return Stream.concat(type.interfaces.stream(), Stream.ofNullable(type.superName))
+          .anyMatch(parent -> !VALUE_TYPES.contains(parent));
     }
 
     private int kindsOf(FieldInsnNode field) {
@@ -314,8 +335,9 @@ final class DoubleFlow {
         throws AnalyzerException {
       BasicValue plain = super.unaryOperation(insn, value);
       if (insn instanceof FieldInsnNode field && insn.getOpcode() == Opcodes.PUTSTATIC) {
-        if (isTestCode(field.owner)) {
+        if (isTestCode(field.owner) && kindsOf(value) != 0) {
           assign(field, value);
+          note(insn, field.owner + '.' + field.name, (kindsOf(value) & MOCKED) != 0);
         }
         swaps |= (kindsOf(value) & MOCKED) != 0 && !isTestCode(field.owner);
         return plain;
@@ -330,7 +352,7 @@ final class DoubleFlow {
     }
 
     private int partOf(int whole) {
-      return whole & ~MOCKED;
+      return (whole & ~MOCKED) | ((whole & AROUND_SHARED) == 0 ? 0 : SHARED);
     }
 
     private void assign(FieldInsnNode field, BasicValue value) {
@@ -365,13 +387,15 @@ final class DoubleFlow {
       }
       effect.stores = true;
       swaps |= (targetKinds & SHARED) != 0;
-      hold(target);
+      hold(target, MOCKED);
       return true;
     }
 
-    private void hold(BasicValue target) {
+    private void hold(BasicValue target, int kinds) {
       if (target instanceof Ref ref && ref.source instanceof TypeInsnNode) {
-        learned |= holders.add(ref.source);
+        int known = contents.getOrDefault(ref.source, 0);
+        learned |= (kinds & ~known) != 0;
+        contents.put(ref.source, known | kinds);
       }
     }
 
@@ -400,7 +424,16 @@ final class DoubleFlow {
           && lambda.bsmArgs.length > 1
           && lambda.bsmArgs[1] instanceof Handle body) {
         if (inTest) {
-          follow(body.getOwner(), body.getName(), body.getDesc(), kinds, resultDepth);
+          List<Integer> arguments = new ArrayList<>(kinds);
+          int count =
+              Type.getArgumentCount(body.getDesc())
+                  + (body.getTag() == Opcodes.H_INVOKESTATIC ? 0 : 1);
+          while (arguments.size() < count) { // Its callers are unknown.
+            arguments.add(hasMocks ? SHARED | MOCKED : SHARED);
+          }
+          if (body.getTag() != Opcodes.H_NEWINVOKESPECIAL) {
+            follow(body.getOwner(), body.getName(), body.getDesc(), arguments, resultDepth);
+          }
         }
         return as(plain, FRESH | (inTest ? MOCKED : union(kinds, 0) & MOCKED));
       }
@@ -427,12 +460,14 @@ final class DoubleFlow {
         int stored = union(kinds, Math.min(first + 1, kinds.size() - 1));
         note(method, wayOf(name, values), store(values.get(first), target, stored));
         return SHARED;
-      } else if (isLibrary(method.owner) && MOCK_FACTORIES.matcher(method.name).matches()) {
+      } else if (method.owner.startsWith("io/mockk/")
+          || (isLibrary(method.owner) && MOCK_FACTORIES.matcher(method.name).matches())) {
+        learned |= !hasMocks;
+        hasMocks = true;
         return FRESH | MOCKED;
-      } else if (method.owner.startsWith("io/mockk/")) {
-        return FRESH | MOCKED;
-      } else if (method.name.equals("<init>") && passesDouble) {
-        hold(values.get(0));
+      } else if (method.name.equals("<init>")) {
+        boolean wrapsShared = (passed & SHARED) != 0 && !isLibrary(method.owner);
+        hold(values.get(0), (passed & MOCKED) | (wrapsShared ? AROUND_SHARED : 0));
       }
       int usual =
           isStatic ? (isLibrary(method.owner) ? FRESH | passed : SHARED) : partOf(kinds.get(0));

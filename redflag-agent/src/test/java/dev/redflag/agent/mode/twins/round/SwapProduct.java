@@ -21,6 +21,12 @@ final class SwapProduct {
     }
   }
 
+  record Admin(SwapProduct shop) {
+    void swap(Mailer mailer) {
+      shop.setMailer(mailer);
+    }
+  }
+
   static final Mailer REAL = () -> {};
   static final SwapProduct INSTANCE = new SwapProduct(REAL);
   static final Map<String, Object> SERVICES = new HashMap<>();

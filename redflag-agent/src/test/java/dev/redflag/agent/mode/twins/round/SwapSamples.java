@@ -6,6 +6,7 @@ import dev.redflag.agent.mode.twins.round.SwapProduct.Retrying;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 
 /** Test methods that {@link SwappedDoublesTest} analyzes. They never run. */
 final class SwapSamples {
@@ -40,6 +41,8 @@ final class SwapSamples {
 
     void orders() {}
   }
+
+  static Mailer current;
 
   @Mock Mailer mock;
   SwapProduct bean;
@@ -130,6 +133,28 @@ final class SwapSamples {
     fixture.setMailer(SwapProduct.REAL);
   }
 
+  void methodReference() {
+    Optional.of(newMock()).ifPresent(bean::setMailer);
+  }
+
+  void throughNewObject() {
+    new SwapProduct.Admin(bean).swap(mock);
+  }
+
+  void delegateOfTest() {
+    current = mock;
+    bean.order();
+    current = SwapProduct.REAL;
+  }
+
+  void fakeInTheSameFile() {
+    bean.setMailer(new QuietMailer());
+  }
+
+  void setterOfObjectAroundBean() {
+    new SwapProduct(SwapProduct.standard).setMailer(mock);
+  }
+
   void constructorArgument() {
     new SwapProduct(mock).order();
   }
@@ -168,4 +193,9 @@ final class SwapSamples {
   void threadLocal() {
     SwapProduct.CURRENT.set(mock);
   }
+}
+
+final class QuietMailer implements Mailer {
+  @Override
+  public void send() {}
 }

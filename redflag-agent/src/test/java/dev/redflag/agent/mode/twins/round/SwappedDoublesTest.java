@@ -33,7 +33,11 @@ class SwappedDoublesTest {
         "wrapped",
         "locator",
         "throughInterface",
-        "restoredInOwnObject"
+        "restoredInOwnObject",
+        "methodReference",
+        "throughNewObject",
+        "delegateOfTest",
+        "fakeInTheSameFile"
       })
   void runsOnce(String test) {
     assertThat(swaps(SwapSamples.class, test)).isTrue();
@@ -43,6 +47,7 @@ class SwappedDoublesTest {
   @ValueSource(
       strings = {
         "constructorArgument",
+        "setterOfObjectAroundBean",
         "setterOfOwnObject",
         "setterOfFixture",
         "setterOfBuiltObject",
