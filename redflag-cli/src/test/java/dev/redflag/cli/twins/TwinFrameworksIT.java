@@ -38,7 +38,10 @@ class TwinFrameworksIT {
     assertThat(result.problems()).as(result.stderr()).containsExactly("Shop$Orders.placed");
     assertThat(result.status()).isEqualTo(66);
     assertThat(result.stderr()).doesNotContain("The agent slows tests down");
-    assertThat(result.twins().tests()).isEqualTo(tests).isEqualTo(result.twins().twinned());
+    assertThat(result.twins().tests()).isEqualTo(tests);
+    assertThat(result.twins().twinned())
+        .as("one throws without any main code")
+        .isEqualTo(tests - 1);
     assertThat(result.twins().unfinished())
         .singleElement()
         .extracting(Twinning.Entry::name)

@@ -37,6 +37,7 @@ public final class Round {
 
   private final Rounds rounds;
   private final TestCase test;
+  private final boolean strict;
   private final Twin first;
 
   private final Instances instances;
@@ -73,6 +74,7 @@ public final class Round {
       Twin.Script other) {
     this.rounds = rounds;
     this.test = test;
+    this.strict = strict;
     instances = preparation.instances;
     first = new Twin(0, test, twin -> run(twin, one));
     second = new Twin(1, test, twin -> run(twin, other));
@@ -346,7 +348,9 @@ public final class Round {
     if (failure != null || hasOneFixture() || !instances.replacedClasses().isEmpty()) {
       rounds.leaky.add(test);
     }
+    // The failure of a marked test is reported as such, so it cannot pass for a check.
     if (overlapped
+        && !strict
         && failure != null
         && !races.hasReported()
         && twins().stream().anyMatch(this::endedEarly)) {
