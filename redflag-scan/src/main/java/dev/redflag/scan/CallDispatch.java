@@ -123,12 +123,13 @@ record CallDispatch(WalkPoint at) {
     Timing timing = at.timing().with(phaseIn(target, crosses));
     if (walk.entries.roleOf(target).facts().contains(RoleFact.ASYNCHRONOUS)) {
       guards = Guards.NONE;
-    } else if (timing.task() != null
-        && !isRelated
+    } else if (!isRelated
         && (given.isEmpty() || given.get(0) instanceof Untracked)
         && target.is(Opcodes.ACC_PUBLIC)
         && target.owner.is(Opcodes.ACC_PUBLIC)) {
       timing = Timing.of(timing.phase()); // Any thread may call this, so all tasks are alike.
+    } else if (!target.is(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) {
+      timing = timing.inCallee();
     }
     Exit exit = walk.visit(walk.contextOf(target, arguments, guards, timing), at.trace());
     return isRelated ? exit : new Exit(exit.value(), exit.guards().blurred());

@@ -7,6 +7,7 @@ import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.JdkEffects;
 import dev.redflag.instrument.effects.Sources;
+import dev.redflag.instrument.roles.RoleFact;
 import dev.redflag.scan.AccessLog.Manner;
 import dev.redflag.scan.AccessLog.Variable;
 import dev.redflag.scan.code.ScannedField;
@@ -34,8 +35,6 @@ record Conflict(
   /** Code treats such a constant specially, by conditions that the scan does not evaluate. */
   private static final Pattern SENTINEL = Pattern.compile("(.*_)?(EMPTY|NO|NONE|NULL|ZERO)(_.*)?");
 
-  private static final Pattern LOGS = Pattern.compile(".*(/Log|Logger|/PrintStream)");
-
   /** At worst, these return a stale value. */
   private static final Set<String> GLANCES = Set.of("size", "isEmpty", "toPattern");
 
@@ -55,11 +54,11 @@ record Conflict(
   }
 
   /** One of the two accesses. */
-  record Side(Manner manner, CallTrace trace) {
+  record Side(Manner manner, CallTrace trace, boolean isDiagnostic) {
     /** Chooses the most telling of several like accesses. */
     static Optional<Side> of(Manner manner, Stream<CallTrace> traces) {
       return traces
-          .map(trace -> new Side(manner, trace))
+          .map(trace -> new Side(manner, trace, !manner.isWrite() && onlyDescribes(trace)))
           .min(
               Comparator.comparing(Side::isDiagnostic)
                   .thenComparing(Side::glances)
@@ -69,19 +68,24 @@ record Conflict(
     }
 
     /** Returns true for a read whose value only appears in a description or a log message. */
-    boolean isDiagnostic() {
-      return !manner.isWrite()
-          && (trace.outwards().anyMatch(at -> at.method().name.equals("toString"))
-              || trace.outwards().limit(2).anyMatch(Side::isInLogStatement));
+    private static boolean onlyDescribes(CallTrace trace) {
+      return trace.entry().name.equals("toString")
+          || trace.method().name.equals("toString")
+          || isInLogStatement(trace)
+          || (trace.caller() != null
+              && trace.method().steps.size() <= 2
+              && isInLogStatement(trace.caller()));
     }
 
     /** A call has the line of its name, so its arguments have that line or one of the next. */
     private static boolean isInLogStatement(CallTrace at) {
       List<CodeStep> steps = at.method().steps;
       int line = at.step().line();
-      for (int i = at.index() + 1; i < steps.size() && line > 0 && !at.step().isTested(); i++) {
+      for (int i = (line > 0 && !at.step().isTested()) ? at.index() + 1 : steps.size();
+          i < steps.size();
+          i++) {
         CodeStep next = steps.get(i);
-        if (next.isInstanceCall() && LOGS.matcher(next.symbol().owner()).matches()) {
+        if (next.isInstanceCall() && RoleFact.LOGGER.lists(next.symbol().owner())) {
           return next.line() <= line;
         } else if (next.line() > line + 3 || next.kind() == CodeStep.Kind.WRITE) {
           break;

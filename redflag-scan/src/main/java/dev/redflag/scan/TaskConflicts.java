@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
 
 /**
  * The rules for a variable of which a task is the sign of sharing.
@@ -18,9 +17,6 @@ import org.objectweb.asm.Opcodes;
  * @param bodies the code of the tasks that use the variable, and that its owner starts
  */
 record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bodies) {
-  /** Each call on the way to an access may have a condition, or be part of the task itself. */
-  private static final int MAX_HOPS = 3;
-
   /** Returns the rules, or null if no task shows that the variable is shared. */
   static @Nullable TaskConflicts of(
       CodeWalk walk, AccessLog.Variable variable, Set<AccessLog.Manner> accesses) {
@@ -41,11 +37,7 @@ record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bod
   boolean counts(AccessLog.Manner manner, CallTrace trace) {
     ObjectPath path = variable.path();
     Timing timing = manner.timing();
-    if (path.isKnownShared) {
-      return true;
-    } else if (timing.task() != null) {
-      return hopsIn(timing.task(), trace) <= MAX_HOPS;
-    } else if (path.isLocal) {
+    if (path.isKnownShared || path.isLocal || timing.task() != null) {
       return true;
     }
     ScannedMethod entry =
@@ -54,20 +46,11 @@ record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bod
             .map(CallTrace::method)
             .filter(method -> method.owner.nest.equals(path.rootClass.nest))
             .reduce(trace.entry(), (inner, outer) -> outer);
-    return trace.hops() <= MAX_HOPS
+    return trace.hops() <= Timing.MAX_HOPS
         && !entry.owner.isAnonymous
+        && entry.steps.stream().noneMatch(step -> step.symbol().name().equals("inEventLoop"))
         && (!timing.beside().isEmpty()
             || (!walk.isPartOf(bodies, entry) && !walk.entries.isOrderedByCallers(entry)));
-  }
-
-  /** Returns the number of methods between a task's body and an access, without its helpers. */
-  private static long hopsIn(Task task, CallTrace trace) {
-    return trace
-        .outwards()
-        .map(CallTrace::method)
-        .takeWhile(method -> !method.equals(task.starter()) && !method.equals(task.body()))
-        .filter(method -> !method.is(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC))
-        .count();
   }
 
   /** Returns from 0 to 1 how clearly the code shows that both accesses use one object. */
@@ -81,7 +64,7 @@ record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bod
           task == null
               ? side.trace().entry().owner.nest.equals(path.rootClass.nest)
               : bodies.contains(task.body());
-      long hops = task == null ? side.trace().hops() - 1 : hopsIn(task, side.trace());
+      long hops = task == null ? side.trace().hops() - 1 : side.manner().timing().hops();
       certainty *= (isAtHome ? 1 : 0.5) * Math.pow(0.8, Math.max(0, hops));
     }
     return certainty;

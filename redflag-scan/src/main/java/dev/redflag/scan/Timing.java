@@ -13,23 +13,38 @@ import org.jspecify.annotations.Nullable;
  * @param before the starters of the tasks that the thread starts later
  * @param beside the starters of the tasks that the thread has started, and not joined
  * @param hasJoined whether the thread has waited for the end of tasks, and has started none since
+ * @param hops the number of calls since the task's body, or since the method with those starts
  */
 record Timing(
     Phase phase,
     @Nullable Task task,
     Set<ScannedMethod> before,
     Set<ScannedMethod> beside,
-    boolean hasJoined) {
+    boolean hasJoined,
+    int hops) {
+  /** Each call on the way to an access may have a condition that keeps the threads apart. */
+  static final int MAX_HOPS = 3;
+
   static Timing of(Phase phase) {
-    return new Timing(phase, null, Set.of(), Set.of(), false);
+    return new Timing(phase, null, Set.of(), Set.of(), false, 0);
   }
 
   static Timing in(Task task) {
-    return new Timing(Phase.TASK, task, Set.of(), Set.of(), false);
+    return new Timing(Phase.TASK, task, Set.of(), Set.of(), false, 0);
   }
 
   Timing with(Phase other) {
-    return other == phase ? this : new Timing(other, task, before, beside, hasJoined);
+    return other == phase ? this : new Timing(other, task, before, beside, hasJoined, hops);
+  }
+
+  /** Returns the timing after one more call. Far from a start, all tasks are alike. */
+  Timing inCallee() {
+    if (task == null && before.isEmpty() && beside.isEmpty() && !hasJoined) {
+      return this;
+    }
+    return hops == MAX_HOPS
+        ? of(phase)
+        : new Timing(phase, task, before, beside, hasJoined, hops + 1);
   }
 
   /** Returns the timing of a step in a method that was called with this one. */
@@ -42,7 +57,8 @@ record Timing(
             task,
             step.before().isEmpty() ? before : step.before(),
             (step.beside().isEmpty() && step.joins() == 0) ? beside : step.beside(),
-            step.beside().isEmpty() && (hasJoined || step.joins() > 0));
+            step.beside().isEmpty() && (hasJoined || step.joins() > 0),
+            task == null ? 0 : hops);
   }
 
   /** Returns true if two accesses to one object can happen at the same time. */
@@ -90,6 +106,8 @@ record Timing(
 
   @Override
   public int hashCode() {
-    return phase.ordinal() + 8 * before.size() + (task == null ? 0 : task.starter().hashCode());
+    return phase.ordinal()
+        + 8 * before.size()
+        + (task == null ? 0 : task.body().hashCode() + task.step());
   }
 }

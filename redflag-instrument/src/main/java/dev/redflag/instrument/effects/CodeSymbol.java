@@ -26,10 +26,11 @@ public record CodeSymbol(String owner, String name, String descriptor) {
   /** Symbols are hot keys, and a record's generated methods are slow without the optimizing JIT. */
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof CodeSymbol that
-        && name.equals(that.name)
-        && owner.equals(that.owner)
-        && descriptor.equals(that.descriptor);
+    return this == other
+        || (other instanceof CodeSymbol that
+            && name.equals(that.name)
+            && owner.equals(that.owner)
+            && descriptor.equals(that.descriptor));
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -66,6 +67,12 @@ public final class StepReader extends Analyzer<Sources> {
    * @throws AnalyzerException if the method is invalid or too large
    */
   public static List<CodeStep> read(String owner, MethodNode method) throws AnalyzerException {
+    return read(owner, method, symbol -> symbol);
+  }
+
+  /** Returns the steps of a method, given what returns one instance for all equal symbols. */
+  public static List<CodeStep> read(
+      String owner, MethodNode method, UnaryOperator<CodeSymbol> symbols) throws AnalyzerException {
     int[] stepAt = new int[method.instructions.size()];
     if ((long) stepAt.length * (method.maxLocals + method.maxStack + method.tryCatchBlocks.size())
         > MAX_CELLS) {
@@ -95,7 +102,7 @@ public final class StepReader extends Analyzer<Sources> {
             new CodeStep(
                 kind,
                 opcodeOf(insn),
-                symbolOf(insn),
+                symbols.apply(symbolOf(insn)),
                 frame.top(operandCount(insn, kind)),
                 line,
                 frame.held,

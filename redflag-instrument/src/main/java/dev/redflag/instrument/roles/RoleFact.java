@@ -61,6 +61,7 @@ public enum RoleFact {
   ENTITY,
   MAPPER,
   ROW_LOCK,
+  LOGGER,
   INITIALIZING,
   STARTING,
   ENDING,

@@ -1,6 +1,7 @@
 package dev.redflag.scan.code;
 
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.effects.CodeSymbol;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -28,9 +30,10 @@ public final class ClassInputs {
   /** A file's location for the user, and its path in its directory or archive. */
   private record Source(String location, String path) {}
 
-  private final CheckedNames checked;
+  final CheckedNames checked;
   private final Map<Source, byte[]> files = new LinkedHashMap<>();
-  private final List<String> skipped = Collections.synchronizedList(new ArrayList<>());
+  final List<String> skipped = Collections.synchronizedList(new ArrayList<>());
+  private final Map<CodeSymbol, CodeSymbol> symbols = new ConcurrentHashMap<>();
   private long total;
 
   private interface Opener {
@@ -100,6 +103,12 @@ public final class ClassInputs {
     }
   }
 
+  /** The walk compares symbols all the time, which is fastest for identical ones. */
+  CodeSymbol canonical(CodeSymbol symbol) {
+    CodeSymbol known = symbols.putIfAbsent(symbol, symbol);
+    return known == null ? symbol : known;
+  }
+
   static boolean isArchive(String path) {
     return path.endsWith(".jar") || path.endsWith(".war") || path.endsWith(".ear");
   }
@@ -148,7 +157,7 @@ public final class ClassInputs {
         skip(name, "it is not a class file");
         return null;
       }
-      return new ScannedClass(bytes, checked, skipped);
+      return new ScannedClass(bytes, this);
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
       // ASM does not validate its input, and fails in any of these ways.
       skip(

@@ -32,14 +32,14 @@ public final class ScannedClass extends Declaration {
   /** The superclass, and then the interfaces. */
   final List<String> supertypes = new ArrayList<>();
 
-  ScannedClass(byte[] bytes, CheckedNames checked, List<String> skipped) {
-    this(parse(bytes), bytes, checked, skipped);
+  ScannedClass(byte[] bytes, ClassInputs inputs) {
+    this(parse(bytes), bytes, inputs);
   }
 
-  private ScannedClass(ClassNode node, byte[] bytes, CheckedNames checked, List<String> skipped) {
+  private ScannedClass(ClassNode node, byte[] bytes, ClassInputs inputs) {
     super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
     this.bytes = bytes;
-    isChecked = checked.contain(name);
+    isChecked = inputs.checked.contain(name);
     nest = name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
     sourceFile = Objects.requireNonNullElse(node.sourceFile, "Unknown Source");
     isAnonymous =
@@ -54,10 +54,10 @@ public final class ScannedClass extends Declaration {
     for (MethodNode method : node.methods) {
       List<CodeStep> steps = List.of();
       try {
-        steps = StepReader.read(name, method);
+        steps = StepReader.read(name, method, inputs::canonical);
       } catch (AnalyzerException e) {
         if (isChecked) {
-          skipped.add(this + "." + method.name + ": " + e.getMessage());
+          inputs.skipped.add(this + "." + method.name + ": " + e.getMessage());
         }
       }
       methods.put(method.name + method.desc, new ScannedMethod(this, method, steps));

@@ -52,6 +52,9 @@ public final class TaskStarts {
   /** For each method that starts or joins, the position of each step and then of its end. */
   private Map<ScannedMethod, Position[]> positions = Map.of();
 
+  /** The names of the methods with positions, which save most lookups. */
+  private final Set<String> names = new HashSet<>();
+
   /** Reads all calls. */
   public TaskStarts(ScannedCode code, FieldContents contents) {
     this.code = code;
@@ -62,15 +65,14 @@ public final class TaskStarts {
     Set<String> started = new HashSet<>();
     methods.forEach(method -> findStarts(method, started));
     for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-      Set<String> names = new HashSet<>();
       positions.keySet().forEach(method -> names.add(method.name));
       Map<ScannedMethod, Position[]> deeper = new HashMap<>();
       for (ScannedMethod method : methods) {
-        if (positions.containsKey(method) || mayStartOrJoin(method, names, depth == 0)) {
+        if (positions.containsKey(method) || mayStartOrJoin(method, depth == 0)) {
           deeper.put(method, locate(method));
         }
       }
-      deeper.values().removeIf(all -> all[all.length - 1].equals(Position.NONE));
+      deeper.values().removeIf(all -> !startsOrJoins(all[all.length - 1]));
       positions = deeper;
     }
     code.classes().stream().filter(type -> runsAsTask(type, started)).forEach(taskClasses::add);
@@ -92,16 +94,20 @@ public final class TaskStarts {
     }
   }
 
-  private boolean mayStartOrJoin(ScannedMethod method, Set<String> callees, boolean isDirect) {
+  private boolean mayStartOrJoin(ScannedMethod method, boolean isDirect) {
     for (CodeStep step : method.steps) {
       if (step.kind() == CodeStep.Kind.CALL
           && (isDirect
               ? (starts.containsKey(step) || calls.joins(step))
-              : callees.contains(step.symbol().name()))) {
+              : startsOrJoins(endOfCallee(step)))) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean startsOrJoins(Position end) {
+    return end.joins > 0 || !end.beside.isEmpty();
   }
 
   private Position[] locate(ScannedMethod method) {
@@ -157,7 +163,9 @@ public final class TaskStarts {
 
   private Position endOfCallee(CodeStep step) {
     List<ScannedMethod> targets =
-        step.kind() == CodeStep.Kind.CALL ? code.targets(step.symbol()) : List.of();
+        (step.kind() == CodeStep.Kind.CALL && names.contains(step.symbol().name()))
+            ? code.targets(step.symbol())
+            : List.of();
     return targets.size() == 1
         ? positionOf(targets.get(0), targets.get(0).steps.size())
         : Position.NONE;
