@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether the accesses of one variable make it a candidate. */
 final class ConflictRules {
-  /** If fewer of a variable's methods hold a lock, that lock is probably meant for other state. */
-  private static final double MIN_LOCKED_SHARE = 0.25;
-
   private final CodeWalk walk;
   private final Variable variable;
   private final ObjectPath path;
@@ -71,7 +68,7 @@ final class ConflictRules {
         continue;
       }
       for (Conflict.Side other : sides) {
-        Cause cause = causeOf(write.manner(), other.manner(), share);
+        Cause cause = causeOf(write.manner(), other.manner());
         Conflict conflict =
             cause == null
                 ? null
@@ -141,7 +138,7 @@ final class ConflictRules {
                 .contains(FieldContents.Trait.FOREIGN));
   }
 
-  private @Nullable Cause causeOf(Manner write, Manner other, double share) {
+  private @Nullable Cause causeOf(Manner write, Manner other) {
     if (!overlapsOperations(other)
         || !write.timing().overlaps(other.timing(), path)
         || (write.phase() == Phase.TASK && other.phase() == Phase.TASK)
@@ -157,19 +154,10 @@ final class ConflictRules {
           : null;
     } else if (write.guards().locks().stream().allMatch(Held::isRead)) {
       return Cause.READ_LOCK;
-    } else if ((write.guards().publishes() && other.guards().hasAcquired() && !other.isWrite())
-        || (!isDeclaredShared() && share < MIN_LOCKED_SHARE && !isDoubleChecked(write))) {
+    } else if (write.guards().publishes() && other.guards().hasAcquired() && !other.isWrite()) {
       return null;
     }
     return other.isLocked() ? Cause.OTHER_LOCK : Cause.MISSING_LOCK;
-  }
-
-  private boolean isDoubleChecked(Manner write) {
-    return variable.object() == null
-        && accesses.getOrDefault(write, List.of()).stream()
-            .anyMatch(
-                trace ->
-                    !trace.step().locks().isEmpty() && trace.method().initializes(trace.step()));
   }
 
   private boolean overlapsOperations(Manner access) {

@@ -46,8 +46,7 @@ record Doubts(Conflict conflict, CodeWalk walk) {
               && (write.storesConstant()
                   || (write.storesArgument() && sets(write.trace().method()))));
     }
-    return (!path.isStatic && writer.name.equals("<init>"))
-        || (overwrites() && refusesOnceInUse(write.trace().method()))
+    return (overwrites() && refusesOnceInUse(write.trace().method()))
         || (overwrites()
             && walk.entries.isPlainSetter(writer)
             && (path.isStatic || hasUnlockedSetter()));

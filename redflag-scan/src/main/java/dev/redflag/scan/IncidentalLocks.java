@@ -2,7 +2,6 @@ package dev.redflag.scan;
 
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.instrument.effects.CodeStep;
-import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedMethod;
 import java.util.List;
@@ -14,9 +13,6 @@ import org.objectweb.asm.Opcodes;
  * classes lock for one purpose, and leave their other state to one thread.
  */
 record IncidentalLocks(Conflict conflict, CodeWalk walk) {
-  /** Each call on the way to an access may have a condition that keeps the threads apart. */
-  private static final int MAX_FRAMES = 3;
-
   /** Locking is the rule in a class if half of its methods lock, apart from this many. */
   private static final int SPARE_METHODS = 4;
 
@@ -24,7 +20,7 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
     if (conflict.cause() == Conflict.Cause.READ_LOCK || isItsOwnLock()) {
       return false;
     }
-    if (isInherited() || isOptional() || dividesArray() || isInCallback() || isFarFromEntry()) {
+    if (isInherited() || isOptional() || dividesArray()) {
       return true;
     }
     if (conflict.pattern() == RaceClass.DOUBLE_CHECKED_LOCKING
@@ -42,8 +38,7 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
             .manner()
             .guards()
             .locks()
-            .contains(new Guards.Held(conflict.variable().path(), false))
-        && !isFarFromEntry();
+            .contains(new Guards.Held(conflict.variable().path(), false));
   }
 
   /** A superclass that calls a hook under its lock knows nothing of a subclass's fields. */
@@ -72,15 +67,6 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
                 step -> !step.locks().isEmpty() && step.symbol().equals(other.step().symbol()));
   }
 
-  /** A class's own callback, such as the handler of a parser, usually runs under its lock. */
-  private boolean isInCallback() {
-    ScannedClass root = conflict.variable().path().rootClass;
-    ScannedClass entry = conflict.other().trace().entry().owner;
-    return conflict.other().manner().phase() == Phase.OPERATION
-        && !entry.equals(root)
-        && (entry.fields.containsKey("this$0") || entry.name.startsWith(root.name + "$"));
-  }
-
   /** Two locks for one array usually guard different elements. */
   private boolean dividesArray() {
     return conflict.cause() == Conflict.Cause.OTHER_LOCK
@@ -90,14 +76,10 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
   /** A field counts if it is a counter, or if all its writes hold the lock. */
   private boolean explainField() {
     Conflict.Side write = conflict.write();
-    Conflict.Side other = conflict.other();
-    if (other.trace().method().isInitializer() || isReadByItsWriter()) {
-      return true;
-    } else if (write.updates()) {
-      return other.manner().isWrite() && !other.updates();
-    }
-    return isAlsoWrittenUnlocked()
-        || (conflict.pattern() != RaceClass.FLAG && write.storesConstant());
+    return isReadByItsWriter()
+        || (!write.updates()
+            && (isAlsoWrittenUnlocked()
+                || (conflict.pattern() != RaceClass.FLAG && write.storesConstant())));
   }
 
   /** That is plain lazy initialization in an object for one thread, and no double check. */
@@ -134,11 +116,6 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
 
   private Map<AccessLog.Manner, List<CallTrace>> accesses() {
     return walk.log.accesses.getOrDefault(conflict.variable(), Map.of());
-  }
-
-  private boolean isFarFromEntry() {
-    CallTrace other = conflict.other().trace();
-    return other.hops() > 1 && other.depth() > MAX_FRAMES;
   }
 
   private boolean isAlsoWrittenUnlocked() {

@@ -344,18 +344,13 @@ final class MethodWalk {
       step.locks().forEach(lock -> atExit = atExit.with(lockOf(method.steps.get(lock))));
     }
     Referent value = first(step);
-    boolean isEmptyDefault =
-        step.opcode() == Opcodes.ARETURN
-            && value == Untracked.UNKNOWN
-            && method.producers(step.stored()).stream()
-                .anyMatch(made -> made.symbol().owner().equals("java/util/Collections"));
     if (value instanceof Closure handler
         && walk.entries.roleOf(method).facts().contains(RoleFact.PRODUCER)) {
       new CallDispatch(
               new WalkPoint(walk, at(step).trace(), Guards.NONE, Timing.of(Phase.OPERATION)))
           .run(handler, List.of());
     }
-    returned = isEmptyDefault ? returned : Referent.either(returned, value);
+    returned = Referent.either(returned, value);
     if (caller == null
         && walk.code.find(method.symbol.valueClass()) == null
         && !guards.locks().contains(Held.UNKNOWN)) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The driver behind {@code ./bench}: forks a JVM for each program plain and under each detector in
@@ -67,7 +68,7 @@ public final class Bench {
       } else if (words.contains("--explore")) {
         status = ExploreBench.run(root, System.out);
       } else if (words.contains("--scan")) {
-        status = ScanBench.run(root, System.out);
+        status = ScanBench.run(root, earlierCommand(words), System.out);
       } else if (words.contains("--growth")) {
         status = GrowthBench.run(root, System.out);
       } else if (words.contains("--pauses")) {
@@ -96,6 +97,16 @@ public final class Bench {
       status = e.status();
     }
     System.exit(status);
+  }
+
+  /** Returns the jar that {@code --against} names, if it is given. */
+  private static Optional<Path> earlierCommand(List<String> words) throws UsageException {
+    int at = words.indexOf("--against") + 1;
+    if (at > 0 && (at == words.size() || !Files.isRegularFile(Path.of(words.get(at))))) {
+      throw new UsageException(
+          UsageException.WRONG_USE, "--against needs the redflag-cli.jar of another build");
+    }
+    return at == 0 ? Optional.empty() : Optional.of(Path.of(words.get(at)).toAbsolutePath());
   }
 
   private static void list() {

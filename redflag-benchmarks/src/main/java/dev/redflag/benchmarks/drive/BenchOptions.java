@@ -90,7 +90,8 @@ public record BenchOptions(
         --compare          times whole processes under each detector instead, relative to the first;
                            the JVMs take turns, so that changes in the machine's speed cancel out
         --steady           with --compare, compares the CPU time per round after a warm-up of 20 s
-        --against JAR      with --compare, adds another build of the agent, with the first detector
+        --against JAR      with --compare, adds another build of the agent, with the first detector;
+                           with --scan, the redflag-cli.jar of another build
         --recall           counts instead how many racy variables of five whole precise runs five
                            runs in fast mode find, and five other precise runs
         --prediction [N...] times instead 'redflag replay --predict --deadlocks' in a 4 GB heap, on

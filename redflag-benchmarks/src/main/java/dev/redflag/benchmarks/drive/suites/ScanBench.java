@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ public final class ScanBench {
   private static final int MAX_SECONDS = 15;
   private static final int MAX_MB = 1024;
   private static final int MAX_GROWTH = 15;
+  private static final double MAX_RATIO = 1.3;
 
   /** SpotBugs is stopped when it has taken this many times as long as the scan. */
   private static final int PATIENCE = 5;
@@ -44,6 +46,10 @@ public final class ScanBench {
       Pattern.compile("(h2|jackson|lucene|netty|reactor)-.*\\.jar");
 
   private record Cost(double seconds, long peakMb, boolean finished) {
+    boolean keepsUpWith(Cost earlier) {
+      return seconds <= MAX_RATIO * earlier.seconds && peakMb <= MAX_RATIO * earlier.peakMb;
+    }
+
     @Override
     public String toString() {
       return String.format(
@@ -57,22 +63,33 @@ public final class ScanBench {
 
   private ScanBench() {}
 
-  /** Prints the three measurements, and returns 1 if one misses its target. */
-  public static int run(Path root, PrintStream out) throws IOException, InterruptedException {
+  /**
+   * Prints the measurements, and returns 1 if one misses its target.
+   *
+   * @param earlier the command's jar of another build, which is measured too
+   */
+  public static int run(Path root, Optional<Path> earlier, PrintStream out)
+      throws IOException, InterruptedException {
     Path module = root.resolve("redflag-benchmarks").toAbsolutePath();
     Path directory = module.resolve("target/scan");
     SuiteDirectory.download(module.resolve("src/suites/pom.xml"), "spotbugs", directory);
     Map<String, byte[]> classes = libraryClasses();
     String small = writeJar(classes, 1, directory);
     String large = writeJar(classes, COPIES, directory);
-    String command = root.resolve("redflag-cli/target/redflag-cli.jar").toString();
-    // These are the flags of the script bin/redflag.
-    List<String> scan =
-        List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", command, "scan");
+    List<String> scan = scanWith(root.resolve("redflag-cli/target/redflag-cli.jar"));
     Cost once = measure(scan, small, MAX_SECONDS * PATIENCE, directory);
     out.printf("scan     %6d classes %s%n", classes.size(), once);
     Cost tenfold = measure(scan, large, once.seconds * MAX_GROWTH, directory);
     out.printf("scan     %6d classes %s%n", classes.size() * COPIES, tenfold);
+    boolean keepsUp = true;
+    if (earlier.isPresent()) {
+      Cost before = measure(scanWith(earlier.get()), small, MAX_SECONDS * PATIENCE, directory);
+      Cost largeBefore =
+          measure(scanWith(earlier.get()), large, before.seconds * MAX_GROWTH, directory);
+      out.printf("earlier  %6d classes %s%n", classes.size(), before);
+      out.printf("earlier  %6d classes %s%n", classes.size() * COPIES, largeBefore);
+      keepsUp = once.keepsUpWith(before) && tenfold.keepsUpWith(largeBefore);
+    }
     List<String> spotBugs =
         List.of(
             "-cp",
@@ -82,10 +99,17 @@ public final class ScanBench {
     out.printf("SpotBugs %6d classes %s%n", classes.size(), other);
     return (once.seconds <= MAX_SECONDS
             && once.peakMb <= MAX_MB
+            && keepsUp
             && tenfold.finished
             && once.seconds < other.seconds)
         ? 0
         : 1;
+  }
+
+  /** These are the flags of the script bin/redflag. */
+  private static List<String> scanWith(Path command) {
+    return List.of(
+        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", command.toString(), "scan");
   }
 
   private static Map<String, byte[]> libraryClasses() throws IOException {
