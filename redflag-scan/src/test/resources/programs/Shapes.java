@@ -97,6 +97,7 @@ public class Shapes {
     private final Map<String, Long> idle = new HashMap<>(); // candidate: collection-misuse
     private javax.xml.parsers.DocumentBuilder parser; // candidate: collection-misuse
     private int errors; // candidate: lost-update
+    private List<String> greeting;
     private Cart cart;
 
     public void serve(String name, long now) throws Exception {
@@ -107,12 +108,24 @@ public class Shapes {
       idle.put(name, now - lastUse.getAndSet(now));
     }
 
+    public void setGreeting(String text) {
+      greeting = List.of(text);
+    }
+
     public int ratio(int a, int b) {
       try {
         return a / b;
       } catch (ArithmeticException e) {
         return errors++;
       }
+    }
+  }
+
+  public static class MenuAction {
+    private static final SimpleDateFormat DAY = new SimpleDateFormat();
+
+    public String perform(java.awt.event.ActionEvent event) {
+      return DAY.format(event);
     }
   }
 

@@ -257,6 +257,24 @@ public class Tasks {
     }
   }
 
+  public static class Once implements Runnable {
+    private volatile boolean isRunning;
+    private int sent;
+
+    public synchronized void launch(ExecutorService pool) {
+      if (!isRunning && pool == null) {
+        new Thread(this).start();
+      } else if (!isRunning) {
+        pool.execute(this);
+      }
+    }
+
+    public void run() {
+      isRunning = true;
+      sent++;
+    }
+  }
+
   public static class Command {
     private static final SimpleDateFormat DAY =
         new SimpleDateFormat(); // candidate: collection-misuse

@@ -7,6 +7,7 @@ import dev.redflag.scan.Conflict.Cause;
 import dev.redflag.scan.Conflict.Side;
 import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.ScannedMethod;
+import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.List;
 import java.util.function.Predicate;
 import org.objectweb.asm.Opcodes;
@@ -34,7 +35,9 @@ record Doubts(Conflict conflict, CodeWalk walk) {
     ObjectPath path = conflict.variable().path();
     Side write = conflict.write();
     ScannedMethod writer = write.trace().entry();
-    if (!appliesToLibrary() || conflict.involvesTask()) {
+    if (isBoundByContainer(writer)) {
+      return true;
+    } else if (!appliesToLibrary() || conflict.involvesTask()) {
       return false;
     } else if (path.isStatic
         && (overwrites() || AccessLog.ARRAY.equals(conflict.variable().object()))
@@ -114,6 +117,16 @@ record Doubts(Conflict conflict, CodeWalk walk) {
   private boolean isRemote() {
     return conflict.write().trace().hops() > MAX_HOPS
         && !Conflict.isScratchObject(conflict.variable());
+  }
+
+  /** Only its container calls the setter of a bean's property, unless the scanned code does. */
+  private boolean isBoundByContainer(ScannedMethod setter) {
+    return overwrites()
+        && conflict.write().manner().phase() == Phase.REGISTRATION
+        && walk.shared.signOf(setter.owner) == Sign.BEAN
+        && setter.name.startsWith("set")
+        && setter.arity == 2
+        && walk.entries.callersOf(setter).isEmpty();
   }
 
   private boolean refusesOnceInUse(ScannedMethod setter) {

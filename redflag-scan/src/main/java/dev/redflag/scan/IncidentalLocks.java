@@ -2,6 +2,7 @@ package dev.redflag.scan;
 
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.instrument.effects.CodeStep;
+import dev.redflag.scan.code.FieldContents;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedMethod;
 import java.util.List;
@@ -30,15 +31,12 @@ record IncidentalLocks(Conflict conflict, CodeWalk walk) {
     return !isDeliberate() || (conflict.variable().object() == null && explainField());
   }
 
-  /** A collection that is locked for a change is locked on purpose. */
+  /** A collection that is locked for a change is locked on purpose; a wrapper may be a habit. */
   private boolean isItsOwnLock() {
+    ObjectPath path = conflict.variable().path();
     return conflict.variable().object() != null
-        && conflict
-            .write()
-            .manner()
-            .guards()
-            .locks()
-            .contains(new Guards.Held(conflict.variable().path(), false));
+        && (path.isElement || !path.has(FieldContents.Trait.SYNCHRONIZED_WRAPPER, walk.contents))
+        && conflict.write().manner().guards().locks().contains(new Guards.Held(path, false));
   }
 
   /** A superclass that calls a hook under its lock knows nothing of a subclass's fields. */

@@ -71,8 +71,9 @@ record Task(
         && (starter.equals(other.starter) ? step == other.step : own != null)) {
       return is(Trait.MULTIPLE) || (is(Trait.REPEATED) && outlastsCall(path));
     }
+    // Two kinds of start for one body are the branches of a choice.
     return starter.equals(other.starter)
-        ? stage == other.stage
+        ? (stage == other.stage && (start == other.start || !body.equals(other.body)))
         : (path.isLocal || outlastsCall(path) || other.outlastsCall(path));
   }
 

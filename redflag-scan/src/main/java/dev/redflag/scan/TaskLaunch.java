@@ -214,13 +214,15 @@ record TaskLaunch(WalkPoint at, Start start, List<Referent> arguments) {
         || start == Start.HANDLER
         || at.guards().locks().contains(Guards.Held.UNKNOWN)) {
       return false;
-    } else if (parent != null) {
-      return parent.is(Trait.MULTIPLE) || parent.is(Trait.REPEATED);
     }
+    boolean isCalledAgain =
+        parent == null
+            ? (at.timing().phase() == Phase.OPERATION && !at.trace().entry().isInitializer())
+            : (parent.is(Trait.MULTIPLE) || parent.is(Trait.REPEATED));
     List<Integer> handle =
         start == Start.THREAD ? step.operands().get(0).ids() : List.of(at.trace().index());
-    return at.timing().phase() == Phase.OPERATION
-        && !at.trace().entry().isInitializer()
+    return isCalledAgain
+        && !testsStateUnderLock()
         && handle.stream()
             .noneMatch(id -> id >= 0 && method.steps.get(id).kind() == CodeStep.Kind.READ)
         && method.steps.stream()
@@ -230,6 +232,20 @@ record TaskLaunch(WalkPoint at, Start start, List<Referent> arguments) {
                         && (!Collections.disjoint(write.stored().ids(), handle)
                             || (write.symbol().descriptor().equals("Z")
                                 && method.initializes(write))));
+  }
+
+  private boolean testsStateUnderLock() {
+    CallTrace here = at.trace();
+    return here.locks()
+        && here.method().steps.subList(0, here.index()).stream()
+            .anyMatch(
+                step ->
+                    step.kind() == CodeStep.Kind.READ && (step.isTested() || isEnumConstant(step)));
+  }
+
+  private static boolean isEnumConstant(CodeStep read) {
+    return read.opcode() == Opcodes.GETSTATIC
+        && read.symbol().valueClass().equals(read.symbol().owner());
   }
 
   /** Returns the field or the step that holds the executor, if that has only one thread. */

@@ -18,7 +18,7 @@ public final class ScanText {
   private static final int SHOWN = 10;
 
   private static final String MISSES =
-      "the scan misses most races. It sees only code that shows a sign of sharing, and named about one in five of the fields that libraries later made thread-safe.";
+      "the scan misses most races, because it sees only code that shows a sign of sharing. In libraries, it names about one in four of the fields that were later made thread-safe.";
 
   private ScanText() {}
 

@@ -278,7 +278,8 @@ public final class EntryMethods {
   private Phase decide(ScannedMethod method) {
     if (method.steps.isEmpty() || RoleFact.CALLED_ALONE.lists(method.name)) {
       return Phase.ALONE;
-    } else if (!method.is(Opcodes.ACC_STATIC) && userInterface.contains(method.owner)) {
+    } else if ((!method.is(Opcodes.ACC_STATIC) && userInterface.contains(method.owner))
+        || RoleFact.EVENT_THREAD_TYPE.lists(method.symbol.descriptor().replace("(L", ""))) {
       return Phase.TASK;
     } else if (method.isInitializer()) {
       Sign sign = shared.signOf(method.owner);
