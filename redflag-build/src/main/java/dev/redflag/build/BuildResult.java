@@ -18,6 +18,7 @@ import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.RaceSummary;
+import dev.redflag.report.text.RowText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.SharingText;
 import dev.redflag.report.text.UseReport;
@@ -136,15 +137,16 @@ public final class BuildResult {
 
   /** Returns true if the console has a finding to show. */
   public boolean hasFindings() {
-    return !text.shown().isEmpty();
+    return !text.shown().isEmpty() || !run.openRowRaces().isEmpty();
   }
 
   /** Returns the races in full that no failing test has printed. */
   public String findings(PrintedRaces printed) {
     return StackClusters.unfolded(text.shown()).stream()
-        .filter(printed::tryClaim)
-        .map(FindingText::of)
-        .collect(Collectors.joining());
+            .filter(printed::tryClaim)
+            .map(FindingText::of)
+            .collect(Collectors.joining())
+        + RowText.blocks(run.openRowRaces().stream().filter(printed::tryClaim).toList());
   }
 
   /** Returns the races in brief. */
@@ -182,6 +184,7 @@ public final class BuildResult {
         + (passes() ? text.noticesWithout(partial) : RaceSummary.wrap(text.notices()))
         + UseReport.text(options.suppressions().uses(run), options.verbose())
         + SharingText.line(run.coverage().sharing(), run.coverage().scan())
+        + RowText.line(run)
         + text.summary(Plural.of(jvms, "JVM"))
         + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))
         + partial.stream().map(notice -> "; " + notice.text()).collect(Collectors.joining())
@@ -197,13 +200,16 @@ public final class BuildResult {
   public void check(boolean races, boolean moduleOnly) throws BuildException {
     Verdict verdict =
         Verdict.of(
-            races ? run : run.withFindings(List.of()).withExploration(null), options.policy());
+            races ? run : run.withFindings(List.of()).withExploration(null).withRehearsals(null),
+            options.policy());
     if (verdict == Verdict.RACE && !run.openFailures().isEmpty()) {
       throw new BuildException(FailureText.ofRun(run).stripTrailing());
     } else if (verdict == Verdict.RACE) {
       Run failing =
           run.withFindings(run.findings().stream().filter(options.policy()::fails).toList());
-      throw new BuildException(RaceSummary.of(RaceGroup.of(failing.findings())).stripTrailing());
+      throw new BuildException(
+          (RaceSummary.of(RaceGroup.of(failing.findings())) + RowText.brief(text.failingRowRaces()))
+              .stripTrailing());
     }
     if (verdict == Verdict.INCOMPLETE || (verdict == Verdict.NOTHING_CHECKED && !moduleOnly)) {
       throw new BuildException(
@@ -265,11 +271,12 @@ public final class BuildResult {
     try {
       Baseline.extend(file, added, run.openFailures());
       Baseline.accept(file, run.openCandidates());
+      Baseline.acceptRows(file, run.openRowRaces());
     } catch (IOException e) {
       throw new BuildException("Redflag cannot update the baseline '" + file + "'", e);
     }
     return "Redflag: added "
-        + Plural.of(added.size() + run.openFailures().size(), "finding")
+        + Plural.of(added.size() + run.openFailures().size() + run.openRowRaces().size(), "finding")
         + (run.coverage().scan() == null
             ? ""
             : " and " + Plural.of(run.openCandidates().size(), "candidate"))

@@ -1,5 +1,6 @@
 package dev.redflag.analysis.run;
 
+import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.scan.Scan;
 import java.util.List;
 
@@ -14,6 +15,7 @@ import java.util.List;
  * @param sharing what several threads used; null if the run did not end, or an older release made
  *     it
  * @param scan what the static scan found; null if there was none
+ * @param rehearsals the results of the option rows; null if it was off
  */
 public record Coverage(
     int classes,
@@ -22,7 +24,8 @@ public record Coverage(
     long dropped,
     FastCoverage fast,
     Sharing sharing,
-    Scan scan) {
+    Scan scan,
+    Rehearsals rehearsals) {
 
   /** The coverage of a run without a scan. */
   public Coverage(
@@ -32,28 +35,34 @@ public record Coverage(
       long dropped,
       FastCoverage fast,
       Sharing sharing) {
-    this(classes, untouched, unmodelled, dropped, fast, sharing, null);
+    this(classes, untouched, unmodelled, dropped, fast, sharing, null, null);
   }
 
   /** The coverage of a run in precise mode. */
   public Coverage(
       int classes, List<Untouched> untouched, List<Unmodelled> unmodelled, long dropped) {
-    this(classes, untouched, unmodelled, dropped, null, null, null);
+    this(classes, untouched, unmodelled, dropped, null, null);
   }
 
   /** Returns this coverage for a run in fast mode. */
   public Coverage withFast(FastCoverage retired) {
-    return new Coverage(classes, untouched, unmodelled, dropped, retired, sharing, scan);
+    return new Coverage(
+        classes, untouched, unmodelled, dropped, retired, sharing, scan, rehearsals);
   }
 
   /** Returns this coverage with what several threads used. */
   public Coverage withSharing(Sharing shared) {
-    return new Coverage(classes, untouched, unmodelled, dropped, fast, shared, scan);
+    return new Coverage(classes, untouched, unmodelled, dropped, fast, shared, scan, rehearsals);
   }
 
   /** Returns this coverage with the result of a scan. */
   public Coverage withScan(Scan result) {
-    return new Coverage(classes, untouched, unmodelled, dropped, fast, sharing, result);
+    return new Coverage(classes, untouched, unmodelled, dropped, fast, sharing, result, rehearsals);
+  }
+
+  /** Returns this coverage with the results of rehearsals. */
+  public Coverage withRehearsals(Rehearsals results) {
+    return new Coverage(classes, untouched, unmodelled, dropped, fast, sharing, scan, results);
   }
 
   /** Nothing looked at, nothing lost. */

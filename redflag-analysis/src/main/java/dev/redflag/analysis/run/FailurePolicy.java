@@ -2,6 +2,7 @@ package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.rows.RowRace;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +27,11 @@ public record FailurePolicy(boolean dependencies, boolean testCode, boolean doub
         finding.context().evidence() != null
             && finding.confidence() == Finding.Confidence.SUSPECTED;
     return shows(finding) && !awaitsConfirmation && (doubtful || finding.context().doubt() == null);
+  }
+
+  /** Returns true if the race on rows fails a run. */
+  public boolean fails(RowRace race) {
+    return !race.suppressed() && (doubtful || race.isProved());
   }
 
   /** Returns true if the console shows the finding in full. */

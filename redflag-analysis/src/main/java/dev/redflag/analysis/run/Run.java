@@ -4,6 +4,8 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.scan.Candidate;
@@ -48,6 +50,21 @@ public record Run(
   /** Returns this run with another result of the scan. */
   public Run withScan(Scan scan) {
     return new Run(tool, findings, coverage.withScan(scan), notices, exploration);
+  }
+
+  /** Returns this run with other results of rehearsals, which may be null. */
+  public Run withRehearsals(Rehearsals other) {
+    return new Run(tool, findings, coverage.withRehearsals(other), notices, exploration);
+  }
+
+  /** Returns all races on database rows. */
+  public List<RowRace> rowRaces() {
+    return coverage.rehearsals() == null ? List.of() : coverage.rehearsals().races();
+  }
+
+  /** Returns the races on database rows that no suppression covers. */
+  public List<RowRace> openRowRaces() {
+    return rowRaces().stream().filter(race -> !race.suppressed()).toList();
   }
 
   /** Returns the candidates of the scan that no suppression covers. */
@@ -111,6 +128,7 @@ public record Run(
     FastCoverage fast = null;
     Sharing sharing = null;
     Scan scan = null;
+    Rehearsals rehearsals = null;
     Exploration exploration = null;
     for (Run run : runs) {
       exploration = Exploration.merge(exploration, run.exploration);
@@ -120,6 +138,7 @@ public record Run(
       fast = FastCoverage.merge(fast, run.coverage.fast());
       sharing = Sharing.merge(sharing, run.coverage.sharing());
       scan = Scan.merge(scan, run.coverage.scan());
+      rehearsals = Rehearsals.merge(rehearsals, run.coverage.rehearsals());
       untouched.addAll(run.coverage.untouched());
       for (Unmodelled u : run.coverage.unmodelled()) {
         unmodelled.merge(new Unmodelled(u.method(), u.site(), 0), u.calls(), Long::sum);
@@ -138,7 +157,8 @@ public record Run(
             dropped,
             fast,
             sharing,
-            scan == null ? null : scan.withProofs(merged)),
+            scan == null ? null : scan.withProofs(merged),
+            rehearsals),
         Notice.merge(runs.stream().map(Run::notices).toList()),
         exploration);
   }

@@ -23,7 +23,9 @@ public enum Verdict {
 
   /** Judges a run. */
   public static Verdict of(Run run, FailurePolicy policy) {
-    if (run.findings().stream().anyMatch(policy::fails) || !run.openFailures().isEmpty()) {
+    if (run.findings().stream().anyMatch(policy::fails)
+        || !run.openFailures().isEmpty()
+        || run.rowRaces().stream().anyMatch(policy::fails)) {
       return RACE;
     }
     if (has(run, Notice.Kind.INCOMPLETE)) {
@@ -45,6 +47,8 @@ public enum Verdict {
   public String reason(Run run, FailurePolicy policy) {
     if (this == RACE && !run.openFailures().isEmpty()) {
       return "a schedule failed";
+    } else if (this == RACE && run.rowRaces().stream().anyMatch(policy::fails)) {
+      return "a race on database rows was found";
     }
     return run.findings().stream()
         .filter(policy::fails)

@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
@@ -55,8 +56,9 @@ public final class Baseline {
   /** Returns the text of a baseline that covers everything in a run. */
   public static String of(Run run) {
     Scan scan = run.coverage().scan();
-    return withLines(
-        of(run.findings(), run.failures()), lines(scan == null ? List.of() : scan.candidates()));
+    Set<String> lines = lines(scan == null ? List.of() : scan.candidates());
+    lines.addAll(rowLines(run.rowRaces()));
+    return withLines(of(run.findings(), run.failures()), lines);
   }
 
   /** Returns the text of an existing baseline, with the lines that these findings need besides. */
@@ -85,6 +87,17 @@ public final class Baseline {
   /** Adds lines to a baseline that accept these candidates, but no race on their variables. */
   public static void accept(Path file, List<Candidate> candidates) throws IOException {
     append(file, lines(candidates));
+  }
+
+  /** Adds lines to a baseline that accept these races on rows. */
+  public static void acceptRows(Path file, List<RowRace> races) throws IOException {
+    append(file, rowLines(races));
+  }
+
+  private static Set<String> rowLines(List<RowRace> races) {
+    return races.stream()
+        .map(race -> line(Kind.ROWS, race.name()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static void append(Path file, Set<String> lines) throws IOException {

@@ -5,6 +5,7 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.finding.ScheduleFindings;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.text.Glob;
 import java.util.List;
@@ -43,7 +44,9 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     /** A check-then-act, by the method that acts. */
     ATOMICITY("Atomicity"),
     /** A candidate of the scan, by its variable. It never covers a finding. */
-    CANDIDATE("Candidate");
+    CANDIDATE("Candidate"),
+    /** A race on database rows, by its method and table: {@code a.B.m@orders}. */
+    ROWS("Rows");
 
     private final String word;
 
@@ -92,7 +95,7 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
           finding.kind() == Finding.Kind.DEADLOCK && matches(ScheduleFindings.name(finding));
       case ATOMICITY ->
           finding.kind() == Finding.Kind.ATOMICITY && matches(ScheduleFindings.name(finding));
-      case CANDIDATE -> false;
+      case CANDIDATE, ROWS -> false;
       case FINDING -> name.equals(finding.id());
       case RACE -> matches(raceName(finding)) || matches(swappedRaceName(finding));
       case ANNOTATION -> stanza.id().equals(finding.suppression()); // seen where the code ran
@@ -116,7 +119,19 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
               || matches(variable + " " + other + " " + write);
       case FINDING -> name.equals(candidate.id());
       case ANNOTATION -> stanza.id().equals(candidate.suppression());
-      case DEPENDENCY, DEADLOCK, ATOMICITY -> false;
+      case DEPENDENCY, DEADLOCK, ATOMICITY, ROWS -> false;
+    };
+  }
+
+  /** Returns true if this line names a race on rows, its method or its class. */
+  boolean covers(RowRace race) {
+    return switch (kind) {
+      case ROWS -> matches(race.name()) || matches(race.method());
+      case METHOD -> matches(race.method());
+      case CLASS -> matches(race.className());
+      case FINDING -> name.equals(race.id());
+      case ANNOTATION -> stanza.id().equals(race.suppression());
+      case FIELD, RACE, OBJECT, DEPENDENCY, DEADLOCK, ATOMICITY, CANDIDATE -> false;
     };
   }
 
@@ -125,7 +140,16 @@ public record Suppression(Kind kind, String name, boolean unwatched, Stanza stan
     return switch (kind) {
       case FIELD -> matches(className + "." + field);
       case CLASS -> matches(className);
-      case METHOD, FINDING, RACE, OBJECT, DEPENDENCY, ANNOTATION, DEADLOCK, ATOMICITY, CANDIDATE ->
+      case METHOD,
+          FINDING,
+          RACE,
+          OBJECT,
+          DEPENDENCY,
+          ANNOTATION,
+          DEADLOCK,
+          ATOMICITY,
+          CANDIDATE,
+          ROWS ->
           false;
     };
   }

@@ -4,6 +4,9 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
@@ -213,6 +216,19 @@ public final class Suppressions {
         : candidate;
   }
 
+  /** Returns a race on rows, marked as suppressed if a line or an annotation covers it. */
+  public RowRace apply(RowRace race) {
+    for (Suppression line : inForce()) {
+      if (line.covers(race)
+          || (line.kind() == Kind.ANNOTATION
+              && (annotations.of(race.method() + "()").contains(line.name())
+                  || annotations.of(race.className()).contains(line.name())))) {
+        return race.withSuppression(line.stanza().id());
+      }
+    }
+    return expiredIds().contains(race.suppression()) ? race.withSuppression(null) : race;
+  }
+
   /** Returns the ids of the sections that have expired. */
   public List<String> expiredIds() {
     List<String> ids = new ArrayList<>();
@@ -236,6 +252,8 @@ public final class Suppressions {
   public Run applyTo(Run run) {
     Scan scan = run.coverage().scan();
     Run scanned = scan == null ? run : run.withScan(scan.map(this::apply));
+    Rehearsals rehearsals = run.coverage().rehearsals();
+    scanned = rehearsals == null ? scanned : scanned.withRehearsals(rehearsals.map(this::apply));
     return applyToFailures(scanned.withFindings(run.findings().stream().map(this::apply).toList()));
   }
 
@@ -324,16 +342,17 @@ public final class Suppressions {
 
   /** Returns how many findings and failed schedules each line covers. */
   public List<SuppressionUse> uses(Collection<Finding> findings, Collection<Failure> failures) {
-    return uses(findings, failures, null);
+    return uses(findings, failures, Coverage.NONE);
   }
 
   /** Returns how many findings, failed schedules and candidates of a run each line covers. */
   public List<SuppressionUse> uses(Run run) {
-    return uses(run.findings(), run.failures(), run.coverage().scan());
+    return uses(run.findings(), run.failures(), run.coverage());
   }
 
   private List<SuppressionUse> uses(
-      Collection<Finding> findings, Collection<Failure> failures, Scan scan) {
+      Collection<Finding> findings, Collection<Failure> failures, Coverage coverage) {
+    Scan scan = coverage.scan();
     List<SuppressionUse> uses = new ArrayList<>();
     for (Suppression line : findings.isEmpty() ? lines : inForce()) {
       int matched = (int) findings.stream().filter(line::covers).count();
@@ -344,6 +363,11 @@ public final class Suppressions {
         matched += (int) scan.candidates().stream().filter(line::covers).count();
       } else if (line.kind() == Kind.CANDIDATE) {
         continue; // Only a scan shows whether the line is needed.
+      }
+      if (coverage.rehearsals() != null) {
+        matched += (int) coverage.rehearsals().races().stream().filter(line::covers).count();
+      } else if (line.kind() == Kind.ROWS) {
+        continue; // Only rehearsals show whether the line is needed.
       }
       if (!line.unwatched() && (matched > 0 || !isBrought(line))) {
         uses.add(new SuppressionUse(line, matched, false));

@@ -286,8 +286,7 @@ public final class Launch {
         new LaunchResult(options, run, verdict, outcome.attached(), trial.status());
     System.err.print(
         result.text(
-            UseReport.text(
-                launch.suppressions().uses(run.findings(), run.failures()), options.verbose()),
+            UseReport.text(launch.suppressions().uses(run), options.verbose()),
             new ReplayCommand(given, command)));
     return trial.status() == 0 && !written ? ExitStatus.WRONG_USE : result.status();
   }

@@ -59,7 +59,11 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
 
   /** A program's only finding needs no summary, because it has been printed in full. */
   private boolean needsSummary(RunText text) {
-    return jvms > 1 || text.shown().size() > 1 || text.groupsFindings() || hasTests(text);
+    return jvms > 1
+        || text.shown().size() > 1
+        || text.groupsFindings()
+        || hasTests(text)
+        || !run.openRowRaces().isEmpty();
   }
 
   private String summary(RunText text) {

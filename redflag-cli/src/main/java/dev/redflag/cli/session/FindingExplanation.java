@@ -8,6 +8,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.RowText;
 import dev.redflag.text.FirstNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,11 @@ public final class FindingExplanation {
     if (run.findings().stream().noneMatch(f -> names(id, f.id()))) {
       String failures =
           run.failures().stream()
-              .filter(failure -> names(id, failure.id()))
-              .map(FailureText::of)
-              .collect(Collectors.joining("\n"));
+                  .filter(failure -> names(id, failure.id()))
+                  .map(FailureText::of)
+                  .collect(Collectors.joining("\n"))
+              + RowText.blocks(
+                  run.rowRaces().stream().filter(race -> names(id, race.id())).toList());
       if (!failures.isEmpty()) {
         return failures;
       }

@@ -66,6 +66,9 @@ final class SessionFormat {
   /** The result of a scan, in the same form. It follows the coverage. */
   static final int SCAN = 19;
 
+  /** The results of rehearsals, in the same form. It follows the coverage. Since release 0.8.0. */
+  static final int REHEARSALS = 30;
+
   /** Flags of an access. */
   static final int WRITE = 1;
 

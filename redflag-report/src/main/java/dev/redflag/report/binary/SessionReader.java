@@ -16,10 +16,9 @@ import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.RowsJson;
 import dev.redflag.report.json.ScanJson;
 import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockReader;
@@ -35,6 +34,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Reads session files. Its memory is one finding for each id, however many records the file has.
@@ -148,9 +148,18 @@ public final class SessionReader {
           String field = text();
           context = context == null ? null : context.withSharedField(field);
         }
-        case SessionFormat.SHARING -> coverage = coverage.withSharing(sharing());
-        case SessionFormat.SCAN -> coverage = coverage.withScan(scan());
-        case SessionFormat.EXPLORATION -> exploration = exploration();
+        case SessionFormat.SHARING ->
+            coverage =
+                coverage.withSharing(json(SharingJson::ofText, "the record of sharing is damaged"));
+        case SessionFormat.SCAN ->
+            coverage =
+                coverage.withScan(json(ScanJson::ofText, "the record of the scan is damaged"));
+        case SessionFormat.REHEARSALS ->
+            coverage =
+                coverage.withRehearsals(
+                    json(RowsJson::ofText, "the record of the rehearsals is damaged"));
+        case SessionFormat.EXPLORATION ->
+            exploration = json(ExplorationJson::ofText, "the results of exploration are damaged");
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);
@@ -158,27 +167,11 @@ public final class SessionReader {
     }
   }
 
-  private Scan scan() throws ContainerException {
-    Scan read = ScanJson.ofText(String.join("\n", ContextRecords.list(in, this::text)));
+  /** Reads a record that holds JSON. The reader returns null if the text is damaged. */
+  private <T> T json(Function<String, T> reader, String damage) throws ContainerException {
+    T read = reader.apply(String.join("\n", ContextRecords.list(in, this::text)));
     if (read == null) {
-      throw in.wrong("the record of the scan is damaged");
-    }
-    return read;
-  }
-
-  private Sharing sharing() throws ContainerException {
-    Sharing read = SharingJson.ofText(String.join("\n", ContextRecords.list(in, this::text)));
-    if (read == null) {
-      throw in.wrong("the record of sharing is damaged");
-    }
-    return read;
-  }
-
-  private Exploration exploration() throws ContainerException {
-    String json = String.join("\n", ContextRecords.list(in, this::text));
-    Exploration read = ExplorationJson.ofText(json);
-    if (read == null) {
-      throw in.wrong("the results of exploration are damaged");
+      throw in.wrong(damage);
     }
     return read;
   }

@@ -9,6 +9,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.RowsJson;
 import dev.redflag.report.json.ScanJson;
 import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockSink;
@@ -104,6 +105,9 @@ public final class SessionWriter {
     }
     if (coverage.scan() != null) {
       json(SessionFormat.SCAN, ScanJson.toText(coverage.scan()));
+    }
+    if (coverage.rehearsals() != null) {
+      json(SessionFormat.REHEARSALS, RowsJson.toText(coverage.rehearsals()));
     }
   }
 

@@ -86,8 +86,7 @@ final class FailureSection {
     html.element("p", FailureText.replay(failure)).markup("</div></details>\n");
   }
 
-  private static void writeLanes(List<Step> steps, SourceRoots sources, Html html)
-      throws IOException {
+  static void writeLanes(List<Step> steps, SourceRoots sources, Html html) throws IOException {
     List<String> lanes = steps.stream().map(Step::thread).distinct().toList();
     html.markup("<div class=\"lanes\" tabindex=\"0\"><table>\n<tr><th scope=\"col\">Step</th>");
     for (String lane : lanes) {

@@ -6,6 +6,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.RaceSummary;
+import dev.redflag.report.text.RowText;
 import dev.redflag.report.text.WellFormedWriter;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -91,9 +92,11 @@ public final class HtmlReport {
     List<RaceGroup> here = groups.subList(first, Math.min(shown(), first + A_PAGE));
     List<RaceGroup> open = RaceGroup.of(run.findings().stream().filter(policy::fails).toList());
     int failed = run.openFailures().size();
+    int rows = (int) run.rowRaces().stream().filter(policy::fails).count();
     html.begin(
         "Redflag: "
             + (failed == 0 ? "" : Plural.of(failed, "failed schedule") + ", ")
+            + (rows == 0 ? "" : RowText.count(rows) + ", ")
             + (isScanOnly()
                 ? Plural.of(run.openCandidates().size(), "candidate")
                 : RaceSummary.count(open)));
@@ -124,6 +127,9 @@ public final class HtmlReport {
     }
     for (Notice notice : run.notices()) {
       html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
+    }
+    if (page == 0) {
+      RowSection.writeAll(run.coverage().rehearsals(), sources, html);
     }
     boolean schedulesFirst = page == 0 && failed > 0;
     if (schedulesFirst) {

@@ -49,4 +49,21 @@ final class Table {
   static String shortName(String test) {
     return test.replaceFirst("^[^#]*\\.", "");
   }
+
+  /** Writes a table that the reader must open, unless it has no rows. */
+  static void writeFolded(Html html, String title, List<String> columns, List<List<String>> rows)
+      throws IOException {
+    if (rows.isEmpty()) {
+      return;
+    }
+    html.markup("<details class=\"package\"><summary>")
+        .text(title + ": " + rows.size())
+        .markup("</summary>\n");
+    Table table = new Table(html, columns);
+    for (List<String> row : rows) {
+      table.row(row);
+    }
+    table.end();
+    html.markup("</details>\n");
+  }
 }

@@ -2,6 +2,7 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
 import java.io.IOException;
@@ -37,6 +38,15 @@ final class Totals {
           Long.toString(others),
           others == 1 ? "finding does not fail the run" : "findings do not fail the run",
           false);
+    }
+    if (run.coverage().rehearsals() != null) {
+      long rows = run.openRowRaces().stream().filter(RowRace::isProved).count();
+      tile(
+          html,
+          "rows",
+          Long.toString(rows),
+          rows == 1 ? "race on rows" : "races on rows",
+          rows > 0);
     }
     Exploration exploration = run.exploration();
     if (exploration == null) {

@@ -22,17 +22,10 @@ record TwinsSection(Html html) {
 
   private void writeEntries(String title, String column, List<Twinning.Entry> entries)
       throws IOException {
-    if (entries.isEmpty()) {
-      return;
-    }
-    html.markup("<details class=\"package\"><summary>")
-        .text(title + ": " + entries.size())
-        .markup("</summary>\n");
-    Table table = new Table(html, List.of(column, "Reason"));
-    for (Twinning.Entry entry : entries) {
-      table.row(List.of(entry.name(), entry.reason()));
-    }
-    table.end();
-    html.markup("</details>\n");
+    Table.writeFolded(
+        html,
+        title,
+        List.of(column, "Reason"),
+        entries.stream().map(entry -> List.of(entry.name(), entry.reason())).toList());
   }
 }

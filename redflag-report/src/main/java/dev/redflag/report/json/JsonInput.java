@@ -63,7 +63,8 @@ public final class JsonInput {
         findings,
         coverage(root.getAsJsonObject("coverage"))
             .withSharing(SharingJson.read(root))
-            .withScan(ScanJson.read(root)),
+            .withScan(ScanJson.read(root))
+            .withRehearsals(RowsJson.read(root)),
         ContextJson.notices(root),
         ExplorationJson.read(root));
   }

@@ -67,6 +67,7 @@ public final class JsonReport {
     coverage(out.name("coverage"), run.coverage());
     SharingJson.write(out, run.coverage().sharing());
     ScanJson.write(out, run.coverage().scan());
+    RowsJson.write(out, run.coverage().rehearsals());
     ContextJson.write(out, run.notices());
     out.endObject();
     out.flush();

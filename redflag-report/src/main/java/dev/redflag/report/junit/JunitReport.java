@@ -2,11 +2,13 @@ package dev.redflag.report.junit;
 
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.RowText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -37,6 +39,7 @@ public final class JunitReport {
   public static void write(Run run, FailurePolicy policy, Writer out) throws IOException {
     JunitReport report = new JunitReport();
     run.failures().forEach(report::addFailure);
+    run.rowRaces().forEach(race -> report.addRowRace(race, policy.fails(race)));
     report.addFindings(run.findings(), policy);
     Verdict verdict = Verdict.of(run, policy);
     if (verdict == Verdict.INCOMPLETE || verdict == Verdict.NOTHING_CHECKED) {
@@ -67,6 +70,19 @@ public final class JunitReport {
         !f.fails()
             ? "<skipped message=\"" + (f.suppressed() ? "suppressed" : "suspected") + "\"/>"
             : "<failure " + attributes + ">" + escaped(FailureText.of(f)) + "</failure>");
+  }
+
+  private void addRowRace(RowRace race, boolean fails) {
+    failures += fails ? 1 : 0;
+    skipped += fails ? 0 : 1;
+    String attributes =
+        "type=\"" + race.pattern().key() + "\" message=\"" + escaped(race.difference()) + "\"";
+    add(
+        race.method(),
+        "race on rows " + race.id(),
+        fails
+            ? "<failure " + attributes + ">" + escaped(RowText.of(race)) + "</failure>"
+            : "<skipped message=\"" + (race.suppressed() ? "suppressed" : "suspected") + "\"/>");
   }
 
   private void addFindings(List<Finding> findings, FailurePolicy policy) {

@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.FailureText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,18 +41,23 @@ final class SarifFailure {
     result.add(
         "locations",
         SarifResult.array(SarifResult.location(failure.location(), failure.message(), sources)));
-    JsonArray flows = flows(failure, sources);
+    addFlows(result, failure.steps(), sources);
+    return result;
+  }
+
+  /** Adds one flow per thread to a result. */
+  static void addFlows(JsonObject result, List<Failure.Step> steps, SourceRoots sources) {
+    JsonArray flows = flows(steps, sources);
     if (!flows.isEmpty()) {
       JsonObject codeFlow = new JsonObject();
       codeFlow.add("threadFlows", flows);
       result.add("codeFlows", SarifResult.array(codeFlow));
     }
-    return result;
   }
 
-  private static JsonArray flows(Failure failure, SourceRoots sources) {
+  private static JsonArray flows(List<Failure.Step> steps, SourceRoots sources) {
     Map<String, JsonArray> byThread = new LinkedHashMap<>();
-    for (Failure.Step step : failure.steps()) {
+    for (Failure.Step step : steps) {
       if (!step.location().isEmpty()) {
         JsonObject located = new JsonObject();
         located.add("location", SarifResult.location(step.location(), step.action(), sources));

@@ -6,6 +6,7 @@ import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
@@ -70,6 +71,9 @@ public final class SarifReport {
     out.name("results").beginArray();
     for (Failure failure : run.openFailures()) {
       out.jsonValue(indented(SarifFailure.of(failure, sources)));
+    }
+    for (RowRace race : run.openRowRaces()) {
+      out.jsonValue(indented(SarifRowRace.of(race, sources)));
     }
     for (String result : results) {
       out.jsonValue(result);
@@ -163,6 +167,9 @@ public final class SarifReport {
     }
     if (run.coverage().scan() != null) {
       out.jsonValue(SarifCandidate.rule().toString());
+    }
+    if (run.coverage().rehearsals() != null) {
+      out.jsonValue(SarifRowRace.rule().toString());
     }
     out.endArray().endObject().endObject();
   }

@@ -1,6 +1,7 @@
 package dev.redflag.report.session;
 
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.rows.RowRace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -27,8 +28,16 @@ public final class PrintedRaces {
   }
 
   /** Returns true if the caller is the first to ask for a race, and so must print it. */
-  public synchronized boolean tryClaim(RaceGroup race) {
-    String key = RaceGroup.key(race.lead());
+  public boolean tryClaim(RaceGroup race) {
+    return tryClaim(RaceGroup.key(race.lead()));
+  }
+
+  /** Returns true if the caller is the first to ask for a race on rows, and so must print it. */
+  public boolean tryClaim(RowRace race) {
+    return tryClaim(race.id());
+  }
+
+  private synchronized boolean tryClaim(String key) {
     if (!own.add(key)) {
       return false;
     }

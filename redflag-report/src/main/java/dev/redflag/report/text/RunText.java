@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.finding.StackClusters;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.FastCoverage;
@@ -34,6 +35,11 @@ public record RunText(Run run, FailurePolicy policy) {
     return RaceGroup.of(run.findings().stream().filter(policy::fails).toList());
   }
 
+  /** Returns the races on rows that fail the run. */
+  public List<RowRace> failingRowRaces() {
+    return run.rowRaces().stream().filter(policy::fails).toList();
+  }
+
   /** Returns true if the run passes. Its ending is then brief, and the reports have the details. */
   public boolean passes() {
     return Verdict.of(run, policy) == Verdict.CLEAN;
@@ -49,6 +55,7 @@ public record RunText(Run run, FailurePolicy policy) {
             .filter(group -> group.findings().stream().noneMatch(policy::fails))
             .toList();
     return RaceSummary.of(failing())
+        + RowText.brief(failingRowRaces())
         + ((suspected.isEmpty() || passes())
             ? ""
             : "Only suspected, which does not fail the run:\n" + RaceSummary.entries(suspected));
@@ -58,14 +65,14 @@ public record RunText(Run run, FailurePolicy policy) {
   public String blocks() {
     StringBuilder out = new StringBuilder();
     StackClusters.unfolded(shown()).forEach(group -> out.append(FindingText.of(group)));
-    return out.toString();
+    return out + RowText.blocks(run.openRowRaces());
   }
 
   /** Returns one block for each finding, with all frames. */
   public String everyFinding() {
     StringBuilder out = new StringBuilder();
     run.findings().stream().filter(policy::shows).forEach(f -> out.append(FindingText.unfolded(f)));
-    return out.toString();
+    return out + RowText.blocks(run.openRowRaces());
   }
 
   /** Returns true if the blocks do not show every finding, because some are grouped. */
@@ -188,7 +195,8 @@ public record RunText(Run run, FailurePolicy policy) {
    */
   public String summary(String place) {
     long inDependencies = 0;
-    long suspected = 0;
+    int rows = run.openRowRaces().size();
+    long suspected = rows - failingRowRaces().size();
     long inTests = 0;
     for (Finding f : run.findings()) {
       if (!f.suppressed() && !policy.fails(f)) {
@@ -219,9 +227,9 @@ public record RunText(Run run, FailurePolicy policy) {
             ? " does not fail the run"
             : " do not fail the run";
     return "Redflag: "
-        + Plural.of(run.open(), "finding")
+        + Plural.of(run.open() + rows, "finding")
         + " ("
-        + run.suppressed()
+        + (run.suppressed() + run.rowRaces().size() - rows)
         + " suppressed) in "
         + place
         + ((failing.isEmpty() || failing.size() == run.open())
@@ -238,7 +246,7 @@ public record RunText(Run run, FailurePolicy policy) {
    * @param baseline how to write the baseline
    */
   public String nextSteps(String baseline) {
-    if (run.findings().stream().noneMatch(policy::fails)) {
+    if (run.findings().stream().noneMatch(policy::fails) && failingRowRaces().isEmpty()) {
       return "";
     }
     return "Next, choose one:\n"
@@ -259,7 +267,8 @@ public record RunText(Run run, FailurePolicy policy) {
         + (passes() ? "" : dependencies())
         + unmodelledCalls()
         + notices()
-        + SharingText.line(run.coverage().sharing(), run.coverage().scan());
+        + SharingText.line(run.coverage().sharing(), run.coverage().scan())
+        + RowText.line(run);
   }
 
   /** Returns the remarks and the summary line. */

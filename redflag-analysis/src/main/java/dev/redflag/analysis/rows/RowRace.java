@@ -1,0 +1,80 @@
+package dev.redflag.analysis.rows;
+
+import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.Printable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A method whose overlapping calls treat a table differently from its calls in turn.
+ *
+ * @param method the rehearsed method, as in {@code com.acme.ClubService.enrol}
+ * @param difference sentences that compare the two results
+ * @param steps the statements of the overlapping calls, in the order of their execution
+ * @param notes sentences about the circumstances
+ * @param doubt why the race is only suspected, as a clause; null if it is proved
+ * @param suppression the id of the suppression that covers it, or {@code baseline}
+ */
+public record RowRace(
+    String method,
+    String table,
+    RowPattern pattern,
+    String test,
+    String difference,
+    List<Step> steps,
+    List<String> notes,
+    @Nullable String doubt,
+    @Nullable String suppression) {
+
+  /**
+   * One statement, commit or rollback.
+   *
+   * @param call 1 or 2
+   * @param location the innermost stack frame of main code
+   */
+  public record Step(int call, String sql, String location) {
+    public Step {
+      sql = Printable.wellFormed(sql);
+      if (location.indexOf('(') <= 0) {
+        throw new IllegalArgumentException("a statement has no valid location");
+      }
+    }
+  }
+
+  public RowRace {
+    difference = Printable.wellFormed(difference);
+    steps = List.copyOf(steps);
+    notes = List.copyOf(notes);
+    if (steps.isEmpty()) {
+      throw new IllegalArgumentException("a race on rows has no statement");
+    }
+  }
+
+  /** Returns an id that depends only on the method and the table. */
+  public String id() {
+    return FindingId.hash("rows", method, table);
+  }
+
+  /** Returns the name by which a baseline lists this race. */
+  public String name() {
+    return method + '@' + table;
+  }
+
+  /** Returns the class that declares the method. */
+  public String className() {
+    return method.substring(0, Math.max(0, method.lastIndexOf('.')));
+  }
+
+  public boolean isProved() {
+    return doubt == null;
+  }
+
+  public boolean suppressed() {
+    return suppression != null;
+  }
+
+  /** Returns this race with another suppression. */
+  public RowRace withSuppression(@Nullable String other) {
+    return new RowRace(method, table, pattern, test, difference, steps, notes, doubt, other);
+  }
+}

@@ -1,0 +1,59 @@
+package dev.redflag.report.html;
+
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.RowText;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Draws each race on rows with one lane per call, and lists what was rehearsed. */
+@NullMarked
+final class RowSection {
+  private RowSection() {}
+
+  static void writeAll(@Nullable Rehearsals rehearsals, SourceRoots sources, Html html)
+      throws IOException {
+    if (rehearsals == null) {
+      return;
+    }
+    html.markup("<h2 id=\"rows\">Database rows</h2>\n");
+    html.element("p", "Redflag " + RowText.summary(rehearsals));
+    for (RowRace race : rehearsals.races()) {
+      write(race, sources, html);
+    }
+    Table.writeFolded(
+        html,
+        "Rehearsed methods",
+        List.of("Method"),
+        rehearsals.methods().stream().map(List::of).toList());
+    writeEntries(html, "Methods that were not rehearsed", "Method", rehearsals.notRehearsed());
+    writeEntries(html, "Tests that failed after a rehearsal", "Test", rehearsals.unfinished());
+  }
+
+  private static void write(RowRace race, SourceRoots sources, Html html) throws IOException {
+    html.markup("<details class=\"failure\" id=\"" + race.id());
+    html.markup((race.isProved() && !race.suppressed()) ? "\" open>\n" : "\">\n");
+    String kind = race.isProved() ? "Race in " : "Suspected race in ";
+    html.element(
+        "summary", (race.suppressed() ? "Suppressed race in " : kind) + RowText.title(race));
+    html.markup("<div class=\"body\">\n");
+    FailureSection.writeLanes(RowText.stepsOf(race), sources, html);
+    for (String sentence : RowText.explanation(race)) {
+      html.element("p", sentence);
+    }
+    html.element("p", "Finding " + race.id() + ", in " + race.test() + ".");
+    html.markup("</div></details>\n");
+  }
+
+  private static void writeEntries(
+      Html html, String title, String column, List<Rehearsals.Entry> entries) throws IOException {
+    Table.writeFolded(
+        html,
+        title,
+        List.of(column, "Reason"),
+        entries.stream().map(entry -> List.of(entry.name(), entry.reason())).toList());
+  }
+}

@@ -1,0 +1,116 @@
+package dev.redflag.report.json;
+
+import static dev.redflag.report.json.JsonMembers.objects;
+import static dev.redflag.report.json.JsonMembers.optional;
+import static dev.redflag.report.json.JsonMembers.required;
+import static dev.redflag.report.json.JsonMembers.strings;
+
+import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.rows.RowRace;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the keys {@code rows} and {@code rehearsals}. */
+@NullMarked
+public final class RowsJson {
+  private RowsJson() {}
+
+  /** Returns a JSON object that has only these keys. */
+  public static String toText(Rehearsals rehearsals) {
+    return EmbeddedJson.toText(out -> write(out, rehearsals));
+  }
+
+  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
+  public static @Nullable Rehearsals ofText(String text) {
+    return EmbeddedJson.ofText(text, RowsJson::read);
+  }
+
+  static void write(JsonWriter out, @Nullable Rehearsals rehearsals) throws IOException {
+    if (rehearsals == null) {
+      return;
+    }
+    out.name("rows").beginArray();
+    for (RowRace race : rehearsals.races()) {
+      writeRace(out, race);
+    }
+    out.endArray().name("rehearsals").beginObject();
+    JsonReport.strings(out.name("methods"), rehearsals.methods());
+    writeEntries(out.name("notRehearsed"), rehearsals.notRehearsed());
+    writeEntries(out.name("unfinishedTests"), rehearsals.unfinished());
+    out.endObject();
+  }
+
+  private static void writeRace(JsonWriter out, RowRace race) throws IOException {
+    out.beginObject().name("id").value(race.id());
+    out.name("method").value(race.method()).name("table").value(race.table());
+    out.name("confidence").value(race.isProved() ? "proved" : "suspected");
+    out.name("doubt").value(race.doubt());
+    out.name("suppressed").value(race.suppressed()).name("suppression").value(race.suppression());
+    out.name("class").value(race.pattern().key()).name("test").value(race.test());
+    out.name("difference").value(race.difference()).name("fix").value(race.pattern().fix());
+    JsonReport.strings(out.name("notes"), race.notes());
+    out.name("steps").beginArray();
+    for (RowRace.Step step : race.steps()) {
+      out.beginObject().name("call").value(step.call()).name("sql").value(step.sql());
+      out.name("location").value(step.location()).endObject();
+    }
+    out.endArray().endObject();
+  }
+
+  private static void writeEntries(JsonWriter out, List<Rehearsals.Entry> entries)
+      throws IOException {
+    out.beginArray();
+    for (Rehearsals.Entry entry : entries) {
+      out.beginObject().name("name").value(entry.name());
+      out.name("reason").value(entry.reason()).endObject();
+    }
+    out.endArray();
+  }
+
+  static @Nullable Rehearsals read(JsonObject root) {
+    if (!root.has("rehearsals")) {
+      return null;
+    }
+    JsonObject rehearsals = root.get("rehearsals").getAsJsonObject();
+    return new Rehearsals(
+        strings(rehearsals, "methods"),
+        objects(root, "rows").stream().map(RowsJson::race).toList(),
+        entries(rehearsals, "notRehearsed"),
+        entries(rehearsals, "unfinishedTests"));
+  }
+
+  private static RowRace race(JsonObject o) {
+    return new RowRace(
+        text(o, "method"),
+        text(o, "table"),
+        RowPattern.ofKey(text(o, "class")),
+        text(o, "test"),
+        text(o, "difference"),
+        objects(o, "steps").stream()
+            .map(
+                step ->
+                    new RowRace.Step(
+                        required(step, "call").getAsInt(),
+                        text(step, "sql"),
+                        text(step, "location")))
+            .toList(),
+        strings(o, "notes"),
+        optional(o, "doubt"),
+        optional(o, "suppression"));
+  }
+
+  private static List<Rehearsals.Entry> entries(JsonObject o, String key) {
+    return objects(o, key).stream()
+        .map(entry -> new Rehearsals.Entry(text(entry, "name"), text(entry, "reason")))
+        .toList();
+  }
+
+  private static String text(JsonObject o, String key) {
+    return required(o, key).getAsString();
+  }
+}

@@ -1,0 +1,126 @@
+package dev.redflag.report.text;
+
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.text.FirstNames;
+import dev.redflag.text.Plural;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The text about races on database rows. Every method returns complete lines, or nothing. */
+@NullMarked
+public final class RowText {
+  private RowText() {}
+
+  /** Returns the name of a race in one line, without a line break. */
+  public static String title(RowRace race) {
+    return Printable.of(race.method() + " on the table " + race.table());
+  }
+
+  /** Returns a race in full. */
+  public static String of(RowRace race) {
+    List<String> lines = new ArrayList<>();
+    lines.add(race.isProved() ? "WARNING: RACE ON ROWS" : "WARNING: SUSPECTED RACE ON ROWS");
+    lines.add("Method: " + race.method());
+    lines.add("Table: " + race.table());
+    lines.add("Test: " + race.test());
+    int call = 0;
+    int number = 0;
+    for (RowRace.Step step : race.steps()) {
+      if (step.call() != call) {
+        lines.addAll(call == 0 ? List.of("", "Call 1") : List.of("Call " + step.call()));
+        call = step.call();
+      }
+      lines.add("    " + ++number + ". " + FailureText.stepOf(step.location(), step.sql(), null));
+    }
+    lines.add("");
+    lines.addAll(explanation(race));
+    lines.add("Finding: " + race.id());
+    return lines.stream().map(line -> Printable.of(line) + "\n").collect(Collectors.joining());
+  }
+
+  /** Returns the sentences that follow the statements of a race, without line breaks. */
+  public static List<String> explanation(RowRace race) {
+    List<String> lines = new ArrayList<>(List.of(race.difference()));
+    lines.add("Pattern: " + race.pattern().key() + ", " + race.pattern().sentence() + ".");
+    if (race.doubt() != null) {
+      lines.add("Only suspected, because " + race.doubt() + ".");
+    }
+    lines.addAll(race.notes());
+    lines.add("Fix: " + race.pattern().fix() + ".");
+    return lines;
+  }
+
+  /** Returns the statements of a race as the steps of two threads. */
+  public static List<Failure.Step> stepsOf(RowRace race) {
+    List<Failure.Step> steps = new ArrayList<>();
+    for (RowRace.Step step : race.steps()) {
+      steps.add(
+          new Failure.Step(
+              steps.size() + 1,
+              "Call " + step.call(),
+              step.sql(),
+              step.location(),
+              false,
+              0,
+              List.of(),
+              null,
+              List.of()));
+    }
+    return steps;
+  }
+
+  /** Returns each race in full, followed by an empty line. */
+  public static String blocks(List<RowRace> races) {
+    return races.stream().map(race -> of(race) + "\n").collect(Collectors.joining());
+  }
+
+  /** Returns the number of the races, and one line for each. */
+  public static String brief(List<RowRace> races) {
+    StringBuilder out = new StringBuilder();
+    int number = 0;
+    for (RowRace race : races) {
+      out.append("  " + ++number + ". " + title(race) + ": " + race.pattern().key() + "\n");
+    }
+    return races.isEmpty() ? "" : "Redflag found " + count(races.size()) + ":\n" + out;
+  }
+
+  /** Returns a count such as "2 races on rows", without a line break. */
+  public static String count(int races) {
+    return Plural.of(races, "race") + " on rows";
+  }
+
+  /** Returns the sentences about what was rehearsed, without a line break. */
+  public static String summary(Rehearsals rehearsals) {
+    StringBuilder out = new StringBuilder();
+    out.append("rehearsed " + Plural.of(rehearsals.methods().size(), "writing method") + ".");
+    if (!rehearsals.unfinished().isEmpty()) {
+      out.append(" Skipped, because they failed after a rehearsal: ");
+      out.append(shortNames(rehearsals.unfinished(), "^[^#]*\\.") + ".");
+    }
+    rehearsals.notRehearsed().stream()
+        .collect(Collectors.groupingBy(Rehearsals.Entry::reason, TreeMap::new, Collectors.toList()))
+        .forEach(
+            (reason, methods) ->
+                out.append(" Not rehearsed, because " + reason + ": ")
+                    .append(shortNames(methods, "^.*\\.(?=[^.]*\\.)") + "."));
+    return Printable.of(out.toString());
+  }
+
+  private static String shortNames(List<Rehearsals.Entry> entries, String packageName) {
+    return FirstNames.of(
+        entries.stream().map(entry -> entry.name().replaceFirst(packageName, "")).toList());
+  }
+
+  /** Returns the console's line about the rehearsals of a run, if it had the option. */
+  public static String line(Run run) {
+    Rehearsals rehearsals = run.coverage().rehearsals();
+    return rehearsals == null ? "" : "Redflag: " + summary(rehearsals) + "\n";
+  }
+}

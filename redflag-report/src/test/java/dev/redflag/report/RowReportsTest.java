@@ -1,0 +1,143 @@
+package dev.redflag.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Verdict;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.report.binary.SessionReader;
+import dev.redflag.report.binary.SessionWriter;
+import dev.redflag.report.folder.ReportFolder;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.report.json.JsonReport;
+import dev.redflag.report.junit.JunitReport;
+import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.RunText;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each form of a report has the races on rows. */
+class RowReportsTest {
+  private static final RowRace PROVED = race("com.acme.Clubs.like", null);
+  private static final RowRace SUSPECTED =
+      race("com.acme.Desk.close", "a second success may be harmless");
+
+  @TempDir Path directory;
+
+  private static RowRace race(String method, String doubt) {
+    return new RowRace(
+        method,
+        "club",
+        RowPattern.LOST_UPDATE,
+        "com.acme.ClubTest#likes",
+        "The column likes was 0.",
+        List.of(
+            new RowRace.Step(1, "select likes from club where a < 1", method + "(Clubs.java:22)"),
+            new RowRace.Step(2, "update club set likes = 1", method + "(Clubs.java:23)")),
+        List.of("The schema was generated."),
+        doubt,
+        null);
+  }
+
+  private static Run runOf(RowRace... races) {
+    Rehearsals rehearsals =
+        new Rehearsals(
+            Stream.of(races).map(RowRace::method).toList(),
+            List.of(races),
+            List.of(new Rehearsals.Entry("com.acme.Desk.wipe", "it truncates")),
+            List.of(new Rehearsals.Entry("com.acme.DeskTest#counts", "expected 1")));
+    return new Run(new Tool("0.8.0", "fasttrack", "17"), List.of(), Coverage.NONE)
+        .withRehearsals(rehearsals);
+  }
+
+  @Test
+  void onlyAProvedRaceFailsTheRun() {
+    assertThat(Verdict.of(runOf(PROVED), FailurePolicy.PROJECT)).isEqualTo(Verdict.RACE);
+    assertThat(Verdict.of(runOf(SUSPECTED), FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
+    assertThat(Verdict.of(runOf(SUSPECTED), new FailurePolicy(true, true, true)))
+        .isEqualTo(Verdict.RACE);
+  }
+
+  @Test
+  void theConsoleShowsTheStatementsAndWhatWasRehearsed() {
+    RunText text = new RunText(runOf(PROVED, SUSPECTED), FailurePolicy.ALL);
+    assertThat(text.blocks())
+        .contains(
+            """
+            Call 1
+                1. Clubs.like:22 select likes from club where a < 1
+            Call 2
+                2. Clubs.like:23 update club set likes = 1
+            """,
+            "WARNING: SUSPECTED RACE ON ROWS",
+            "Fix: let the database compute the value");
+    assertThat(text.ending("1 JVM"))
+        .isEqualTo(
+            """
+            Redflag: rehearsed 2 writing methods. Skipped, because they failed after a rehearsal: \
+            DeskTest#counts. Not rehearsed, because it truncates: Desk.wipe.
+            Redflag: 2 findings (0 suppressed) in 1 JVM; 1 suspected does not fail the run
+            """);
+  }
+
+  @Test
+  void jsonAndSessionsKeepEverything() throws IOException {
+    Run run = runOf(PROVED.withSuppression("baseline"), SUSPECTED);
+    JsonReport.write(run, directory.resolve("run.json"));
+    SessionWriter.write(run, directory.resolve("run.session"));
+    assertThat(JsonInput.read(directory.resolve("run.json")).coverage()).isEqualTo(run.coverage());
+    assertThat(SessionReader.read(directory.resolve("run.session")).run().coverage())
+        .isEqualTo(run.coverage());
+  }
+
+  @Test
+  void mergedRunsHaveOneRacePerMethodAndTableAndKeepTheProvedOne() {
+    Run merged = Run.merge(List.of(runOf(race(PROVED.method(), "a doubt")), runOf(PROVED)), null);
+    assertThat(merged.rowRaces()).containsExactly(PROVED);
+    assertThat(merged.coverage().rehearsals().methods()).hasSize(1);
+  }
+
+  @Test
+  void thePageHasLanesAndTheFilesForBuildServersHaveAResult() throws IOException {
+    ReportFolder.write(
+        runOf(PROVED), FailurePolicy.ALL, SourceRoots.of(List.of(), directory), directory);
+    assertThat(directory.resolve("index.html"))
+        .content()
+        .contains("<h1>Redflag: 1 race on rows", "<th scope=\"col\">Call 2</th>", "where a &lt; 1");
+    assertThat(directory.resolve(ReportFolder.SARIF))
+        .content()
+        .contains("\"ruleId\": \"redflag/rows\"", PROVED.id(), "\"threadFlows\"");
+    StringWriter junit = new StringWriter();
+    JunitReport.write(runOf(PROVED, SUSPECTED), FailurePolicy.ALL, junit);
+    assertThat(junit.toString()).contains("failures=\"1\" errors=\"0\" skipped=\"1\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Rows com.acme.Clubs.like@club, true",
+    "Rows com.acme.Clubs.like, true",
+    "Method com.acme.Clubs.like, true",
+    "Class com.acme.Clubs, true",
+    "Rows com.acme.Clubs.like@guest, false",
+    "Field com.acme.Clubs.like, false"
+  })
+  void aSuppressionNamesTheRaceItsMethodOrItsClass(String line, boolean covers) throws Exception {
+    Path file = Files.writeString(directory.resolve("races.txt"), line);
+    assertThat(Suppressions.read(List.of(file)).applyTo(runOf(PROVED)).openRowRaces().isEmpty())
+        .isEqualTo(covers);
+  }
+}
