@@ -106,6 +106,8 @@ class LayersTest {
           .orShould()
           .haveSimpleName("TwinHook")
           .orShould()
+          .haveSimpleName("RowHook")
+          .orShould()
           .haveSimpleNameStartingWith("Explore");
 
   @ArchTest

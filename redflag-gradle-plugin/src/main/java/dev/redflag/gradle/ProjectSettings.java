@@ -48,6 +48,7 @@ public record ProjectSettings(
     putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");
     putAll(given, "notExplored", extension.getNotExplored().get(), ":");
     put(given, "twins", extension.getTwins());
+    put(given, "rows", extension.getRows());
     putAll(given, "threadSafe", extension.getThreadSafe().get(), ":");
     putAll(given, "notTwinned", extension.getNotTwinned().get(), ":");
     putAll(given, "includes", extension.getIncludes().get(), ":");
@@ -59,7 +60,7 @@ public record ProjectSettings(
         File.pathSeparator);
     putAll(given, "rules", List.copyOf(extension.getRules().getFiles()), File.pathSeparator);
     // Messages name these options in one form for Maven, Gradle and IDEs.
-    for (String name : List.of("replay", "twins", "threadSafe", "notTwinned")) {
+    for (String name : List.of("replay", "twins", "rows", "threadSafe", "notTwinned")) {
       put(given, name, project.getProviders().systemProperty(PREFIX + name));
     }
     new TreeMap<>(project.getProviders().gradlePropertiesPrefixedBy(PREFIX).get())

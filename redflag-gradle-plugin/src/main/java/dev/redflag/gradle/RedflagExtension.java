@@ -62,6 +62,9 @@ public interface RedflagExtension {
   /** Returns whether each test runs in two threads at once. */
   Property<Boolean> getTwins();
 
+  /** Returns whether the calls of the tests are rehearsed, to find races on database rows. */
+  Property<Boolean> getRows();
+
   /** Returns the patterns of more classes that are meant to be shared. */
   ListProperty<String> getThreadSafe();
 

@@ -48,6 +48,7 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getDisabledTests().addAll(parent.getDisabledTests());
     child.getNotExplored().addAll(parent.getNotExplored());
     child.getTwins().convention(parent.getTwins());
+    child.getRows().convention(parent.getRows());
     child.getThreadSafe().addAll(parent.getThreadSafe());
     child.getNotTwinned().addAll(parent.getNotTwinned());
     child.getIncludes().addAll(parent.getIncludes());

@@ -100,7 +100,9 @@ public final class AgentRun {
               journal,
               tests,
               afterFinding(options, report));
-      RunContext context = new RunContext(hidden, coverage, tests, report.explorations(), printer);
+      RunContext context =
+          new RunContext(
+              hidden, coverage, tests, report.explorations(), report.rehearsals(), printer);
       BackgroundReports background = inBackground ? startBackground(printer, session) : null;
       Races.sink(background == null ? printer : background);
       if (options.mbean()) {

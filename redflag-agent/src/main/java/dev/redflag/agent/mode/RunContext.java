@@ -2,6 +2,7 @@ package dev.redflag.agent.mode;
 
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.output.FindingPrinter;
+import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.config.Coverage;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * @param coverage collects what was not instrumented
  * @param tests fails the tests that race
  * @param explorations collects the results of schedule exploration
+ * @param rehearsals collects the results of the option rows
  * @param printer reports the findings
  */
 @NullMarked
@@ -22,4 +24,5 @@ public record RunContext(
     Coverage coverage,
     TestFailures tests,
     ExplorationLog explorations,
+    RehearsalLog rehearsals,
     FindingPrinter printer) {}

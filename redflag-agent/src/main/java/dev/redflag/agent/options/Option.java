@@ -55,7 +55,19 @@ public enum Option {
       Type.PATTERNS,
       Place.BOTH,
       "none",
-      "Run these tests once, and not as twins: a class or Class#method, with or without the package, with * and ?."),
+      "Neither twin nor rehearse these tests: a class or Class#method, with or without the package, with * and ?."),
+  ROWS(
+      "rows",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Rehearse the tests' calls into services, and report the races on database rows. Rehearsed rows are rolled back, but other side effects repeat."),
+  ROW_HOSTS(
+      "row-hosts",
+      Type.PATTERNS,
+      Place.BOTH,
+      "embedded and loopback databases",
+      "More hosts whose databases a rehearsal may use, with * and ?."),
   EXPLORE(
       "explore",
       Type.FLAG,

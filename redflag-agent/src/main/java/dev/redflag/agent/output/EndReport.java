@@ -12,6 +12,7 @@ import dev.redflag.instrument.config.Coverage;
 import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFile;
+import dev.redflag.report.text.RowText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.detector.Detectors;
@@ -38,6 +39,7 @@ public final class EndReport implements Runnable {
   private final SessionJournal journal;
   private final JvmFindings findings;
   private final ExplorationLog explorations;
+  private final RehearsalLog rehearsals;
   private boolean made;
 
   /**
@@ -68,6 +70,19 @@ public final class EndReport implements Runnable {
     this.findings =
         new JvmFindings(new FindingContexts(instrumentation, options.reporting()), suppressions);
     this.explorations = new ExplorationLog(findings, this::present, this::saveSession);
+    this.rehearsals = new RehearsalLog(suppressions, this::saveRehearsals);
+  }
+
+  /** Returns the results of rehearsals that this report includes. */
+  public RehearsalLog rehearsals() {
+    return rehearsals;
+  }
+
+  private synchronized void saveRehearsals() {
+    saveSession();
+    if (journal != null && !made) {
+      journal.save(run(false).coverage());
+    }
   }
 
   /** Returns the results of exploration that this report includes. */
@@ -160,14 +175,18 @@ public final class EndReport implements Runnable {
       writeCounters();
     }
     if (session == null) {
-      StandardError.write(
-          UseReport.text(suppressions.uses(run.findings(), run.failures()), options.verbose()));
+      StandardError.write(UseReport.text(suppressions.uses(run), options.verbose()));
     }
     RunText text = new RunText(run, options.reporting().policy());
-    if (!launcherTells && (!run.findings().isEmpty() || run.exploration() != null)
+    if (!launcherTells
+            && (!run.findings().isEmpty()
+                || run.exploration() != null
+                || run.coverage().rehearsals() != null)
         || options.verbose()) {
       StandardError.write(
-          (text.groupsFindings() ? text.list() : "") + text.ending(MainClass.name()));
+          (launcherTells ? "" : RowText.blocks(run.openRowRaces()))
+              + (text.groupsFindings() ? text.list() : "")
+              + text.ending(MainClass.name()));
     } else if (!launcherTells) {
       StandardError.write(text.notices());
     }
@@ -195,7 +214,8 @@ public final class EndReport implements Runnable {
             tool(),
             all,
             CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null)
-                .withSharing(sharing),
+                .withSharing(sharing)
+                .withRehearsals(rehearsals.summary()),
             RunHealth.notices(options, coverage)));
   }
 

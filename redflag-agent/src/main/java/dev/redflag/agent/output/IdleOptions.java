@@ -39,6 +39,9 @@ public record IdleOptions(
     checkExploration();
     checkDetector();
     checkPruning();
+    if (!options.twins().rows()) {
+      report("no call was to be rehearsed. Add the option rows", Option.ROW_HOSTS);
+    }
     if (!isBuildTool) {
       report("no JVM of Maven or Gradle would have been left unchecked", Option.CHECK_BUILD_TOOL);
     }
@@ -59,6 +62,7 @@ public record IdleOptions(
       report(
           "a replay runs only its own schedule",
           Option.TWINS,
+          Option.ROWS,
           Option.SCHEDULES,
           Option.IN_PLACE,
           Option.TOTAL);

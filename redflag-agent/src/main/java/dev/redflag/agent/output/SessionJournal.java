@@ -1,6 +1,7 @@
 package dev.redflag.agent.output;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.binary.SessionWriter;
@@ -39,6 +40,14 @@ public final class SessionJournal {
   synchronized void add(Finding finding) {
     if (!ended) {
       writer.add(finding);
+      writer.flush();
+    }
+  }
+
+  /** Adds the coverage so far, which the final one replaces. */
+  synchronized void save(Coverage coverage) {
+    if (!ended) {
+      writer.coverage(coverage);
       writer.flush();
     }
   }

@@ -6,10 +6,12 @@ import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.session.TestJvmMark;
 import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.RowText;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.TestCase;
@@ -36,6 +38,7 @@ public final class TestFailures {
   private record Race(@Nullable RaceRecord record, Finding finding) {}
 
   private final Map<TestCase, List<Race>> ofRunning = new HashMap<>();
+  private final Map<TestCase, List<RowRace>> onRows = new HashMap<>();
   private volatile boolean enabled;
 
   private final Options options;
@@ -70,7 +73,10 @@ public final class TestFailures {
 
   public TestControls controls() {
     return new TestControls(
-        options.reporting().disabledTests(), notices, extension, !options.twins().all());
+        options.reporting().disabledTests(),
+        notices,
+        extension,
+        !options.twins().all() && !options.twins().rows());
   }
 
   public void enable() {
@@ -127,6 +133,14 @@ public final class TestFailures {
     }
   }
 
+  /** Adds a race on rows that fails the run to its test, if that is still running. */
+  public synchronized void add(TestCase test, RowRace race) {
+    if (enabled && ofRunning.containsKey(test)) {
+      onRows.computeIfAbsent(test, key -> new ArrayList<>()).add(race);
+      test.failsByRace = true;
+    }
+  }
+
   /** Returns the error that a finished test must fail with, or null if it caused no race. */
   @Nullable AssertionError finish(TestCase test) {
     return finish(test, List.of());
@@ -135,8 +149,19 @@ public final class TestFailures {
   /** Returns the error of a finished test whose races include some that another JVM has found. */
   @Nullable AssertionError finish(TestCase test, List<Finding> imported) {
     List<Race> races;
+    List<RowRace> rowRaces;
     synchronized (this) {
       races = ofRunning.remove(test);
+      rowRaces = onRows.remove(test);
+    }
+    if (rowRaces != null) { // The summary of the run has the test's other races.
+      String unprinted = RowText.blocks(rowRaces.stream().filter(printed::tryClaim).toList());
+      AssertionError error =
+          new RaceFailure(
+              ("Race on rows in " + RowText.title(rowRaces.get(0)) + "\n" + unprinted)
+                  .stripTrailing());
+      error.setStackTrace(traceOf(test.name()));
+      return error;
     }
     if (races != null) {
       for (Finding finding : imported) {

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The order in which features add their hooks to a class. Around one instruction, they run so:
  *
  * <pre>
- * exploration, stale reads, twins, DETECTOR, sharing, schedule analyses, allocation sites, test frameworks
+ * exploration, stale reads, twins, rows, DETECTOR, sharing, schedule analyses, allocation sites, test frameworks
  *   the instruction
- * test frameworks, allocation sites, schedule analyses, sharing, DETECTOR, twins, stale reads, exploration
+ * test frameworks, allocation sites, schedule analyses, sharing, DETECTOR, rows, twins, stale reads, exploration
  * </pre>
  */
 @NullMarked
@@ -34,13 +34,14 @@ public final class Pipeline {
   public Pipeline(
       @Nullable Feature exploration,
       Feature twins,
+      @Nullable Feature rows,
       @Nullable Feature sharing,
       @Nullable Feature scheduleAnalyses,
       @Nullable Feature allocationSites,
       Feature testFrameworks) {
     for (Feature feature :
         Arrays.asList(
-            exploration, twins, sharing, scheduleAnalyses, allocationSites, testFrameworks)) {
+            exploration, twins, rows, sharing, scheduleAnalyses, allocationSites, testFrameworks)) {
       if (feature != null) {
         features.add(feature);
       }

@@ -86,7 +86,10 @@ final class RunHelp {
             Option.AIM,
             Option.NO_VALUES,
             Option.MBEAN));
-    groups.put("Twins", EnumSet.of(Option.TWINS, Option.THREAD_SAFE, Option.NOT_TWINNED));
+    groups.put(
+        "Twins and database rows",
+        EnumSet.of(
+            Option.TWINS, Option.THREAD_SAFE, Option.NOT_TWINNED, Option.ROWS, Option.ROW_HOSTS));
     groups.put(
         "Exploration",
         EnumSet.of(

@@ -7,6 +7,7 @@ import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.frameworks.TestFrameworks;
 import dev.redflag.agent.mode.racechaser.PairSelection;
+import dev.redflag.agent.mode.rows.RowMode;
 import dev.redflag.agent.mode.twins.TwinMode;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
@@ -127,6 +128,10 @@ record Weaving(
     CoverageReport.includeSharing(
         new SharingReport(counts, project, noSharing, options.launch(), twins::summary));
     List<Runnable> atTestStart = new ArrayList<>(List.of(beforeTest));
+    RowMode rows = options.twins().rows() ? new RowMode(options, twins, context) : null;
+    if (rows != null) {
+      atTestStart.add(RowMode::onTestStart);
+    }
     TestTracker tracker =
         new TestTracker(context.tests(), counts, () -> atTestStart.forEach(Runnable::run));
     TestFrameworks frameworks = new TestFrameworks(context.tests(), tracker, twins);
@@ -145,6 +150,7 @@ record Weaving(
             new Pipeline(
                 exploration,
                 twins,
+                rows,
                 project,
                 analyses == null
                     ? null

@@ -6,6 +6,7 @@ import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.roots.SettingSites;
 import dev.redflag.agent.mode.twins.round.CodeEvents;
+import dev.redflag.agent.mode.twins.round.Rehearsing;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.Option;
@@ -72,7 +73,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
     if (options.twins().all()) {
       instrument();
       JvmEnd.beforeReport(this::checkRun);
-    } else if (!scheduled && !options.twins().notTwinned().isEmpty()) {
+    } else if (!scheduled && !options.twins().rows() && !options.twins().notTwinned().isEmpty()) {
       JvmEnd.beforeReport(
           () -> {
             if (summary() == null) {
@@ -121,7 +122,17 @@ public final class TwinMode implements ClassFileTransformer, Feature {
     }
   }
 
-  private synchronized void instrument() {
+  /** Instruments the project and Mockito from the start, for a feature that builds on twins. */
+  public Rounds instrumentNow() {
+    instrument(false);
+    return assemble().rounds;
+  }
+
+  private void instrument() {
+    instrument(!options.twins().all());
+  }
+
+  private synchronized void instrument(boolean hasLoadedClasses) {
     if (pass != null) {
       return;
     }
@@ -141,7 +152,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
     TwinPass created =
         new TwinPass(known.roles, classes, threadSafe, !scheduled, settings, known.log);
     pass = created;
-    if (!options.twins().all()) {
+    if (hasLoadedClasses) {
       created.applyToLoaded(instrumentation);
     }
   }
@@ -161,7 +172,9 @@ public final class TwinMode implements ClassFileTransformer, Feature {
 
   private void checkRun() {
     Twinning result = summary();
-    if (result == null || result.twinned() == 0) {
+    Rehearsing rehearsing = assemble().rounds.rehearsing();
+    boolean isRehearsedInstead = rehearsing != null && rehearsing.hasRehearsed();
+    if ((result == null || result.twinned() == 0) && !isRehearsedInstead) {
       RunNotices.nothingChecked(
           "no test ran as twins. The option twins needs tests of JUnit or TestNG that are not excluded, and that can run twice at once.");
     } else if (!assemble().roles.hasMainCode()) {

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.twins;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.mode.twins.round.GlobalMocks;
 import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.mode.twins.round.Rehearsing;
 import dev.redflag.agent.mode.twins.round.Round;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.SecondInstance;
@@ -100,6 +101,10 @@ public final class TwinSelection {
   private Mode modeOf(
       Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
     String mark = markOf(type, method);
+    Rehearsing rehearsing = rounds.rehearsing();
+    if (rehearsing != null && (isExcluded(type, name, mark) || globalMocks.get(type))) {
+      rehearsing.exclude(name);
+    }
     if (!options.all() && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
@@ -118,8 +123,11 @@ public final class TwinSelection {
   /** Returns why a test runs once even if it is marked, as a clause, or else null. */
   private @Nullable String whyOnce(
       Class<?> type, @Nullable Method method, String name, String mark) {
+    Rehearsing rehearsing = rounds.rehearsing();
     if (isExcluded(type, name, mark)) {
       return "it is excluded";
+    } else if (mark.isEmpty() && rehearsing != null && rehearsing.usesDatabase(type)) {
+      return "it uses a database, and is rehearsed instead";
     } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
       return "a static or constructor mock was opened before its set-up, and applies in one thread only";
     } else if (ThreadMocks.areUnreadable()) {
@@ -158,13 +166,14 @@ public final class TwinSelection {
     return mark == null ? "" : mark.annotationType().getName();
   }
 
-  public boolean twinsAll() {
-    return options.all();
+  /** Returns true if twins or rehearsals have made the tests' own failures meaningless. */
+  public boolean skipsFailures() {
+    return options.all() || rehearsalsBeforeFailure() != null;
   }
 
   /** Returns true if a failure of the current thread's test is to be reported as a skip. */
   public boolean excuses(Throwable failure) {
-    return options.all()
+    return skipsFailures()
         && decided.get() != Mode.STRICT
         && !(failure instanceof RaceFailure)
         && !(failure instanceof TestExtension.NotRun);
@@ -172,7 +181,16 @@ public final class TwinSelection {
 
   /** Counts a failure that is excused, and returns the message of the skip. */
   public String excuse(String test, Throwable failure) {
-    return log.addUnfinished(test, failure);
+    Rehearsing rehearsing = rehearsalsBeforeFailure();
+    return rehearsing == null ? log.addUnfinished(test, failure) : rehearsing.excuse(test, failure);
+  }
+
+  /** Returns the rehearsals if they, and not twins, may have made the current test fail. */
+  private @Nullable Rehearsing rehearsalsBeforeFailure() {
+    Rehearsing rehearsing = rounds.rehearsing();
+    return (rehearsing != null && rehearsing.hasRehearsed() && decided.get() != Mode.LENIENT)
+        ? rehearsing
+        : null;
   }
 
   /** Ends the current thread's test, and counts it with this reason if no adapter has seen it. */

@@ -251,7 +251,7 @@ final class TestNgTwins {
 
   /** Returns the exit status of TestNG, which would fail a run for a skipped test. */
   int exitStatus(int status) {
-    return selection.twinsAll() ? (status & ~HAS_SKIPS) : status;
+    return selection.skipsFailures() ? (status & ~HAS_SKIPS) : status;
   }
 
   /** Calls a configuration method of TestNG that runs once. */

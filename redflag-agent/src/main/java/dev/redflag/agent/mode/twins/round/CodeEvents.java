@@ -137,8 +137,11 @@ public final class CodeEvents implements TwinEvents {
   @Override
   public Object ownHandler(Object handler, Object settings, @Nullable Object invocation) {
     Round round = rounds.current;
+    Rehearsing rehearsing = rounds.rehearsing();
     if (round == null) {
-      return handler;
+      return rehearsing == null
+          ? handler
+          : Hidden.get(() -> rehearsing.handlerOf(handler, settings, invocation), handler);
     }
     CommonMocks mocks = round.instances().commonMocks;
     Work work = Threads.current().history.work;

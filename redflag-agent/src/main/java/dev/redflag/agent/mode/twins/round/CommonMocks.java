@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * a Spring context. Mockito keeps both in the mock's handler. A mock is identified by its settings,
  * because a reset replaces the handler. Callers have the hooks off.
  */
-final class CommonMocks {
+public final class CommonMocks {
   /** The parts of a handler that stubbing and calls change. */
   private static final Set<String> MUTABLE =
       Set.of(
@@ -137,9 +137,10 @@ final class CommonMocks {
         : 0;
   }
 
+  /** Returns a handler with the same stubs and recorded calls, which change independently. */
   @SuppressWarnings(
       "JdkObsolete") // Mockito declares its lists and queues with this class or its interfaces.
-  private static Object copyOf(Object part) {
+  public static Object copyOf(Object part) {
     if (part instanceof Collection<?> elements) {
       Object[] present;
       synchronized (elements) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and copies the internal objects of libraries, without running their code. */
-final class LibraryObjects {
+public final class LibraryObjects {
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
         @Override
@@ -34,7 +34,7 @@ final class LibraryObjects {
   private LibraryObjects() {}
 
   /** Returns a class that the tests can see, without initializing it. */
-  static @Nullable Class<?> find(String name) {
+  public static @Nullable Class<?> find(String name) {
     ClassLoader loader =
         Objects.requireNonNullElseGet(
             Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader);
@@ -48,7 +48,7 @@ final class LibraryObjects {
   }
 
   /** Returns the objects in the static fields of a class, if the tests have used it. */
-  static List<Object> staticsOf(String className) {
+  public static List<Object> staticsOf(String className) {
     Class<?> type = find(className);
     if (type == null || Memory.U.shouldBeInitialized(type)) {
       return List.of();

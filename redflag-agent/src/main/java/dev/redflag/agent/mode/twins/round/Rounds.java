@@ -1,8 +1,10 @@
 package dev.redflag.agent.mode.twins.round;
 
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.roots.HeldRaces;
 import dev.redflag.agent.mode.twins.roots.MainCode;
 import dev.redflag.agent.mode.twins.roots.Parties;
+import dev.redflag.agent.mode.twins.roots.Roots;
 import dev.redflag.agent.mode.twins.roots.Ruling;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceScreen;
@@ -54,6 +56,7 @@ public final class Rounds implements RaceScreen {
   private final Set<TestCase> abandoned = new HashSet<>();
 
   volatile @Nullable Round current;
+  private volatile @Nullable Rehearsing rehearsing;
   volatile long lastClassLoad = System.nanoTime();
 
   /**
@@ -116,6 +119,29 @@ public final class Rounds implements RaceScreen {
       end();
       throw e;
     }
+  }
+
+  public CodeRoles roles() {
+    return roles;
+  }
+
+  /** Returns true while a test runs as twins. */
+  public boolean isRunning() {
+    return current != null;
+  }
+
+  /** Returns a collection that judges the races of two other threads like those of twins. */
+  public HeldRaces holdRaces(Supplier<Roots> roots) {
+    return new HeldRaces(code, roots, (variable, ruling) -> {});
+  }
+
+  public void setRehearsing(Rehearsing rehearsals) {
+    rehearsing = rehearsals;
+  }
+
+  /** Returns the rehearsals, or null without the option {@code rows}. */
+  public @Nullable Rehearsing rehearsing() {
+    return rehearsing;
   }
 
   /** Reports that some thread is loading a class. */

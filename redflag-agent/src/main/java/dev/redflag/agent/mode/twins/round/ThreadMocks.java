@@ -84,19 +84,24 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
             || Reflective.get(object, "isClosed").equals(false));
   }
 
+  /** Returns true if the static methods or the constructors of a class are mocked. */
+  public boolean includes(Class<?> type) {
+    return open.values().stream().anyMatch(table -> table.containsKey(type));
+  }
+
   public boolean isEmpty() {
     return open.isEmpty();
   }
 
   /** Returns the present mocks, which stay open when their owner closes them. */
-  ThreadMocks snapshot() {
+  public ThreadMocks snapshot() {
     IdentityHashMap<Object, Map<Object, Object>> copy = new IdentityHashMap<>(2);
     open.forEach((local, table) -> copy.put(local, new HashMap<>(table)));
     return new ThreadMocks(copy);
   }
 
   /** Applies these mocks in the current thread, for the classes that it has not mocked itself. */
-  void applyInCurrentThread() {
+  public void applyInCurrentThread() {
     open.forEach(
         (local, table) -> {
           Map<Object, Object> own = ofCurrentThread().open.get(local);

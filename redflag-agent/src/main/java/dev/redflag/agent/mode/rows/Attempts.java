@@ -1,0 +1,46 @@
+package dev.redflag.agent.mode.rows;
+
+import dev.redflag.agent.mode.rows.jdbc.Rehearsal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Keeps rehearsals few, because they repeat side effects. Safe for use by several threads. */
+final class Attempts {
+  /** A set-up makes the same call for each test, mostly with the same data. */
+  private static final int PER_SITE = 2;
+
+  private final Map<String, Integer> bySite = new HashMap<>();
+  private final Map<List<Object>, Integer> byExtent = new HashMap<>();
+  private final Set<String> closed = new HashSet<>();
+
+  /** Returns true if a method is to be rehearsed at a call site, or for a test's request. */
+  synchronized boolean allows(String method, String site) {
+    return !closed.contains(method) && bySite.getOrDefault(method + site, 0) < PER_SITE;
+  }
+
+  /** Counts a rehearsal. */
+  synchronized void add(String method, String site, Rehearsal.Extent extent) {
+    bySite.merge(method + site, 1, Integer::sum);
+    if (byExtent.merge(List.of(method, extent), 1, Integer::sum) >= limitOf(extent)) {
+      close(method);
+    }
+  }
+
+  /** Ends the rehearsals of a method. */
+  synchronized void close(String method) {
+    closed.add(method);
+  }
+
+  /** Many tests show that a method refuses bad input, and such a call has hardly any effect. */
+  private static int limitOf(Rehearsal.Extent extent) {
+    return switch (extent) {
+      case STOPPED -> 1;
+      case READ_ONLY -> 3;
+      case COMPLETE -> 5;
+      case THREW -> 20;
+    };
+  }
+}

@@ -1,0 +1,147 @@
+package dev.redflag.agent.mode.rows;
+
+import dev.redflag.agent.lifecycle.Debugger;
+import dev.redflag.agent.mode.rows.call.ServiceCall;
+import dev.redflag.agent.mode.rows.jdbc.CallOutcome;
+import dev.redflag.agent.mode.rows.jdbc.Execution;
+import dev.redflag.agent.mode.rows.jdbc.JdbcGate;
+import dev.redflag.agent.mode.rows.jdbc.Loan;
+import dev.redflag.agent.mode.rows.jdbc.Rehearsal;
+import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.roots.Roots;
+import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.runtime.thread.TestCase;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One rehearsal of one call: what its executions need to know, and the races that it reports. */
+final class RehearsedCall implements Execution.Subject {
+  private static final String GENERATED_SCHEMA =
+      "The test's schema was generated from the entities. If production has a constraint that it lacks, declare it in the entity too.";
+  private static final String RELEASED_EARLY =
+      "The method's lock does not help, because it is released before the transaction commits.";
+
+  /** What all rehearsals of a JVM use. */
+  record Setting(
+      Rounds rounds,
+      RehearsedThreads threads,
+      JdbcGate gate,
+      Collection<String> threadLocalOwners,
+      boolean showsValues) {}
+
+  private final Setting setting;
+  private final ServiceCall call;
+  private final TestCase test;
+  private final RehearsedThreads.Group group;
+  private final boolean hasTimeLimits = !Debugger.isPresent();
+
+  RehearsedCall(Setting setting, ServiceCall call, TestCase test) {
+    this.setting = setting;
+    this.call = call;
+    this.test = test;
+    this.group =
+        new RehearsedThreads.Group(
+            setting.rounds.holdRaces(
+                () -> new Roots(call.sharedInstances(), List.of(), List.of())));
+  }
+
+  /**
+   * The end of a rehearsal.
+   *
+   * @param stopReason why it could not go on, as a clause
+   */
+  record Result(Rehearsal.Extent extent, List<RowRace> races, @Nullable String stopReason) {}
+
+  /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
+  Result run() {
+    try {
+      call.prepare();
+    } catch (RuntimeException | LinkageError e) {
+      return new Result(Rehearsal.Extent.THREW, List.of(), null);
+    }
+    Loan loan = setting.gate.begin();
+    Rehearsal.Result result;
+    try {
+      result = setting.threads.aside(test, () -> Rehearsal.run(loan, this));
+    } finally {
+      setting.gate.end(loan);
+      Hidden.run(() -> group.races.judge(test));
+    }
+    String stopReason = loan.stopReason();
+    return stopReason == null
+        ? new Result(result.extent(), result.races().stream().map(this::describe).toList(), null)
+        : new Result(Rehearsal.Extent.STOPPED, List.of(), stopReason);
+  }
+
+  private RowRace describe(Rehearsal.Race race) {
+    List<String> notes = new ArrayList<>();
+    if (race.isBeforeCommit() || call.isSynchronizedInTransaction()) {
+      notes.add(RELEASED_EARLY);
+    }
+    boolean constraintHelps =
+        race.pattern() == RowPattern.EXTRA_ROW || race.pattern() == RowPattern.DUPLICATE_VALUE;
+    if (constraintHelps && setting.gate.hasGeneratedSchema()) {
+      notes.add(GENERATED_SCHEMA);
+    }
+    String doubt =
+        group.mockedLock == null
+            ? call.doubt()
+            : "the test mocks " + group.mockedLock + ", which may take a lock in production";
+    return new RowRace(
+        call.name(),
+        race.table(),
+        race.pattern(),
+        test.name(),
+        race.difference(),
+        race.steps(),
+        notes,
+        race.doubt() == null ? doubt : race.doubt(),
+        null);
+  }
+
+  @Override
+  public Supplier<CallOutcome> newCall() {
+    Supplier<CallOutcome> failed = () -> new CallOutcome(false, "cannot be repeated");
+    return Hidden.get(
+        () -> setting.threads.enlist(group, test, call.repetition(setting.threadLocalOwners)),
+        failed);
+  }
+
+  /** A write at the commit of the method's own transaction has no frame of main code. */
+  @Override
+  public String location() {
+    CodeRoles roles = setting.rounds.roles();
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .filter(
+                        frame -> roles.isMain(frame.getClassName()) && frame.getLineNumber() > 0)
+                    .findFirst())
+        .map(
+            frame ->
+                new StackTraceElement(
+                        frame.getClassName(),
+                        frame.getMethodName(),
+                        frame.getFileName(),
+                        frame.getLineNumber())
+                    .toString())
+        .orElse(call.frame());
+  }
+
+  @Override
+  public boolean showsValues() {
+    return setting.showsValues;
+  }
+
+  @Override
+  public boolean hasTimeLimits() {
+    return hasTimeLimits;
+  }
+}

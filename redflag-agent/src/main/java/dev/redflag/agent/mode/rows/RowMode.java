@@ -1,0 +1,119 @@
+package dev.redflag.agent.mode.rows;
+
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.rows.jdbc.DatabaseHosts;
+import dev.redflag.agent.mode.rows.jdbc.JdbcGate;
+import dev.redflag.agent.mode.twins.TwinMode;
+import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.round.Rounds;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.RehearsalLog;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.Feature;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.mode.rows.CallWeaver;
+import dev.redflag.instrument.mode.rows.JdbcWeaver;
+import dev.redflag.instrument.pipeline.ReceivedClass;
+import dev.redflag.runtime.mode.twins.TwinSites;
+import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.Races;
+import java.nio.charset.StandardCharsets;
+import java.redflag.RowHook;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Sets up the option {@code rows}, and requests the hooks of tests and of JDBC classes. */
+public final class RowMode implements Feature {
+  private final CodeRoles roles;
+  private final JdbcWeaver jdbc = new JdbcWeaver();
+  private final UnsupportedStacks stacks = new UnsupportedStacks();
+  private final Set<String> jdbcClasses = ConcurrentHashMap.newKeySet();
+  private final Set<String> threadLocalOwners = ConcurrentHashMap.newKeySet();
+  private final RehearsalLog log;
+
+  /** Starts the mode. Call this before the detector's transformer is added. */
+  public RowMode(Options options, TwinMode twins, RunContext context) {
+    Rounds rounds = twins.instrumentNow();
+    this.roles = rounds.roles();
+    this.log = context.rehearsals();
+    RehearsedThreads threads = new RehearsedThreads(rounds);
+    JdbcGate gate = new JdbcGate(new DatabaseHosts(options.twins().rowHosts()), threads);
+    Rehearser rehearser =
+        new Rehearser(
+            options,
+            new RehearsedCall.Setting(rounds, threads, gate, threadLocalOwners, options.values()),
+            stacks,
+            log,
+            context.tests());
+    log.begin();
+    rounds.setRehearsing(rehearser);
+    Races.screen(threads);
+    RowHook.install(rehearser);
+    JvmEnd.beforeReport(this::checkRun);
+  }
+
+  /** Lets each call site report its first call in the test that starts. */
+  public static void onTestStart() {
+    TwinSites.openAll();
+  }
+
+  private void checkRun() {
+    String gap = stacks.gap();
+    if (!log.hasRehearsedMethod()) {
+      RunNotices.nothingChecked(
+          "no writing method was rehearsed"
+              + (gap == null ? "" : ", because " + gap)
+              + ". The option rows needs a test that calls a service or a controller, which then writes to a database through JDBC.");
+    }
+    if (gap != null) {
+      RunNotices.add(Notice.Kind.WARNING, "races on rows may be missed, because " + gap + ".");
+    }
+  }
+
+  @Override
+  public void requestHooks(Definition definition, ReceivedClass received) {
+    String name = definition.className();
+    stacks.onClassLoad(name);
+    if (name.equals(CallWeaver.HANDLER_METHOD)) {
+      CallWeaver.weaveHandlerMethod(received);
+    } else if (roles.isMain(name) || roles.isTest(name)) {
+      weaveProject(definition, received);
+    }
+    // A data source of the project passes its calls on to a library. A driver may be in any place.
+    boolean isLibrary = !roles.isMain(name) && !roles.isTest(name);
+    if (JdbcWeaver.mayConcern(name, definition.bytes())) {
+      jdbcClasses.add(name);
+      ClassFiles files = new ClassFiles.OfLoader(definition.loader());
+      if (jdbc.concerns(received.reader, files, isLibrary)) {
+        jdbc.weave(received, files);
+      } else {
+        jdbcClasses.remove(name);
+      }
+    }
+  }
+
+  private void weaveProject(Definition definition, ReceivedClass received) {
+    String name = definition.className();
+    if (new String(definition.bytes(), StandardCharsets.ISO_8859_1).contains("ThreadLocal")) {
+      threadLocalOwners.add(name);
+    }
+    if (roles.isTest(name)) {
+      for (String method : CallWeaver.weaveTest(received)) {
+        RunNotices.add(
+            Notice.Kind.WARNING,
+            "the calls in " + name + '.' + method + " are not rehearsed, because it is too large.");
+      }
+    }
+  }
+
+  @Override
+  public void reportFailure(String className, Throwable error) {
+    if (jdbcClasses.contains(className)) {
+      stacks.onUninstrumented(className);
+    } else if (roles.isTest(className) || className.equals(CallWeaver.HANDLER_METHOD)) {
+      Faults.caught("the instrumentation of ", className, error);
+    }
+  }
+}

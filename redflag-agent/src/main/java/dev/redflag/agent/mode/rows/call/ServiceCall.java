@@ -1,0 +1,253 @@
+package dev.redflag.agent.mode.rows.call;
+
+import dev.redflag.agent.mode.rows.jdbc.CallOutcome;
+import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.mode.twins.round.ThreadMocks;
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.roles.MethodPurposes;
+import dev.redflag.instrument.roles.MethodRole;
+import dev.redflag.instrument.roles.SharedByDesign.Intent;
+import dev.redflag.runtime.memory.Memory;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/**
+ * A call into main code that a test or a request is about to make, and that other threads repeat.
+ */
+public final class ServiceCall {
+  /** The names of mocked methods and of annotations that may keep a second call out. */
+  public static final Pattern LOCK_NAMES =
+      Pattern.compile("(?i).*((?<![bc])lock|redis|mutex|semaphore|ifabsent|idempoten).*");
+
+  private final CodeRoles roles;
+  private final @Nullable Object receiver;
+  private final @Nullable Object target;
+  private final Class<?> type;
+  private final Method method;
+  private final MethodCalls code;
+  private final List<@Nullable Object> arguments;
+  private final boolean isHandler;
+  private final @Nullable Annotation transactional;
+  private final SpringTransactions spring = SpringTransactions.ofCurrentThread();
+  private @Nullable DatabaseReach reach;
+
+  private ServiceCall(
+      CodeRoles roles,
+      @Nullable Object receiver,
+      Class<?> type,
+      Method method,
+      MethodCalls code,
+      @Nullable Object[] arguments,
+      boolean isHandler) {
+    this.roles = roles;
+    this.receiver = receiver;
+    this.target = receiver == null ? null : Proxies.targetOf(receiver);
+    this.type = type;
+    this.method = method;
+    this.code = code;
+    this.arguments = Arrays.asList(arguments);
+    this.isHandler = isHandler;
+    this.transactional = SpringTransactions.declaredOn(code.owner(), signatureOf(method));
+  }
+
+  /** Returns a call by test code, or null if it does not enter main code. The hooks are off. */
+  public static @Nullable ServiceCall ofTest(
+      CodeRoles roles,
+      @Nullable Object receiver,
+      Class<?> owner,
+      String signature,
+      @Nullable Object[] arguments) {
+    return of(roles, receiver, owner, signature, arguments, false);
+  }
+
+  /** Returns the call of Spring's {@code HandlerMethod}, or null if that is not main code. */
+  public static @Nullable ServiceCall ofHandler(
+      CodeRoles roles, Object handlerMethod, @Nullable Object[] arguments) {
+    Method method = (Method) Reflective.get(handlerMethod, "getMethod");
+    Object bean = Reflective.get(handlerMethod, "getBean");
+    return of(roles, bean, method.getDeclaringClass(), signatureOf(method), arguments, true);
+  }
+
+  private static @Nullable ServiceCall of(
+      CodeRoles roles,
+      @Nullable Object receiver,
+      Class<?> owner,
+      String signature,
+      @Nullable Object[] arguments,
+      boolean isHandler) {
+    Object target = receiver == null ? null : Proxies.targetOf(receiver);
+    Class<?> type = target == null ? owner : target.getClass();
+    MethodCalls code =
+        (roles.extendsMain(type) && !roles.isTest(type.getName()))
+            ? MethodCalls.find(type, signature, each -> roles.isMain(each.getName()))
+            : null;
+    Method method = code == null ? null : methodOf(owner, signature);
+    // A call on a spy may be part of its stubbing or of its verification.
+    if (code == null || method == null || (target != null && Proxies.isMockOrSpy(target))) {
+      return null;
+    }
+    Class<?> named = type;
+    while (!roles.isMain(named.getName())) {
+      named = Objects.requireNonNull(named.getSuperclass());
+    }
+    return new ServiceCall(roles, receiver, named, method, code, arguments, isHandler);
+  }
+
+  private static @Nullable Method methodOf(Class<?> owner, String signature) {
+    return Stream.concat(
+            Stream.of(owner.getDeclaredMethods())
+                .filter(method -> signatureOf(method).equals(signature)),
+            MethodCalls.supertypesOf(owner).map(parent -> methodOf(parent, signature)))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static String signatureOf(Method method) {
+    return method.getName() + Type.getMethodDescriptor(method);
+  }
+
+  /** Returns a name such as {@code com.acme.ClubService.enrol}. */
+  public String name() {
+    return type.getName() + '.' + method.getName();
+  }
+
+  /** Returns a stack frame for the first line of the method. */
+  public String frame() {
+    return code.frame();
+  }
+
+  /** Returns the receiver if the application shares it between threads. */
+  public List<Object> sharedInstances() {
+    return (target != null && roles.intentOf(target) != Intent.NONE) ? List.of(target) : List.of();
+  }
+
+  private DatabaseReach reach() {
+    if (reach == null) {
+      List<Object> given = arguments.stream().filter(Objects::nonNull).toList();
+      reach = DatabaseReach.of(roles, code, target, given);
+    }
+    return reach;
+  }
+
+  /** Returns true if the method may write to a database, in two threads at once. */
+  public boolean mayWriteConcurrently() {
+    if ((transactional != null && SpringTransactions.isReadOnly(transactional))
+        || ThreadMocks.ofCurrentThread().includes(type)
+        || !(reach().usesDatabase || (transactional != null && !isBuiltByHand()))) {
+      return false;
+    }
+    ClassLoader loader = code.owner().getClassLoader();
+    MethodRole.Purpose purpose =
+        new MethodPurposes(new ClassFiles.OfLoader(loader), roles.readerOf(loader).facts)
+            .of(
+                Type.getInternalName(code.owner()),
+                method.getName(),
+                Type.getMethodDescriptor(method))
+            .purpose();
+    return purpose != MethodRole.Purpose.LIFECYCLE && purpose != MethodRole.Purpose.SERIAL;
+  }
+
+  /** Returns why repeating the call could do harm, as a clause, or null if it cannot. */
+  public @Nullable String obstacle(Collection<String> threadLocalOwners) {
+    if (reach().holdsSession) {
+      return "it keeps one session of JPA or MyBatis, which would remember the rehearsed rows";
+    } else if (ThreadMocks.areUnreadable()) {
+      return "Redflag cannot see the static mocks of this Mockito version or mock maker";
+    }
+    try {
+      ArgumentCopies copies = new ArgumentCopies(roles);
+      arguments.forEach(copies::of);
+      ThreadContext.capture(threadLocalOwners, copies);
+      return null;
+    } catch (ArgumentCopies.NotRepeatable e) {
+      return e.getMessage();
+    }
+  }
+
+  private boolean isBuiltByHand() {
+    return receiver != null && receiver.getClass() == type;
+  }
+
+  private boolean getsTransactionOfTest() {
+    return transactional != null
+        && isBuiltByHand()
+        && spring.manager() != null
+        && !Modifier.isFinal(type.getModifiers() | method.getModifiers());
+  }
+
+  /** Returns why production may behave differently from the rehearsal, as a clause, or null. */
+  public @Nullable String doubt() {
+    boolean lacksTransaction = transactional != null && isBuiltByHand() && !getsTransactionOfTest();
+    if (lacksTransaction || reach().bypassesTransaction) {
+      return "the test builds a service by hand, so its @Transactional has no effect";
+    }
+    return Stream.of(method.getAnnotations())
+        .map(annotation -> annotation.annotationType().getSimpleName())
+        .filter(name -> isBuiltByHand() && LOCK_NAMES.matcher(name).matches())
+        .map(name -> "the test builds the service by hand, so its @" + name + " has no effect")
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns true if the method takes a monitor inside the transaction that a proxy starts. */
+  public boolean isSynchronizedInTransaction() {
+    return transactional != null && Modifier.isSynchronized(method.getModifiers());
+  }
+
+  /**
+   * Does what the real call would do first, and makes the test's data readable. The hooks are on.
+   */
+  public void prepare() {
+    Memory.U.ensureClassInitialized(type);
+    spring.flush();
+  }
+
+  /**
+   * Returns one repetition with its own arguments, for another thread to run. The hooks are off.
+   *
+   * @param threadLocalOwners the project's classes that may have a static thread-local variable
+   */
+  public Supplier<CallOutcome> repetition(Collection<String> threadLocalOwners) {
+    ArgumentCopies copies = new ArgumentCopies(roles);
+    @Nullable Object[] own = arguments.stream().map(copies::of).toArray();
+    ThreadContext context = ThreadContext.capture(threadLocalOwners, copies);
+    boolean isInView = isHandler && spring.opensSessionInView();
+    return () -> {
+      Hidden.run(context::bind);
+      try {
+        Object service =
+            (receiver != null && getsTransactionOfTest())
+                ? spring.transactional(receiver)
+                : receiver;
+        Supplier<@Nullable Object> call = () -> Reflective.invoke(method, service, own);
+        return outcomeOf(isInView ? spring.callInView(call) : call.get());
+      } catch (Throwable thrown) {
+        return CallOutcome.of(thrown);
+      }
+    };
+  }
+
+  /** Only a result that usually tells success from refusal distinguishes two outcomes. */
+  private static CallOutcome outcomeOf(@Nullable Object result) {
+    if (result != null && Proxies.isA(result, "org.springframework.http.ResponseEntity")) {
+      int status = (Integer) Reflective.get(Reflective.get(result, "getStatusCode"), "value");
+      return status < 400
+          ? new CallOutcome(true, "returns")
+          : new CallOutcome(false, "answers with the status " + status);
+    }
+    return new CallOutcome(true, result instanceof Boolean ? "returns " + result : "returns");
+  }
+}

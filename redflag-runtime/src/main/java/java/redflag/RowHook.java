@@ -1,0 +1,52 @@
+package java.redflag;
+
+import dev.redflag.runtime.mode.rows.RowEvents;
+import dev.redflag.runtime.mode.twins.TwinSites;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What instrumented code calls so that calls can be rehearsed on a database. */
+@NullMarked
+public final class RowHook {
+  /** The result of {@link #intercept} that lets a method run. */
+  public static final Object PROCEED = new Object();
+
+  private static volatile @Nullable RowEvents events;
+
+  private RowHook() {}
+
+  /** Sets the receiver of all calls. */
+  public static void install(RowEvents receiver) {
+    events = receiver;
+  }
+
+  /** See {@link RowEvents#beforeCall}. Each site reports its first call in a test. */
+  @ForceInline
+  public static void beforeCall(
+      @Nullable Object receiver,
+      Class<?> owner,
+      String signature,
+      @Nullable Object[] arguments,
+      int site) {
+    RowEvents to = TwinSites.isOpen(site) ? events : null;
+    if (to != null) {
+      to.beforeCall(receiver, owner, signature, arguments, site);
+    }
+  }
+
+  /** See {@link RowEvents#beforeHandler}. */
+  public static void beforeHandler(Object handlerMethod, @Nullable Object[] arguments) {
+    RowEvents to = events;
+    if (to != null) {
+      to.beforeHandler(handlerMethod, arguments);
+    }
+  }
+
+  /** See {@link RowEvents#intercept}. */
+  public static @Nullable Object intercept(
+      Object receiver, String signature, @Nullable Object[] arguments) throws Exception {
+    RowEvents to = events;
+    return to == null ? PROCEED : to.intercept(receiver, signature, arguments);
+  }
+}
