@@ -80,6 +80,7 @@
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.14</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jmh.version>1.37</jmh.version>
@@ -93,6 +94,11 @@
     <jdk.scope>running</jdk.scope>
     <full.excluded>full</full.excluded>
     <full.only></full.only>
+    <!-- The tests that start PostgreSQL and MariaDB. The profile "databases" includes them. -->
+    <databases.excluded>databases</databases.excluded>
+    <!-- One end-to-end test per feature. The profile "integration" runs the others, and builds Javadoc. -->
+    <it.classes>EssentialsIT</it.classes>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Options of a module's own for its test JVM. -->
     <!-- Most unit tests are too short to profit from the optimizing compiler. -->
     <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
@@ -231,7 +237,7 @@
             </excludes>
             <trimStackTrace>false</trimStackTrace>
             <groups>${full.only}</groups>
-            <excludedGroups>${full.excluded}</excludedGroups>
+            <excludedGroups>${full.excluded} | ${databases.excluded}</excludedGroups>
           </configuration>
         </plugin>
         <!-- Tests named *IT fork JVMs with the agent's jar, and so run when the jars are there. -->
@@ -241,13 +247,16 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <includes>
+              <include>**/${it.classes}.java</include>
+            </includes>
             <forkCount>2</forkCount>
             <argLine>${test.jvm}</argLine>
             <environmentVariables>
               <REDFLAG_CACHE_DIR>${maven.multiModuleProjectDirectory}/target/cache</REDFLAG_CACHE_DIR>
             </environmentVariables>
             <groups>${full.only}</groups>
-            <excludedGroups>${full.excluded}</excludedGroups>
+            <excludedGroups>${full.excluded} | ${databases.excluded}</excludedGroups>
             <systemPropertyVariables>
               <redflag.jdk.scope>${jdk.scope}</redflag.jdk.scope>
               <redflag.agent>${maven.multiModuleProjectDirectory}/redflag-agent/target/redflag.jar</redflag.agent>
@@ -338,7 +347,7 @@
   </build>
 
   <profiles>
-    <!-- Failsafe 3.6 ignores -DskipTests. -->
+    <!-- Failsafe 3.6 ignores -DskipTests. Such a build is for the archives, which have the Javadoc. -->
     <profile>
       <id>skip-tests</id>
       <activation>
@@ -346,6 +355,7 @@
       </activation>
       <properties>
         <skipITs>true</skipITs>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
     </profile>
     <profile>
@@ -355,8 +365,23 @@
       </modules>
     </profile>
     <profile>
+      <id>integration</id>
+      <properties>
+        <it.classes>*IT</it.classes>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>databases</id>
+      <properties>
+        <databases.excluded>no-such-tag</databases.excluded>
+      </properties>
+    </profile>
+    <profile>
       <id>full</id>
       <properties>
+        <it.classes>*IT</it.classes>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
         <jdk.scope>all</jdk.scope>
         <full.excluded>no-such-tag</full.excluded>
       </properties>
@@ -501,6 +526,9 @@
     <!-- Signs what is deployed. -->
     <profile>
       <id>release</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -36,6 +36,20 @@ install_openjdk_tools() {
   fi
 }
 
+# Prints the directory of PostgreSQL's programs.
+postgres_programs() {
+  # Under root, the tests start the server as "nobody", who cannot read root's home directory.
+  [ "$EUID" -ne 0 ] || local tools=${REDFLAG_CI_TOOLS:-/var/cache/redflag-ci}
+  install postgresql bin/initdb postgresql && echo "$tools/postgresql/bin"
+}
+
+install_mariadb() {
+  if ! PATH=$PATH:/usr/sbin command -v mariadbd >/dev/null; then
+    apt-get update -qq
+    apt-get install -y -qq mariadb-server-core
+  fi
+}
+
 # Options that skip what an earlier step of this run has built.
 built=()
 
@@ -53,6 +67,15 @@ integration_tests() {
   local modules=$1 tests=$2
   shift 2
   selected_tests -pl "$modules" -am -Dtest=none -Dit.test="$tests" "$@"
+}
+
+# Runs the unit tests of rehearsals on all databases, and these integration tests.
+rows_tests() {
+  local postgres
+  postgres=$(postgres_programs)
+  install_mariadb
+  selected_tests -pl redflag-dist -am -P full,databases -Djdk.scope=running \
+    -Dtest='*RehearsalTest' -Dit.test="$1" -Dredflag.postgres="$postgres"
 }
 
 duration() {
@@ -88,7 +111,8 @@ run_steps() {
       result=passed
       case $name in
         lint) built+=(-Dmaven.main.skip) ;;
-        verify) built=(-Dmaven.main.skip -Dmaven.javadoc.skip -Dmaven.source.skip) ;;
+        verify) built=(-Dmaven.main.skip) ;;
+        integration) built=(-Dmaven.main.skip -Dmaven.javadoc.skip -Dmaven.source.skip) ;;
       esac
     else
       result=FAILED failed=1

@@ -50,6 +50,23 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <version>3.5.6</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.felix</groupId>
       <artifactId>org.apache.felix.framework</artifactId>
       <version>7.0.5</version>
@@ -185,6 +202,15 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- Unpacked first, because Ant would read the archive's index again for each mapped entry. -->
+                <delete dir="${project.build.directory}/hidden"/>
+                <unzip src="${project.build.directory}/hidden.jar" dest="${project.build.directory}/hidden">
+                  <patternset excludes="META-INF/**"/>
+                  <firstmatchmapper>
+                    <globmapper from="*.class" to="*.classdata"/>
+                    <identitymapper/>
+                  </firstmatchmapper>
+                </unzip>
                 <!-- Uncompressed, because every JVM would inflate several hundred classes at its start. -->
                 <jar destfile="${project.build.directory}/redflag.jar" update="false" filesetmanifest="skip" compress="false">
                   <manifest>
@@ -200,13 +226,7 @@
                   <zipfileset src="${dev.redflag:redflag-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-detectors:jar}" excludes="META-INF/**"/>
                   <fileset dir="${project.build.outputDirectory}" includes="dev/redflag/agent/boot/**"/>
-                  <mappedresources>
-                    <zipfileset src="${project.build.directory}/hidden.jar" excludes="META-INF/**"/>
-                    <firstmatchmapper>
-                      <globmapper from="*.class" to="redflag-agent/*.classdata"/>
-                      <globmapper from="*" to="redflag-agent/*"/>
-                    </firstmatchmapper>
-                  </mappedresources>
+                  <zipfileset dir="${project.build.directory}/hidden" prefix="redflag-agent"/>
                 </jar>
               </target>
             </configuration>

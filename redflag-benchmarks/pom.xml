@@ -13,7 +13,6 @@
   <description>Benchmark programs and hook micro-benchmarks. Never published.</description>
 
   <properties>
-    <h2.version>2.3.232</h2.version>
     <!-- The last that runs on Java 17. -->
     <lucene.version>9.12.3</lucene.version>
     <xalan.version>2.7.3</xalan.version>

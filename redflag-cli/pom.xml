@@ -97,6 +97,7 @@
             <configuration>
               <skip>${maven.test.skip}</skip>
               <artifactItems>
+                <artifactItem><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><outputDirectory>${frameworks}/h2</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.jodah</groupId><artifactId>typetools</artifactId><version>0.6.3</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.modelmapper</groupId><artifactId>modelmapper</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.openjdk.jol</groupId><artifactId>jol-core</artifactId><version>0.17</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
@@ -240,6 +241,7 @@
       <!-- mvn -P postgresql verify -pl redflag-cli -am: fetches a PostgreSQL and starts it. -->
       <id>postgresql</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <excluded>no-such-tag</excluded>
       </properties>
     </profile>

@@ -137,6 +137,9 @@
     <profile>
       <!-- The verdicts must not hang on luck: mvn -P repeated -pl redflag-corpus -am verify. -->
       <id>repeated</id>
+      <properties>
+        <it.classes>*IT</it.classes>
+      </properties>
       <build>
         <plugins>
           <plugin>

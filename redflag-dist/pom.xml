@@ -136,6 +136,9 @@
     <!-- Needs wine on the path, and -Dredflag.windowsJdk=DIR. -->
     <profile>
       <id>wine</id>
+      <properties>
+        <it.classes>WineIT</it.classes>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -497,6 +497,7 @@
     <profile>
       <id>real</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <slow.only>real</slow.only>
         <slow.excluded></slow.excluded>
       </properties>
@@ -504,6 +505,7 @@
     <profile>
       <id>openjdk</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <slow.only>openjdk</slow.only>
         <slow.excluded></slow.excluded>
       </properties>
@@ -511,6 +513,7 @@
     <profile>
       <id>pruned</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <slow.only>pruned</slow.only>
         <slow.excluded></slow.excluded>
       </properties>
@@ -518,6 +521,7 @@
     <profile>
       <id>pairs</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <slow.only>pairs</slow.only>
         <slow.excluded></slow.excluded>
       </properties>
@@ -525,6 +529,7 @@
     <profile>
       <id>caper</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <slow.only>caper</slow.only>
         <!-- The static analysis of large programs runs in the test JVM, and needs both compilers. -->
         <test.jvm>-XX:+TieredCompilation</test.jvm>
@@ -535,6 +540,7 @@
     <profile>
       <id>soak</id>
       <properties>
+        <it.classes>*IT</it.classes>
         <slow.only>soak</slow.only>
         <slow.excluded></slow.excluded>
       </properties>

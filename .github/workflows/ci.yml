@@ -12,7 +12,7 @@ permissions:
   contents: read
 
 jobs:
-  # A change runs the gate. A scheduled or manual run has one job per part of the nightly script.
+  # A change has one job per step of the gate, and a scheduled or manual run one per nightly part.
   plan:
     runs-on: ubuntu-24.04
     outputs:
@@ -23,9 +23,10 @@ jobs:
         shell: bash
         run: |
           case $GITHUB_EVENT_NAME in
-            schedule | workflow_dispatch) commands=$(.ci/nightly --list | jq -Rnc '[inputs | ".ci/nightly " + .]') ;;
-            *) commands='[".ci/run"]' ;;
+            schedule | workflow_dispatch) script=.ci/nightly ;;
+            *) script=.ci/run ;;
           esac
+          commands=$("$script" --list | jq -Rnc --arg script "$script" '[inputs | $script + " " + .]')
           echo "commands=$commands" >>"$GITHUB_OUTPUT"
 
   linux:

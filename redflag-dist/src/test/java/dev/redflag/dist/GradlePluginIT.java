@@ -94,6 +94,18 @@ class GradlePluginIT {
   }
 
   @Test
+  void aRehearsalFindsARaceOnRowsThatABaselineAccepts() throws Exception {
+    Sample sample = withPlugin("lockers");
+    assertThat(run(sample, "check", "-Predflag.rows").failed())
+        .contains("Method: com.acme.Lockers.rent");
+    assertThat(sample.failedTests()).containsExactly("rents");
+    run(sample, "redflagBaseline", "-Predflag.rows", "-Predflag.stableRuns=0").passed();
+    assertThat(sample.read("redflag-baseline.txt")).contains("Rows com.acme.Lockers.rent@rental");
+    assertThat(run(sample, "check", "-Predflag.rows").passed())
+        .contains("0 findings (1 suppressed)");
+  }
+
+  @Test
   void theScanFollowsCallsBetweenProjectsAndATestProvesItsCandidate() throws Exception {
     Sample shop = ScanIT.withCandidate(withPlugin("shop"));
     assertThat(run(shop, "redflagScan", "--configuration-cache").passed())

@@ -107,7 +107,7 @@ record Sample(Path directory) {
           if (test.getElementsByTagName("failure").item(0) instanceof Element failure) {
             assertThat(failure.getTextContent())
                 .containsPattern(
-                    "WARNING: (DATA RACE|(POSSIBLE )?DEADLOCK|ATOMICITY VIOLATION)|an earlier failure shows it");
+                    "WARNING: (DATA RACE|RACE ON ROWS|(POSSIBLE )?DEADLOCK|ATOMICITY VIOLATION)|an earlier failure shows it");
             failed.add(test.getAttribute("name").replace("()", ""));
           }
         }

@@ -1,0 +1,140 @@
+package dev.redflag.cli.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.cli.FrameworkJars;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.testkit.jvm.ForkedJvm;
+import dev.redflag.testkit.jvm.Javac;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code redflag run --rows} on plain JDBC, as a user runs it. */
+@Tag("full")
+class RowsIT {
+  private static final Path SOURCES = Path.of("src/test/resources/rows").toAbsolutePath();
+  private static final Path COMMAND = Path.of("target/redflag-cli.jar").toAbsolutePath();
+  private static final Path ANNOTATIONS =
+      Path.of("../redflag-junit/target/classes").toAbsolutePath();
+  private static final String JUPITER =
+      "org.junit.platform.console.ConsoleLauncher execute --disable-ansi-colors -c office.DeskTests$";
+
+  @TempDir static Path classes;
+  @TempDir Path directory;
+
+  private static String classPath() throws IOException {
+    List<String> parts = new ArrayList<>(List.of(classes.toString(), ANNOTATIONS.toString()));
+    for (String framework : List.of("junit6", "testng7", "mockito", "h2")) {
+      parts.add(FrameworkJars.of(framework));
+    }
+    return String.join(File.pathSeparator, parts);
+  }
+
+  @BeforeAll
+  static void compile() throws IOException {
+    List<Path> files = List.of(SOURCES.resolve("Desk.java"), SOURCES.resolve("DeskTests.java"));
+    Javac.compile(Jdk.running(), files, classes, "-g", "-nowarn", "-proc:none", "-cp", classPath());
+  }
+
+  private Outcome redflag(List<String> arguments) {
+    return ForkedJvm.of(Jdk.running())
+        .in(directory)
+        .option("-XX:TieredStopAtLevel=1", "-jar")
+        .run(COMMAND.toString(), arguments.toArray(new String[0]));
+  }
+
+  private Outcome run(String options, String command) throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of(("run --json run.json " + options + " --").split(" ", -1)));
+    words.addAll(
+        List.of(
+            Jdk.running().java().toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-Dredflag.failTests=false",
+            "-cp",
+            classPath()));
+    words.addAll(List.of(command.split(" ", -1)));
+    return redflag(words);
+  }
+
+  private Run report() throws IOException {
+    return JsonInput.read(directory.resolve("run.json"));
+  }
+
+  private static void assertStatus(Outcome outcome, int status) {
+    assertThat(outcome.status()).as(outcome.stdout() + outcome.stderr()).isEqualTo(status);
+  }
+
+  @Test
+  void aRaceOnAKeptConnectionIsStoredWithoutValuesAndCanBeAccepted() throws IOException {
+    Outcome found = run("--rows --no-values --session run.session", JUPITER + "Kept");
+    assertStatus(found, 66);
+    assertThat(found.stdout()).contains("1 tests successful");
+    assertThat(found.stderr())
+        .contains(
+            "Method: office.Desk.issue", "insert into ticket values (?)", "Redflag: 1 finding")
+        .doesNotContain("secret");
+    assertThat(redflag(List.of("report", "run.session")).stdout())
+        .contains("WARNING: RACE ON ROWS");
+
+    assertStatus(redflag(List.of("baseline", "known.txt", "run.json")), 0);
+    assertThat(directory.resolve("known.txt")).content().contains("Rows office.Desk.issue@ticket");
+    assertStatus(run("--rows --baseline known.txt", JUPITER + "Kept"), 0);
+    assertThat(report().rowRaces()).singleElement().matches(RowRace::suppressed);
+  }
+
+  @Test
+  void staticMocksStayAndTasksCannotCommit() throws IOException {
+    Outcome outcome = run("--rows --fail-on project", JUPITER + "Harmless");
+    assertStatus(outcome, 0);
+    assertThat(outcome.stdout()).contains("2 tests successful").doesNotContain("REAL MAIL");
+    assertThat(outcome.stderr()).contains("rehearsed 2 writing methods.\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        JUPITER + "Counting",
+        "org.junit.runner.JUnitCore office.DeskTests$OnJunit4",
+        "org.testng.TestNG -usedefaultlisteners false -testclass office.DeskTests$OnTestNg"
+      })
+  void aDataRaceIsFoundAndATestThatFailsAfterwardsIsSkipped(String command) throws IOException {
+    assertStatus(run("--rows", command), 66);
+    assertThat(report().findings())
+        .extracting(Finding::variable)
+        .containsOnly("office.Desk.served");
+    assertThat(report().coverage().rehearsals().unfinished())
+        .singleElement()
+        .matches(test -> test.name().endsWith("#counts") && test.reason().contains("3"));
+  }
+
+  @Test
+  void aRunWhoseTestsAreAllExcludedRehearsesNothingAndDoesNotPass() throws IOException {
+    Outcome outcome =
+        run("--rows --not-twinned *Kept", JUPITER + "Excluded -c office.DeskTests$Kept");
+    assertStatus(outcome, 69);
+    assertThat(outcome.stdout()).contains("2 tests successful");
+    assertThat(outcome.stderr()).contains("no writing method was rehearsed");
+  }
+
+  @Test
+  void aKilledJvmLeavesNoRehearsedRow() throws IOException {
+    String url = "-Durl=jdbc:h2:./office;WRITE_DELAY=0 ";
+    assertStatus(run("--rows", url + JUPITER + "Dying"), 9);
+    assertStatus(run("--quiet", url + JUPITER + "AfterDeath"), 0);
+  }
+}
