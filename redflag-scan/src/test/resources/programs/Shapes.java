@@ -46,6 +46,12 @@ public class Shapes {
     }
 
     @Bean
+    @RequestScope
+    public Basket basket() {
+      return new Basket();
+    }
+
+    @Bean
     public Consumer<String> orders(Totals totals) {
       return order -> totals.count();
     }
@@ -79,6 +85,14 @@ public class Shapes {
     }
   }
 
+  public static class Basket {
+    private int items;
+
+    public void add() {
+      items++;
+    }
+  }
+
   static class State {
     final List<String> names; // candidate: collection-misuse
 
@@ -99,11 +113,13 @@ public class Shapes {
     private int errors; // candidate: lost-update
     private List<String> greeting;
     private Cart cart;
+    private Basket basket;
 
     public void serve(String name, long now) throws Exception {
       hits.merge(name, 1, Integer::sum);
       state.names.add(name);
       cart.add();
+      basket.add();
       parser.parse(name);
       idle.put(name, now - lastUse.getAndSet(now));
     }

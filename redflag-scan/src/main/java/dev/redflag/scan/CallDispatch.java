@@ -100,8 +100,7 @@ record CallDispatch(WalkPoint at) {
     CodeWalk walk = at.walk();
     List<Referent> arguments = new ArrayList<>(given);
     boolean crosses = false;
-    if (!target.owner.annotations.isEmpty()
-        && walk.shared.design.hasScopedProxy(target.owner.name)
+    if (walk.shared.hasScopedProxy(target.owner)
         && !target.owner.equals(at.trace().method().owner)
         && !given.isEmpty()
         && !target.is(Opcodes.ACC_STATIC)) {

@@ -98,8 +98,9 @@ public final class SharedByDesign {
   }
 
   /** Returns true if a container's proxy gives each request its own instance of a class. */
-  public boolean hasScopedProxy(String type) {
-    return facts.ofClass(type).contains(RoleFact.PROXIED_SCOPE);
+  public boolean hasScopedProxy(String type, Wiring wiring) {
+    return wiring.behindProxy.contains(type)
+        || facts.ofClass(type).contains(RoleFact.PROXIED_SCOPE);
   }
 
   /** Returns true if there is a file for a class. */

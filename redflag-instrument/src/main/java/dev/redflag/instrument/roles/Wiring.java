@@ -25,6 +25,7 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
  */
 public final class Wiring {
   private final Set<String> registered = new HashSet<>();
+  final Set<String> behindProxy = new HashSet<>();
   private final Set<String> keptStatically = new HashSet<>();
 
   /** For each class, the top-level classes whose methods return it to a container. */
@@ -36,7 +37,7 @@ public final class Wiring {
   /** Reads a method of main code. Few methods need their steps, which are expensive. */
   public void add(String owner, MethodNode method, SharedByDesign design) {
     List<AnnotationNode> annotations = RecordedMethod.annotationsOf(method);
-    boolean mayWire = design.producesSingleton(annotations);
+    boolean mayWire = !design.facts.of(annotations).isEmpty();
     for (AbstractInsnNode insn : method.instructions) {
       mayWire |=
           insn.getOpcode() == Opcodes.PUTSTATIC
@@ -61,12 +62,15 @@ public final class Wiring {
   public void add(
       String owner, List<AnnotationNode> annotations, List<CodeStep> steps, SharedByDesign design) {
     boolean produces = design.producesSingleton(annotations);
+    boolean isScoped = design.facts.of(annotations).contains(RoleFact.PROXIED_SCOPE);
     Set<Integer> kept = new HashSet<>();
     for (CodeStep step : steps) {
       if (step.opcode() == Opcodes.PUTSTATIC) {
         kept.addAll(step.stored().ids());
       } else if (produces && step.opcode() == Opcodes.ARETURN) {
         classesOf(step.stored(), steps).forEach(type -> note(producers, type, owner));
+      } else if (isScoped && step.opcode() == Opcodes.ARETURN) {
+        behindProxy.addAll(classesOf(step.stored(), steps));
       } else if (step.isInstanceCall() && registers(step, design)) {
         step.operands().stream()
             .skip(1)

@@ -33,8 +33,9 @@ public final class SharedClasses {
     }
   }
 
-  public final SharedByDesign design;
+  final SharedByDesign design;
   private final Map<ScannedClass, Sign> signs = new HashMap<>();
+  private final Set<ScannedClass> behindProxy = new HashSet<>();
   private final Set<String> inStaticFields = new HashSet<>();
 
   /** Classifies all classes, given the user's patterns of thread-safe ones. */
@@ -80,6 +81,9 @@ public final class SharedClasses {
           && !code.inherits(type, RoleFact.ONE_THREAD_TYPE::lists)) {
         sign = Sign.LOCKS;
       }
+      if (design.hasScopedProxy(type.name, wiring)) {
+        behindProxy.add(type);
+      }
       signs.put(
           type,
           (sign == Sign.NONE && !type.isAnonymous && tasks.hasTasks(type)) ? Sign.TASKS : sign);
@@ -89,6 +93,11 @@ public final class SharedClasses {
   /** Returns the sign of a class, which is null if it was not scanned. */
   public Sign signOf(@Nullable ScannedClass type) {
     return signs.getOrDefault(type, Sign.NONE);
+  }
+
+  /** Returns true if a container's proxy gives each request its own instance of a class. */
+  public boolean hasScopedProxy(ScannedClass type) {
+    return behindProxy.contains(type);
   }
 
   /** Returns true if a class may have only one instance, whose lock can then guard static state. */

@@ -42,6 +42,11 @@ final class MainClassFiles {
     return design.intentOf(type, wiring);
   }
 
+  synchronized boolean hasScopedProxy(String type, SharedByDesign design) {
+    readNewRoots(design);
+    return design.hasScopedProxy(type, wiring);
+  }
+
   synchronized boolean onlyInitializersCall(String type, String method, SharedByDesign design) {
     readNewRoots(design);
     return initializers.areOnlyCallersOf(type, method, design.facts);

@@ -61,7 +61,8 @@ public final class MainCode {
   /** Returns true if an application gives each request its own instance of a class. */
   boolean hasScopedProxy(Class<?> type) {
     return roles.isMain(type.getName())
-        && roles.readerOf(type.getClassLoader()).hasScopedProxy(Type.getInternalName(type));
+        && roles.mainFiles.hasScopedProxy(
+            Type.getInternalName(type), roles.readerOf(type.getClassLoader()));
   }
 
   Entry entryAt(StackTraceElement frame) {
