@@ -157,7 +157,9 @@ public record Run(
             dropped,
             fast,
             sharing,
-            scan == null ? null : scan.withProofs(merged),
+            scan == null
+                ? null
+                : scan.withProofs(merged, rehearsals == null ? List.of() : rehearsals.races()),
             rehearsals),
         Notice.merge(runs.stream().map(Run::notices).toList()),
         exploration);

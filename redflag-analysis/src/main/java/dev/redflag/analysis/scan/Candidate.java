@@ -5,7 +5,10 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.rows.RowRace;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,6 +134,24 @@ public record Candidate(
             finding.id());
   }
 
+  /**
+   * Returns true if a rehearsal of a method on the way to this counter lost an update of its table.
+   */
+  boolean isProvedBy(RowRace race) {
+    return race.isProved()
+        && race.pattern() == RowPattern.LOST_UPDATE
+        && write.table != null
+        && letters(write.table).equals(letters(race.table()))
+        && accesses().stream()
+            .flatMap(access -> access.stack.stream())
+            .anyMatch(frame -> Frames.method(frame).equals(race.method()));
+  }
+
+  /** A naming strategy changes the case of a class's name, and adds underscores or a schema. */
+  private static String letters(String table) {
+    return table.replaceAll(".*\\.|[^\\p{Alnum}]", "").toLowerCase(Locale.ROOT);
+  }
+
   /** Returns true if a finding is a proved race on this variable, or on the object in it. */
   boolean isProvedBy(Finding finding) {
     if (!finding.kind().isRace() || finding.confidence() != Finding.Confidence.PROVED) {
@@ -140,11 +161,12 @@ public record Candidate(
     }
     List<String> path = finding.context().sharedThrough();
     String holder = path.isEmpty() ? finding.context().holder() : path.get(path.size() - 1);
+    // The stack trace of a task does not show its starter.
+    List<String> frames = write.startedAt == null ? write.stack : write.stack.subList(0, 1);
     // A run does not always know which field holds an object.
     return holder != null
         ? holder.equals(variable)
         : (finding.variable().equals(object)
-            && finding.accesses().stream()
-                .anyMatch(access -> access.stack().containsAll(write.stack())));
+            && finding.accesses().stream().anyMatch(access -> access.stack().containsAll(frames)));
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.analysis.scan;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.rows.RowRace;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,12 +42,21 @@ public record Scan(
     return new Scan(classes, candidates.stream().map(change).toList(), skipped, limited);
   }
 
-  /** Marks the candidates that these findings prove. */
-  public Scan withProofs(List<Finding> findings) {
+  /** Marks the candidates that these findings and races on rows prove. */
+  public Scan withProofs(List<Finding> findings, List<RowRace> rows) {
     return map(
         candidate ->
-            candidate.withProof(
-                findings.stream().filter(candidate::isProvedBy).findFirst().orElse(null)));
+            rows.stream()
+                .filter(candidate::isProvedBy)
+                .findFirst()
+                .map(race -> candidate.withStatus(candidate.suppression(), race.id()))
+                .orElseGet(
+                    () ->
+                        candidate.withProof(
+                            findings.stream()
+                                .filter(candidate::isProvedBy)
+                                .findFirst()
+                                .orElse(null))));
   }
 
   /** Combines two scans, of which either may be null. */

@@ -71,10 +71,6 @@ public final class HtmlReport {
     }
   }
 
-  private boolean isScanOnly() {
-    return run.coverage().scan() != null && run.coverage().classes() == 0 && groups.isEmpty();
-  }
-
   private int shown() {
     return Math.min(groups.size(), MAX_FINDINGS);
   }
@@ -97,7 +93,7 @@ public final class HtmlReport {
         "Redflag: "
             + (failed == 0 ? "" : Plural.of(failed, "failed schedule") + ", ")
             + (rows == 0 ? "" : RowText.count(rows) + ", ")
-            + (isScanOnly()
+            + (run.isScanOnly()
                 ? Plural.of(run.openCandidates().size(), "candidate")
                 : RaceSummary.count(open)));
     html.markup("<p>")
@@ -139,7 +135,7 @@ public final class HtmlReport {
     if (groups.isEmpty()) {
       html.element(
           "p",
-          isScanOnly()
+          run.isScanOnly()
               ? "No code ran. Only a run can find a data race."
               : "No data race was found in the code that ran and was checked.");
     } else {

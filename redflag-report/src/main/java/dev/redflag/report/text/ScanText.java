@@ -123,6 +123,17 @@ public final class ScanText {
   public static String nextStep(Candidate candidate) {
     String write = shortName(candidate.write().entry());
     String other = shortName(candidate.other().entry());
+    if (candidate.write().table() != null) {
+      return "run a test of "
+          + write
+          + " with "
+          + OptionStyle.CURRENT.twins.replace("twins", "rows");
+    } else if (candidate.accesses().stream().anyMatch(access -> access.startedAt() != null)) {
+      return "run a test that calls "
+          + write
+          + (write.equals(other) ? "" : " and " + other)
+          + ", and in which the task runs";
+    }
     String twins =
         "with "
             + OptionStyle.CURRENT.twins
