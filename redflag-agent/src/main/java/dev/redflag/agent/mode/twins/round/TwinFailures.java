@@ -15,6 +15,7 @@ public final class TwinFailures {
     }
 
     @Override
+    @SuppressWarnings("OverrideThrowableToString") // The name of this class would help no user.
     public String toString() {
       return String.valueOf(getMessage());
     }

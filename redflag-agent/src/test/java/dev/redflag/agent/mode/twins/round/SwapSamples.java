@@ -134,7 +134,7 @@ final class SwapSamples {
   }
 
   void methodReference() {
-    Optional.of(newMock()).ifPresent(bean::setMailer);
+    Optional.ofNullable(newMock()).ifPresent(bean::setMailer);
   }
 
   void throughNewObject() {
