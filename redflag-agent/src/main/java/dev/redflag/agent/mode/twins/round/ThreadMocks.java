@@ -49,7 +49,10 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
   }
 
   /** Returns true if a mock maker can mock static methods or constructors, and lacks the table. */
-  static boolean hidesMocks(Object maker) {
+  static boolean hidesMocks(Object given) {
+    // Mockito 4's default maker declares both methods, but passes them to one that refuses them.
+    Object maker =
+        Objects.requireNonNullElse(Reflective.field(given, "subclassByteBuddyMockMaker"), given);
     return (declares(maker, "createStaticMock") && Reflective.field(maker, TABLES.get(0)) == null)
         || (declares(maker, "createConstructionMock")
             && Reflective.field(maker, TABLES.get(1)) == null);

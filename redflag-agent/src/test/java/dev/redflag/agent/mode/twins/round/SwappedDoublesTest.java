@@ -76,6 +76,10 @@ class SwappedDoublesTest {
     class Known extends Unknown {
       final Object mockedStatics = new Object();
     }
+    class ForSubclasses extends Unknown {
+      final Object subclassByteBuddyMockMaker = new Object();
+    }
+    assertThat(ThreadMocks.hidesMocks(new ForSubclasses())).isFalse();
     assertThat(ThreadMocks.hidesMocks(new Unknown())).isTrue();
     assertThat(ThreadMocks.hidesMocks(new Known())).isFalse();
     assertThat(ThreadMocks.hidesMocks(new Object())).isFalse();
