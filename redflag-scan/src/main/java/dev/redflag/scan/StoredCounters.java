@@ -37,19 +37,17 @@ final class StoredCounters {
   private static final Pattern LOCKING_TEXT =
       Pattern.compile("(?i)for (no key )?update|SERIALIZABLE|UPDLOCK");
 
-  private final CodeWalk walk;
   private final ScannedCode code;
 
   private final Map<ScannedField, Candidate> found = new LinkedHashMap<>();
   private final Map<ScannedMethod, Boolean> locking = new HashMap<>();
 
-  private StoredCounters(CodeWalk walk) {
-    this.walk = walk;
-    this.code = walk.code;
+  private StoredCounters(ScannedCode code) {
+    this.code = code;
   }
 
   static List<Candidate> in(CodeWalk walk) {
-    StoredCounters counters = new StoredCounters(walk);
+    StoredCounters counters = new StoredCounters(walk.code);
     List<ScannedMethod> handlers = new ArrayList<>();
     for (ScannedClass type : walk.code.classes()) {
       for (ScannedMethod method : type.methods.values()) {

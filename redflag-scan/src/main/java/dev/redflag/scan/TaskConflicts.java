@@ -64,7 +64,7 @@ record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bod
           task == null
               ? side.trace().entry().owner.nest.equals(path.rootClass.nest)
               : bodies.contains(task.body());
-      long hops = task == null ? side.trace().hops() - 1 : side.manner().timing().hops();
+      double hops = task == null ? side.trace().hops() - 1 : side.manner().timing().hops();
       certainty *= (isAtHome ? 1 : 0.5) * Math.pow(0.8, Math.max(0, hops));
     }
     return certainty;

@@ -106,7 +106,7 @@ record Timing(
 
   @Override
   public int hashCode() {
-    return phase.ordinal()
+    return phase.hashCode()
         + 8 * before.size()
         + (task == null ? 0 : task.body().hashCode() + task.step());
   }

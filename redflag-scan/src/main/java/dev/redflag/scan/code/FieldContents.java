@@ -51,7 +51,7 @@ public final class FieldContents {
 
   private final ScannedCode code;
   private final Map<CodeSymbol, List<Call>> creations = new HashMap<>();
-  private final Map<CodeStep, ScannedField> locals = new IdentityHashMap<>();
+  private final IdentityHashMap<CodeStep, ScannedField> locals = new IdentityHashMap<>();
   private final Map<Slot, Contents> slots = new HashMap<>();
 
   /** Reads all assignments. */

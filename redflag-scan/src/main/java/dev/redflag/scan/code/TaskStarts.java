@@ -43,7 +43,7 @@ public final class TaskStarts {
   private final ScannedCode code;
   private final FieldContents contents;
   private final TaskCalls calls;
-  private final Map<CodeStep, Start> starts = new IdentityHashMap<>();
+  private final IdentityHashMap<CodeStep, Start> starts = new IdentityHashMap<>();
   private final Set<ScannedClass> taskClasses = new LinkedHashSet<>();
   private final Set<ScannedMethod> starters = new HashSet<>();
   private final Set<ScannedClass> withThreads = new HashSet<>();
