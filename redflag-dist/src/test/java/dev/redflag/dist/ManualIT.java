@@ -34,20 +34,20 @@ class ManualIT {
         "src/test/java/com/acme/CartTest.java", Manual.block(START, "java", "class CartTest"));
     List<String> commands = Manual.blocks(START, "sh");
 
-    String log = run(sample, commands.get(2)).failed();
+    String log = run(sample, commands.get(1)).failed();
     assertShows(log, Manual.block(START, "text", "Variable: com.acme.Cart"));
 
     sample.write("races.txt", Manual.block(START, "text", "[cart-total]"));
-    assertThat(run(sample, commands.get(4)).passed())
+    assertThat(run(sample, commands.get(3)).passed())
         .contains("Redflag: 0 findings (1 suppressed)");
 
     sample.replace(
         cart, "  public void add(int price) {\n", Manual.block(START, "java", "synchronized"));
-    assertThat(run(sample, commands.get(2)).passed())
+    assertThat(run(sample, commands.get(1)).passed())
         .contains("Redflag: 0 findings (0 suppressed) in 1 JVM");
 
     sample.write(cart, racy);
-    run(sample, commands.get(3)).passed();
+    run(sample, commands.get(2)).passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("com.acme.Cart.total");
   }
 
@@ -73,9 +73,7 @@ class ManualIT {
     assertThat(log)
         .contains(Manual.block(START, "text", "Candidate 1").lines().toList())
         .contains("Findings proved 1 of 1 candidate");
-    for (String page : List.of("README.md", START)) {
-      assertShows(log, Manual.block(page, "text", "DATA RACE"));
-    }
+    assertShows(log, Manual.block(START, "text", "DATA RACE"));
 
     run(sample, matches("fail on new ones: (.*)", log).get(0) + " -Dredflag.stableRuns=0").passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("Object com.acme.Prices.FORMAT");
