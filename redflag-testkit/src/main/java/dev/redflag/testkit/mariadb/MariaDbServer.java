@@ -28,7 +28,7 @@ public final class MariaDbServer implements AutoCloseable {
   /** Starts a server with the empty database {@code test}, and waits until it is ready. */
   public static MariaDbServer start(Path directory) throws IOException {
     int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
     Path data = directory.toAbsolutePath().resolve("data");

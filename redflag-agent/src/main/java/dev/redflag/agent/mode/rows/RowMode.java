@@ -75,7 +75,7 @@ public final class RowMode implements Feature {
   @Override
   public void requestHooks(Definition definition, ReceivedClass received) {
     String name = definition.className();
-    stacks.onClassLoad(name);
+    stacks.onClassLoad(name, received.reader.getInterfaces());
     if (name.equals(CallWeaver.HANDLER_METHOD)) {
       CallWeaver.weaveHandlerMethod(received);
     } else if (roles.isMain(name) || roles.isTest(name)) {

@@ -1,31 +1,25 @@
 package dev.redflag.agent.mode.rows;
 
-import dev.redflag.runtime.thread.Prefixes;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes, from the classes that load, the ways to a database that cannot be rehearsed. */
 final class UnsupportedStacks {
-  /** Their transactions end in the transaction manager, which would commit a real connection. */
-  private static final Prefixes JTA =
-      Prefixes.of(
-          "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple",
-          "com.atomikos.icatch.jta.TransactionImp",
-          "bitronix.tm.BitronixTransactionManager",
-          "org.apache.geronimo.transaction.manager.TransactionImpl");
-
-  private static final Pattern REACTIVE =
-      Pattern.compile(
-          "(io\\.r2dbc\\.(?!spi\\.)|io\\.asyncer\\.r2dbc\\.|org\\.mariadb\\.r2dbc\\.|oracle\\.r2dbc\\.).*Statement");
-
   private volatile @Nullable String obstacle;
   private volatile boolean usesR2dbc;
 
-  void onClassLoad(String className) {
-    if (JTA.match(className)) {
-      obstacle = "the application uses JTA";
-    } else if (className.contains(".r2dbc.") && REACTIVE.matcher(className).matches()) {
-      usesR2dbc = true;
+  /** Notes a class, given the internal names of its direct interfaces. */
+  void onClassLoad(String className, String... interfaces) {
+    for (String type : interfaces) {
+      if (type.equals("io/r2dbc/spi/Statement")) {
+        usesR2dbc = true;
+      }
+      // A transaction manager would commit the real connection. These two have only adapters.
+      if ((type.equals("javax/transaction/TransactionManager")
+              || type.equals("jakarta/transaction/TransactionManager"))
+          && !className.startsWith("org.springframework.")
+          && !className.startsWith("org.hibernate.")) {
+        obstacle = "the application uses JTA";
+      }
     }
   }
 

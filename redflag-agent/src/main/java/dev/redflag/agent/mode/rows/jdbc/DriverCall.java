@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Work that uses a real connection. */
-interface DriverCall<T extends @Nullable Object> {
-  T run() throws SQLException;
+interface DriverCall {
+  @Nullable Object run() throws SQLException;
 
   /** Calls a method of a JDBC interface. Its exceptions pass unchanged. */
   static @Nullable Object invoke(Object target, Method method, @Nullable Object[] arguments)

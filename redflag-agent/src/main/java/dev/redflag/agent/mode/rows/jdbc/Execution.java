@@ -104,9 +104,9 @@ public final class Execution {
     return execution;
   }
 
-  private void play(DriverCall<Boolean> calls) throws SQLException {
+  private void play(SqlSupplier<Boolean> calls) throws SQLException {
     try {
-      if (calls.run()) {
+      if (calls.get()) {
         readTables(afterBoth);
       }
     } finally {
@@ -258,10 +258,10 @@ public final class Execution {
 
   private void prepareAnswers() {
     for (Command query : first.queries) {
-      DriverCall<Command.Answer> again = query.again();
+      SqlSupplier<Command.Answer> again = query.again();
       try {
         if (again != null) {
-          answers.put(query.key(), again.run());
+          answers.put(query.key(), again.get());
         }
       } catch (SQLException e) {
         return; // Without an answer, the second call waits for the commit.

@@ -10,17 +10,16 @@ final class HookSwitch {
   private HookSwitch() {}
 
   /** Runs work whose locks add no happens-before edge, and whose JDBC calls are not intercepted. */
-  static <T extends @Nullable Object> T withoutHooks(DriverCall<T> work) throws SQLException {
+  static @Nullable Object withoutHooks(DriverCall work) throws SQLException {
     return run(true, work);
   }
 
   /** Runs work whose synchronization the detector sees. */
-  static <T extends @Nullable Object> T withHooks(DriverCall<T> work) throws SQLException {
+  static @Nullable Object withHooks(DriverCall work) throws SQLException {
     return run(false, work);
   }
 
-  private static <T extends @Nullable Object> T run(boolean inRuntime, DriverCall<T> work)
-      throws SQLException {
+  private static @Nullable Object run(boolean inRuntime, DriverCall work) throws SQLException {
     ThreadState t = Threads.current();
     boolean outer = t.inRuntime;
     t.inRuntime = inRuntime;

@@ -147,7 +147,7 @@ public final class JdbcGate {
     } else if (receiver instanceof Driver driver && !driver.acceptsURL((String) arguments[0])) {
       return null;
     }
-    DriverCall<Connection> opener = () -> open(receiver, method, arguments);
+    SqlSupplier<Connection> opener = () -> open(receiver, method, arguments);
     Loan.Source source = loan.open(List.of(receiver, Arrays.asList(arguments)), opener);
     hasSeenConnection = true;
     return new VirtualConnection(loan, source, opener).visible;
@@ -168,8 +168,8 @@ public final class JdbcGate {
       return (Connection)
           rehearsers.outside(
               () ->
-                  HookSwitch.withHooks(
-                      () -> Objects.requireNonNull(DriverCall.invoke(source, method, arguments))));
+                  Objects.requireNonNull(
+                      HookSwitch.withHooks(() -> DriverCall.invoke(source, method, arguments))));
     } catch (SQLException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
@@ -215,7 +215,7 @@ public final class JdbcGate {
     if (ends) {
       transactions.remove(connection);
     } else if ((method.startsWith("prepare") || method.equals("createStatement"))
-        && HookSwitch.withHooks(() -> isInTransaction(connection))) {
+        && Boolean.TRUE.equals(HookSwitch.withHooks(() -> isInTransaction(connection)))) {
       transactions.add(connection);
     }
   }

@@ -64,14 +64,14 @@ final class LentDatabase {
   }
 
   /** Runs a statement so that the real transaction survives its failure. */
-  synchronized <T extends @Nullable Object> T execute(DriverCall<T> statement) throws SQLException {
+  synchronized @Nullable Object execute(DriverCall statement) throws SQLException {
     begin();
     if (!dialect.abortsAfterError()) {
       return statement.run();
     }
     Savepoint before = connection.setSavepoint();
     try {
-      T result = statement.run();
+      Object result = statement.run();
       connection.releaseSavepoint(before);
       return result;
     } catch (SQLException | RuntimeException e) {
@@ -111,7 +111,7 @@ final class LentDatabase {
   /** Reads a table that was added, and returns null if it is too large. */
   synchronized @Nullable TableImage read(Table table) throws SQLException {
     String spelling = Objects.requireNonNull(spellings.get(table));
-    return execute(() -> TableImage.read(connection, spelling));
+    return (TableImage) execute(() -> TableImage.read(connection, spelling));
   }
 
   /** Keeps a statement, to close it at the end. */
@@ -123,8 +123,7 @@ final class LentDatabase {
   /** Undoes all writes of the rehearsal. */
   synchronized void rollBack() throws SQLException {
     if (start != null) {
-      connection.rollback(start);
-      connection.releaseSavepoint(start);
+      connection.rollback(start); // It is not released, because HSQLDB has done that already.
       start = null;
     }
   }

@@ -33,13 +33,13 @@ public final class Loan {
   }
 
   /** Returns the source with this key, and opens a real connection at its first use. */
-  Source open(Object key, DriverCall<Connection> opener) throws SQLException {
+  Source open(Object key, SqlSupplier<Connection> opener) throws SQLException {
     check();
     Source known = sources.get(key);
     if (known != null) {
       return known;
     }
-    Connection opened = opener.run();
+    Connection opened = opener.get();
     try {
       return add(key, opened, LentDatabase.Origin.OPENED);
     } finally {

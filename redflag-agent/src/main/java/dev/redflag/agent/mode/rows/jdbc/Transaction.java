@@ -55,7 +55,7 @@ final class Transaction {
   }
 
   /** Executes one statement or one batch, once the schedule allows it. */
-  Command.Answer execute(List<Command> commands, Statement real, DriverCall<@Nullable Object> call)
+  Command.Answer execute(List<Command> commands, Statement real, DriverCall call)
       throws SQLException {
     for (Command command : commands) {
       if (command.sql().kind() == Sql.Kind.OTHER || command.sql().kind() == Sql.Kind.SETTING) {

@@ -19,12 +19,12 @@ final class VirtualConnection implements InvocationHandler {
   private final Loan.Source source;
 
   /** Null if the program holds a real connection, whose calls are intercepted. */
-  private final @Nullable DriverCall<Connection> opener;
+  private final @Nullable SqlSupplier<Connection> opener;
 
   private @Nullable Connection successor;
 
   /** Creates a connection in place of the one that the opener would return. */
-  VirtualConnection(Loan loan, Loan.Source source, DriverCall<Connection> opener) {
+  VirtualConnection(Loan loan, Loan.Source source, SqlSupplier<Connection> opener) {
     this.loan = loan;
     this.source = source;
     this.database = source.database();
@@ -52,7 +52,7 @@ final class VirtualConnection implements InvocationHandler {
 
   private synchronized Connection successor() throws SQLException {
     if (successor == null) {
-      successor = opener == null ? visible : opener.run();
+      successor = opener == null ? visible : opener.get();
     }
     return successor;
   }

@@ -4,19 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.redflag.analysis.rows.RowPattern;
+import java.redflag.RowHook;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class H2RehearsalTest extends RehearsalContract {
+  private static final String H2 = "jdbc:h2:mem:rehearsals;DB_CLOSE_DELAY=-1";
+
+  private String url = H2;
+
   @Override
   Connection connect() throws SQLException {
-    return DriverManager.getConnection("jdbc:h2:mem:rehearsals;DB_CLOSE_DELAY=-1");
+    return DriverManager.getConnection(url);
+  }
+
+  @Test
+  void aDatabaseWithoutRulesOfItsOwnKeepsTheTransactionOfTheTestToo() throws SQLException {
+    url = "jdbc:hsqldb:mem:rehearsals;hsqldb.tx=mvcc";
+    try {
+      createTables();
+      theCallsSeeTheTransactionOfTheTestAndLeaveItAsItWas();
+    } finally {
+      url = H2;
+    }
   }
 
   @Override
@@ -63,6 +83,44 @@ class H2RehearsalTest extends RehearsalContract {
     assertThat(result.extent()).isEqualTo(Rehearsal.Extent.STOPPED);
     released.complete(true);
     assertThat(lateWrite.join()).hasMessageContaining("a call blocked or ran too long");
+  }
+
+  @Test
+  void anotherThreadCannotCommitUntilTheRehearsalHasEnded() throws Exception {
+    try (Connection shared = connect()) {
+      FutureTask<Object> commit =
+          new FutureTask<>(() -> gate.intercept(shared, "commit()V", new Object[0]));
+      Thread other = new Thread(commit);
+      Loan running = gate.begin();
+      other.start();
+      while (!commit.isDone() && !Arrays.toString(other.getStackTrace()).contains("awaitEnd")) {
+        Thread.onSpinWait();
+      }
+      assertThat(commit).isNotDone();
+      gate.end(running);
+      assertThat(commit.get()).isSameAs(RowHook.PROCEED);
+    }
+  }
+
+  @Test
+  void aDatabaseOnAnotherHostIsRefusedBeforeAnyStatement() {
+    Object description =
+        DriverObject.proxy(
+            DatabaseMetaData.class,
+            (proxy, method, arguments) -> "jdbc:postgresql://far.invalid/a");
+    List<String> calls = new ArrayList<>();
+    Connection far =
+        (Connection)
+            DriverObject.proxy(
+                Connection.class,
+                (proxy, method, arguments) -> {
+                  calls.add(method.getName());
+                  return description;
+                });
+    Loan refusing = new Loan(new DatabaseHosts(List.of()), List.of());
+    assertThat(catchThrowable(() -> refusing.open("source", () -> far)))
+        .hasMessageContainingAll("'far.invalid'", "row-hosts");
+    assertThat(calls).containsExactly("getMetaData", "close");
   }
 
   @Test

@@ -62,7 +62,7 @@ class PostgresRehearsalTest extends RehearsalContract {
     Rehearsal.Result result =
         rehearse(
             c -> {
-              catchThrowable(() -> read(c, "select missing from club"));
+              assertThat(catchThrowable(() -> read(c, "select missing from club"))).isNotNull();
               states.add(((SQLException) catchThrowable(() -> like(c))).getSQLState());
               c.rollback();
               like(c);
