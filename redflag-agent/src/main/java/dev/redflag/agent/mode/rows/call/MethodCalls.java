@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.MethodNode;
  * The calls in the code of one method.
  *
  * @param calls also the methods that its lambdas and method references stand for
- * @param frame a stack frame for its first line
+ * @param frame a stack frame for its last line
  */
 record MethodCalls(Class<?> owner, List<Call> calls, String frame) {
   /** A call, with the binary name of its class, and the name and descriptor of its method. */
@@ -82,8 +82,8 @@ record MethodCalls(Class<?> owner, List<Call> calls, String frame) {
     Set<Call> calls = new LinkedHashSet<>();
     int line = -1;
     for (AbstractInsnNode insn : method.instructions) {
-      if (insn instanceof LineNumberNode number && line < 0) {
-        line = number.line;
+      if (insn instanceof LineNumberNode number) {
+        line = Math.max(line, number.line);
       } else if (insn instanceof MethodInsnNode call) {
         int opcode = call.getOpcode();
         boolean isVirtual = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;

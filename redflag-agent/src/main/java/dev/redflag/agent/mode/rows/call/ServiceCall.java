@@ -124,7 +124,7 @@ public final class ServiceCall {
     return type.getName() + '.' + method.getName();
   }
 
-  /** Returns a stack frame for the first line of the method. */
+  /** Returns a stack frame for the last line of the method. */
   public String frame() {
     return code.frame();
   }
