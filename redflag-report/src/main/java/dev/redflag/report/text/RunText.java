@@ -195,7 +195,7 @@ public record RunText(Run run, FailurePolicy policy) {
    */
   public String summary(String place) {
     long inDependencies = 0;
-    int rows = run.openRowRaces().size();
+    long rows = run.openRowRaces().size();
     long suspected = rows - failingRowRaces().size();
     long inTests = 0;
     for (Finding f : run.findings()) {
