@@ -208,6 +208,7 @@ final class TestNgTwins {
         if (types.stream().anyMatch(type -> type.isInstance(e))) {
           expected = e;
         } else {
+          rounds.onCaughtFailure(e);
           fail(e);
         }
       }

@@ -351,7 +351,7 @@ public final class Round {
     // The failure of a marked test is reported as such, so it cannot pass for a check.
     if (overlapped
         && !strict
-        && failure != null
+        && (failure != null || twins().stream().anyMatch(twin -> twin.caughtFailure != null))
         && !races.hasReported()
         && twins().stream().anyMatch(this::endedEarly)) {
       rounds.log.addEndedEarly(test.name());
@@ -367,7 +367,7 @@ public final class Round {
   }
 
   private boolean endedEarly(Twin twin) {
-    Throwable failure = twin.failure;
+    Throwable failure = twin.failure == null ? twin.caughtFailure : twin.failure;
     return failure != null && reached.endedEarly(twin.index, TwinFailures.isAssertion(failure));
   }
 

@@ -226,6 +226,14 @@ public final class Rounds implements RaceScreen {
     }
   }
 
+  /** Notes that the current twin's test method has failed, if the adapter catches that failure. */
+  public void onCaughtFailure(Throwable failure) {
+    Twin twin = twinIn(current);
+    if (twin != null) {
+      twin.caughtFailure = failure;
+    }
+  }
+
   static @Nullable Twin twinIn(@Nullable Round round) {
     return round == null ? null : round.twinOf(Threads.current().history.work);
   }

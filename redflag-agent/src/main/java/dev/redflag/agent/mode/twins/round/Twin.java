@@ -52,6 +52,9 @@ public final class Twin {
    */
   volatile long stepStart;
 
+  /** A failure of the test method that the adapter reports itself, instead of throwing it. */
+  volatile @Nullable Throwable caughtFailure;
+
   /** What the test method has thrown, which the test may expect. */
   volatile @Nullable Throwable thrown;
 
