@@ -16,6 +16,7 @@ import java.util.Map;
  * @param maxShare share of the run's time, 0 to 1, that waiting and reweaving may take
  * @param delayMillis how long a thread waits at most
  * @param seed from which all chance is made
+ * @param uniform whether all accesses are equally likely to be chosen
  * @param sites the accesses to sample; empty where they are chosen by chance
  * @param forMillis how long to sample; 0 for until the end
  */
@@ -24,6 +25,7 @@ public record CollideOptions(
     double maxShare,
     int delayMillis,
     long seed,
+    boolean uniform,
     List<SiteName> sites,
     long forMillis) {
   /** Accesses a second where nothing is said. */
@@ -34,7 +36,7 @@ public record CollideOptions(
   /** Those of a run that samples; null for every other run. */
   static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
     if (!detector.equals(DataColliderDetector.NAME)) {
-      refuse(List.of(Option.RATE, Option.SITES), "detector 'datacollider'", detector, texts);
+      refuse(List.of(Option.RATE, Option.CHOICE, Option.SITES), "detector 'datacollider'", detector, texts);
       if (!detector.equals(RaceChaserDetector.NAME) && !ExploreOptions.takesLimits(texts)) {
         String those = "detector 'racechaser' or 'datacollider'";
         refuse(List.of(Option.FOR), those, detector, texts);
@@ -42,11 +44,15 @@ public record CollideOptions(
       return null;
     }
     Options.refuseRecord(detector, texts);
+    if (texts.containsKey(Option.CHOICE) && texts.containsKey(Option.SITES)) {
+      throw new OptionException("option 'choice' cannot be combined with option 'sites'");
+    }
     return new CollideOptions(
         rate(texts.get(Option.RATE)),
         ChaseOptions.share(texts.get(Option.BUDGET)),
         ChaseOptions.delay(texts.get(Option.DELAY), ColliderSettings.DELAY_MILLIS),
         ChaseOptions.seed(texts.get(Option.SEED)),
+        isUniform(texts.getOrDefault(Option.CHOICE, "suspects")),
         sites(texts.get(Option.SITES)),
         millis(texts.get(Option.FOR)));
   }
@@ -66,6 +72,13 @@ public record CollideOptions(
                 + "'");
       }
     }
+  }
+
+  private static boolean isUniform(String text) throws OptionException {
+    if (!text.equalsIgnoreCase("uniform") && !text.equalsIgnoreCase("suspects")) {
+      throw OptionException.invalid("choice", text, "suspects or uniform");
+    }
+    return text.equalsIgnoreCase("uniform");
   }
 
   static double rate(String text) throws OptionException {

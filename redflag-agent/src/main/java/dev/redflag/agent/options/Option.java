@@ -291,6 +291,12 @@ public enum Option {
       Place.BOTH,
       "10",
       "For datacollider: samples per second, or 0 for none."),
+  CHOICE(
+      "choice",
+      Type.NAME,
+      Place.BOTH,
+      "suspects",
+      "For datacollider: suspects samples shared and hot classes first. With uniform, all accesses are equally likely, as in the paper."),
   SITES(
       "sites",
       Type.SITES,

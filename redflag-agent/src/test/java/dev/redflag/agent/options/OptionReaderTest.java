@@ -150,6 +150,8 @@ class OptionReaderTest {
     CollideOptions defaults = read("detector=datacollider").collide();
     assertThat(defaults.sites()).isEmpty();
     assertThat(defaults.rate()).isEqualTo(10);
+    assertThat(defaults.uniform()).isFalse();
+    assertThat(read("detector=datacollider,choice=uniform").collide().uniform()).isTrue();
     assertThat(defaults.delayMillis()).isEqualTo(15);
     assertThat(defaults.forMillis()).isZero();
     assertThat(read("json=x").collide()).isNull();
@@ -200,6 +202,9 @@ class OptionReaderTest {
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),seed=1.5|option 'seed' is '1.5'",
         "rate=5|option 'rate' requires detector 'datacollider', but the detector is 'fasttrack'",
         "detector=datacollider,record=x|option 'record' needs",
+        "choice=uniform|option 'choice' requires detector 'datacollider'",
+        "detector=datacollider,choice=cold|option 'choice' is 'cold', but must be suspects or uniform",
+        "detector=datacollider,choice=uniform,sites=a.B.c(B.java:1)|option 'choice' cannot be combined with option 'sites'",
         "detector=datacollider,rate=-1|option 'rate' is '-1', but must be a number from 0 to 10000",
         "detector=datacollider,budget=200%|option 'budget' is '200%', but must be a"
             + " percentage from 0 to 100, like 5%",

@@ -52,6 +52,7 @@ final class AttachCommand extends Subcommand {
           Option.PAIR,
           Option.FOR,
           Option.RATE,
+          Option.CHOICE,
           Option.BUDGET,
           Option.DELAY,
           Option.SEED,

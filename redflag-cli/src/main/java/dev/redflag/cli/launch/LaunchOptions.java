@@ -49,6 +49,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
           Option.DELAY,
           Option.SEED,
           Option.RATE,
+          Option.CHOICE,
           Option.SITES,
           Option.FOR);
 

@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Chooses the accesses that a batch arms, within the credit. Suspects come first, then classes that
  * run in several threads, then classes that run often, then the rest. A class is armed as a whole,
- * so that it is recompiled once and not once per field.
+ * so that it is recompiled once and not once per field. {@link #chooseUniformly} is the paper's
+ * choice instead.
  */
 @NullMarked
 final class BatchChooser {
@@ -70,12 +72,9 @@ final class BatchChooser {
    * @param busy the classes that must keep their code
    */
   void choose(int wanted, Set<String> toChange, Set<String> busy) {
-    changed = toChange;
-    kept = busy;
-    deadline = System.nanoTime() + CHOOSING_NANOS;
     long credit = budget.credit();
     int before = sampling.size();
-    choose(suspected, this::suspects, (before + wanted + 1) / 2, credit);
+    beginWithSuspects(wanted, toChange, busy, credit);
     // Classes share their callers, so one large batch discards less than several small ones.
     int most = before < wanted ? Rate.MOST : before;
     choose(shared, this::wholeClass, Math.max(most, sampling.size() + 1), credit);
@@ -87,6 +86,28 @@ final class BatchChooser {
       choose(all, this::wholeClass, wanted, rest);
     }
     code.forget();
+  }
+
+  /**
+   * Adds groups that are equally likely, however often their code runs (section 3.1 of the paper).
+   * Only the suspects that the user has named come first.
+   *
+   * @param wanted how many groups should be armed
+   * @param toChange receives the classes of the groups
+   * @param busy the classes that must keep their code
+   */
+  void chooseUniformly(int wanted, Set<String> toChange, Set<String> busy) {
+    beginWithSuspects(wanted, toChange, busy, budget.credit());
+    choose(all, block -> groupsOf(block, code::group), wanted, budget.creditForRandomCode());
+    code.forget();
+  }
+
+  private void beginWithSuspects(int wanted, Set<String> toChange, Set<String> busy, long credit) {
+    changed = toChange;
+    kept = busy;
+    deadline = System.nanoTime() + CHOOSING_NANOS;
+    int half = (sampling.size() + wanted + 1) / 2;
+    choose(suspected, block -> groupsOf(block, code::suspected), half, credit);
   }
 
   /**
@@ -118,9 +139,10 @@ final class BatchChooser {
     return code.groups(block.className());
   }
 
-  private List<Group> suspects(Rotation.Block block) {
+  private static List<Group> groupsOf(
+      Rotation.Block block, BiFunction<String, Integer, Group> lookUp) {
     return Arrays.stream(block.numbers())
-        .mapToObj(number -> code.suspected(block.className(), number))
+        .mapToObj(number -> lookUp.apply(block.className(), number))
         .filter(Objects::nonNull)
         .toList();
   }

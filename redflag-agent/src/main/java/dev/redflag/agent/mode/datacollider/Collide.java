@@ -66,6 +66,7 @@ public final class Collide implements SiteRun {
   private final BatchChooser chooser;
   private final NamedSites named;
   private final BatchBudget budget;
+  private final Shortfall shortfall;
   private final long start = System.nanoTime();
 
   /** Classes whose hooks are not as they shall be. */
@@ -80,7 +81,7 @@ public final class Collide implements SiteRun {
   private long next = start + PERIOD_MILLIS * NANOS_A_MILLI;
 
   private long met;
-  private volatile long looked;
+  private long looked;
 
   /** How many sites had fired then, repeats included. */
   private long fired;
@@ -112,6 +113,9 @@ public final class Collide implements SiteRun {
     this.code = new LoadedCode(instrumentation, scope, suspects, refused);
     this.chooser = new BatchChooser(code, sampling, budget, options.seed());
     this.looked = start;
+    double pauseShare = options.maxShare() * (1 - BatchBudget.INSTRUMENTATION);
+    double affordable = pauseShare * PERIOD_MILLIS / options.delayMillis();
+    this.shortfall = new Shortfall(Math.min(options.rate(), affordable), start);
   }
 
   /**
@@ -141,7 +145,7 @@ public final class Collide implements SiteRun {
             options.seed()));
     made.met = collider.met();
     made.sampling.learning(made.code);
-    if (!named && options.rate() > 0) {
+    if (!named && options.rate() > 0 && !options.uniform()) {
       made.sampling.hookEndlessLoops(true);
     }
     warmUp();
@@ -255,16 +259,7 @@ public final class Collide implements SiteRun {
    * null.
    */
   public String describeShortfall() {
-    if (!options.sites().isEmpty() || collider.fired() == 0) {
-      return null;
-    }
-    double affordable =
-        options.maxShare()
-            * (1 - BatchBudget.INSTRUMENTATION)
-            * PERIOD_MILLIS
-            / options.delayMillis();
-    return Starvation.describe(
-        collider.fired(), looked - start, Math.min(options.rate(), affordable));
+    return collider.fired() == 0 ? null : shortfall.describeRun();
   }
 
   /** Returns a sentence about the cost of sampling at random, or null if sites were named. */
@@ -315,6 +310,10 @@ public final class Collide implements SiteRun {
     looked = now;
     fired = collider.fired();
     met = metNow;
+    String warning = shortfall.update(now, fired);
+    if (warning != null) {
+      says.accept(warning);
+    }
   }
 
   /**
@@ -326,7 +325,7 @@ public final class Collide implements SiteRun {
       return;
     }
     budget.chargeLoading(reweaver.takeLoading());
-    sampling.hookEndlessLoops(budget.affordsLoading());
+    sampling.hookEndlessLoops(!options.uniform() && budget.affordsLoading());
     budget.chargeElapsed();
     long now = System.nanoTime();
     boolean isOverdue = budget.lastResortCredit() > 0;
@@ -337,7 +336,7 @@ public final class Collide implements SiteRun {
       }
       double urgentShare = isOverdue ? URGENT_STACK_SAMPLING * options.maxShare() : 0;
       double share = Math.max(1.0 / STACK_SAMPLING, urgentShare);
-      if (share * (now - lastStackSample) >= stackSampleCost) {
+      if (!options.uniform() && share * (now - lastStackSample) >= stackSampleCost) {
         sampleStacks();
       }
     }
@@ -366,7 +365,9 @@ public final class Collide implements SiteRun {
     if (sampling.size() >= Rate.MOST) {
       stale.addAll(sampling.removeSome(Rate.MOST / SOME));
     }
-    if (!tryLastResort(kept)) {
+    if (options.uniform()) {
+      chooser.chooseUniformly(rate.groups(), stale, kept);
+    } else if (!tryLastResort(kept)) {
       chooser.choose(rate.groups(), stale, kept);
     }
     sampling.publish();

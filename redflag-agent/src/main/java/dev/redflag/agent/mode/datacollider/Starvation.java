@@ -1,8 +1,6 @@
 package dev.redflag.agent.mode.datacollider;
 
-import dev.redflag.text.Plural;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Notices that a run takes no samples, and says what one more class may then cost. That happens if
@@ -53,23 +51,5 @@ final class Starvation {
 
   boolean mayBeStarting(long now) {
     return now - start < START_UP;
-  }
-
-  /**
-   * Returns a warning if a run took less than a fifth of the samples that it takes even while it is
-   * in debt.
-   *
-   * @param rate the samples per second that the options and the budget for pauses allow
-   */
-  static @Nullable String describe(long samples, long elapsed, double rate) {
-    long seconds = elapsed / SECOND;
-    if (elapsed < START_UP || 5 * samples >= Math.min(1, rate) * seconds) {
-      return null;
-    }
-    return "datacollider took only "
-        + Plural.of(samples, "sample")
-        + " in "
-        + seconds
-        + " s, so this run says little about races. The program was mostly idle, or instrumenting its busy code costs more than option 'budget' allows.";
   }
 }

@@ -38,12 +38,4 @@ class StarvationTest {
     assertThat(run.credit(100 * SECOND, false)).isNegative();
     assertThat(run.credit(140 * SECOND, false)).isEqualTo(SECOND);
   }
-
-  @Test
-  void onlyALongRunWithFarTooFewSamplesIsReported() {
-    assertThat(Starvation.describe(5, 120 * SECOND, 10)).contains("only 5 samples in 120 s");
-    assertThat(Starvation.describe(24, 120 * SECOND, 10)).isNull();
-    assertThat(Starvation.describe(5, 120 * SECOND, 0.1)).isNull();
-    assertThat(Starvation.describe(1, 10 * SECOND, 10)).isNull();
-  }
 }
