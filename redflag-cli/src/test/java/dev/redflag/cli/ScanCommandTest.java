@@ -26,8 +26,8 @@ class ScanCommandTest {
 
   @BeforeEach
   void compile() throws IOException {
-    Files.writeString(
-        directory.resolve("Stored.java"),
+    compile(
+        "Stored",
         """
         public class Stored {
           static int hits;
@@ -37,9 +37,13 @@ class ScanCommandTest {
           public boolean isFull() { return free == plain++; }
         }
         """);
+  }
+
+  private void compile(String name, String source) throws IOException {
+    Path file = Files.writeString(directory.resolve(name + ".java"), source);
     assertThat(
             ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", directory.resolve("Stored.java").toString()))
+                .run(null, null, null, "-proc:none", file.toString()))
         .isZero();
   }
 
@@ -69,6 +73,31 @@ class ScanCommandTest {
             "2 candidates (0 suppressed) in 1 class");
     assertThat(redflag(66, "scan --fail-on-candidates --thread-safe Stored,Typo ~"))
         .contains("Stored.plain", "'Typo' matches no scanned class");
+  }
+
+  @Test
+  void aWriteThatConflictsWithItselfIsShownOnce() throws IOException {
+    compile(
+        "Shop",
+        """
+        public class Shop {
+          @interface Entity {} @interface PostMapping {}
+          @Entity static class Item { int likes; }
+          static final java.util.List<Item> SEEN = new java.util.ArrayList<>();
+          @PostMapping public void like(Item item) { item.likes++; }
+          public static boolean see(Item item) { return SEEN.add(item); }
+        }
+        """);
+    String[] once = {
+      "Two requests can run this line at once", "at Shop.like(Shop.java:5)",
+      "Two threads can run this line at once", "at Shop.see(Shop.java:6)"
+    };
+
+    String text = redflag(0, "scan --report ~/out ~");
+    for (String part : once) {
+      assertThat(text).containsOnlyOnce(part);
+      assertThat(directory.resolve("out/index.html")).content().containsOnlyOnce(part);
+    }
   }
 
   @ParameterizedTest

@@ -88,6 +88,11 @@ public record Candidate(
     return List.of(write, other);
   }
 
+  /** Returns both accesses, or only the write if it conflicts with itself. */
+  public List<Use> distinctAccesses() {
+    return write.equals(other) ? List.of(write) : accesses();
+  }
+
   /** Returns the class that declares the variable. */
   public String className() {
     return variable.substring(0, Math.max(0, variable.lastIndexOf('.')));

@@ -26,8 +26,8 @@ record CandidateList(SourceRoots sources, Html html) {
       html.markup("</summary>\n<div class=\"body\">\n");
       html.element("p", "Shared through: " + String.join(" -> ", candidate.sharedThrough()));
       html.element("p", "Why: " + candidate.reason() + ".");
-      for (Candidate.Use access : candidate.accesses()) {
-        html.element("h4", ScanText.describe(access));
+      for (Candidate.Use access : candidate.distinctAccesses()) {
+        html.element("h4", ScanText.heading(candidate, access));
         Excerpt excerpt = sources.excerpt(Frame.of(access.stack().get(0)), SOURCE_CONTEXT);
         if (excerpt != null) {
           new FindingSection(html, sources).source(excerpt);

@@ -39,8 +39,8 @@ public final class ScanText {
         lines.add("  Shared through: " + String.join(" -> ", candidate.sharedThrough()));
       }
       lines.add("  Why: " + candidate.reason() + ".");
-      for (Candidate.Use access : candidate.accesses()) {
-        lines.add("  " + describe(access) + ":");
+      for (Candidate.Use access : candidate.distinctAccesses()) {
+        lines.add("  " + heading(candidate, access) + ":");
         access.stack().forEach(frame -> lines.add("      at " + frame));
       }
       lines.addAll(List.of("  Fix: " + candidate.fix() + ".", "  " + status(candidate), ""));
@@ -101,6 +101,15 @@ public final class ScanText {
         + " ("
         + Objects.requireNonNullElse(candidate.object(), "field")
         + ")";
+  }
+
+  /** Returns the heading of one of the {@link Candidate#distinctAccesses distinct accesses}. */
+  public static String heading(Candidate candidate, Candidate.Use access) {
+    if (candidate.distinctAccesses().size() > 1) {
+      return describe(access);
+    }
+    String runners = access.table() == null ? "threads" : "requests";
+    return describe(access) + ". Two " + runners + " can run this line at once";
   }
 
   /** Returns the kind of an access and its locks. */
