@@ -18,7 +18,8 @@ import org.objectweb.asm.tree.analysis.Interpreter;
 final class SourceTracker extends Interpreter<Sources> {
   private static final BasicInterpreter SIZES = new BasicInterpreter();
   private static final BasicValue ANY = BasicValue.REFERENCE_VALUE;
-  private static final Sources EMPTY = new Sources(1, List.of());
+  private static final Sources EMPTY = Sources.of(1, List.of());
+  private static final Sources ONE = new Sources(1, List.of(Sources.CONSTANT), Sources.ONE);
 
   private final MethodNode method;
   private final int[] stepAt;
@@ -34,7 +35,7 @@ final class SourceTracker extends Interpreter<Sources> {
   }
 
   private static @Nullable Sources of(@Nullable BasicValue type, List<Integer> ids) {
-    return type == null ? null : new Sources(type.getSize(), ids);
+    return type == null ? null : Sources.of(type.getSize(), ids);
   }
 
   private List<Integer> stepOr(AbstractInsnNode insn, List<Integer> otherwise) {
@@ -49,13 +50,13 @@ final class SourceTracker extends Interpreter<Sources> {
 
   @Override
   public Sources newParameterValue(boolean isInstanceMethod, int local, Type type) {
-    return new Sources(type.getSize(), List.of(Sources.parameter(parameters++)));
+    return Sources.of(type.getSize(), List.of(Sources.parameter(parameters++)));
   }
 
   @Override
   public @Nullable Sources newOperation(AbstractInsnNode insn) throws AnalyzerException {
     if (insn.getOpcode() == Opcodes.ICONST_1) {
-      return new Sources(1, List.of(Sources.CONSTANT), Sources.ONE);
+      return ONE;
     }
     int constant = insn.getOpcode() == Opcodes.ACONST_NULL ? Sources.NULL : Sources.CONSTANT;
     return of(SIZES.newOperation(insn), stepOr(insn, List.of(constant)));

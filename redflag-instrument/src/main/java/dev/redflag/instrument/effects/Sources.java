@@ -24,8 +24,25 @@ public record Sources(int size, List<Integer> ids, int shape) implements Value {
   private static final int FIRST_PARAMETER = -4;
   private static final int MAX_IDS = 4;
 
-  Sources(int size, List<Integer> ids) {
-    this(size, ids, 0);
+  /** The values with one small id, by size and id. Nearly all operands of all steps are these. */
+  private static final Sources[][] COMMON = new Sources[2][512];
+
+  private static final int FIRST_COMMON = -32;
+
+  static {
+    for (int size = 1; size <= COMMON.length; size++) {
+      for (int i = 0; i < COMMON[size - 1].length; i++) {
+        COMMON[size - 1][i] = new Sources(size, List.of(FIRST_COMMON + i), 0);
+      }
+    }
+  }
+
+  /** Returns a value without a shape. */
+  static Sources of(int size, List<Integer> ids) {
+    int index = ids.size() == 1 ? ids.get(0) - FIRST_COMMON : -1;
+    return (index >= 0 && index < COMMON[size - 1].length)
+        ? COMMON[size - 1][index]
+        : new Sources(size, ids, 0);
   }
 
   /** Returns true if the value has a shape. */

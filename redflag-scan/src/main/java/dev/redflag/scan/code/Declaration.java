@@ -16,6 +16,7 @@ public abstract class Declaration {
 
   final List<AnnotationNode> annotationNodes;
   private final int access;
+  private final int hash = System.identityHashCode(this);
 
   Declaration(
       String name,
@@ -65,5 +66,11 @@ public abstract class Declaration {
   /** Returns true if it has one of these access flags. */
   public final boolean is(int flags) {
     return (access & flags) != 0;
+  }
+
+  /** Declarations are hot keys, and the inherited method is slow without the optimizing JIT. */
+  @Override
+  public final int hashCode() {
+    return hash;
   }
 }

@@ -48,6 +48,8 @@ public final class EntryMethods {
   private final Map<ScannedMethod, Set<ScannedMethod>> callers = new HashMap<>();
   private final Map<ScannedMethod, Phase> phases = new ConcurrentHashMap<>();
 
+  private final Map<ScannedClass, List<ScannedMethod>> entries = new ConcurrentHashMap<>();
+
   private final Set<ScannedClass> userInterface = new HashSet<>();
 
   /** The top-level classes that contain a call of each symbol. */
@@ -88,10 +90,15 @@ public final class EntryMethods {
         .values()
         .parallelStream()
         .forEach(this::decidePhases);
+    code.classes().parallelStream().forEach(type -> entries.put(type, findEntries(type)));
   }
 
   /** Returns the entries of a class. Those of a shared class include the inherited ones. */
   public List<ScannedMethod> of(ScannedClass type) {
+    return entries.getOrDefault(type, List.of());
+  }
+
+  private List<ScannedMethod> findEntries(ScannedClass type) {
     Collection<ScannedClass> declaring =
         shared.signOf(type) == Sign.NONE ? List.of(type) : code.ancestors(type.name);
     return declaring.stream()
