@@ -34,6 +34,7 @@ import org.objectweb.asm.commons.SimpleRemapper;
 public final class ScanBench {
   private static final int CLASSES = 5_000;
   private static final int COPIES = 10;
+  private static final int ROUNDS = 3;
   private static final int MAX_SECONDS = 15;
   private static final int MAX_MB = 1024;
   private static final int MAX_GROWTH = 15;
@@ -48,6 +49,14 @@ public final class ScanBench {
   private record Cost(double seconds, long peakMb, boolean finished) {
     boolean keepsUpWith(Cost earlier) {
       return seconds <= MAX_RATIO * earlier.seconds && peakMb <= MAX_RATIO * earlier.peakMb;
+    }
+
+    String ratioTo(Cost earlier) {
+      return String.format(
+          Locale.ROOT,
+          "%6.2f   %6.2f",
+          seconds / earlier.seconds,
+          (double) peakMb / earlier.peakMb);
     }
 
     @Override
@@ -76,18 +85,25 @@ public final class ScanBench {
     Map<String, byte[]> classes = libraryClasses();
     String small = writeJar(classes, 1, directory);
     String large = writeJar(classes, COPIES, directory);
-    List<String> scan = scanWith(root.resolve("redflag-cli/target/redflag-cli.jar"));
-    Cost once = measure(scan, small, MAX_SECONDS * PATIENCE, directory);
+    List<List<String>> scans =
+        Stream.concat(
+                Stream.of(root.resolve("redflag-cli/target/redflag-cli.jar")), earlier.stream())
+            .map(ScanBench::scanWith)
+            .toList();
+    List<Cost> smallCosts = measureInTurn(scans, small, directory);
+    Cost once = smallCosts.get(0);
     out.printf("scan     %6d classes %s%n", classes.size(), once);
-    Cost tenfold = measure(scan, large, once.seconds * MAX_GROWTH, directory);
+    Cost tenfold = measure(scans.get(0), large, once.seconds * MAX_GROWTH, directory);
     out.printf("scan     %6d classes %s%n", classes.size() * COPIES, tenfold);
     boolean keepsUp = true;
     if (earlier.isPresent()) {
-      Cost before = measure(scanWith(earlier.get()), small, MAX_SECONDS * PATIENCE, directory);
-      Cost largeBefore =
-          measure(scanWith(earlier.get()), large, before.seconds * MAX_GROWTH, directory);
+      Cost before = smallCosts.get(1);
+      Cost largeBefore = measure(scans.get(1), large, before.seconds * MAX_GROWTH, directory);
       out.printf("earlier  %6d classes %s%n", classes.size(), before);
       out.printf("earlier  %6d classes %s%n", classes.size() * COPIES, largeBefore);
+      out.printf("ratio    %6d classes %s%n", classes.size(), once.ratioTo(before));
+      out.printf(
+          "ratio    %6d classes %s%n", classes.size() * COPIES, tenfold.ratioTo(largeBefore));
       keepsUp = once.keepsUpWith(before) && tenfold.keepsUpWith(largeBefore);
     }
     List<String> spotBugs =
@@ -154,6 +170,21 @@ public final class ScanBench {
       }
     }
     return jar.toString();
+  }
+
+  /** Returns the run with the median time of each command. Taking turns evens out other load. */
+  private static List<Cost> measureInTurn(List<List<String>> commands, String jar, Path directory)
+      throws IOException, InterruptedException {
+    Cost[][] runs = new Cost[commands.size()][ROUNDS];
+    for (int round = 0; round < ROUNDS; round++) {
+      for (int i = 0; i < runs.length; i++) {
+        runs[i][round] = measure(commands.get(i), jar, MAX_SECONDS * PATIENCE, directory);
+      }
+    }
+    Comparator<Cost> byTime = Comparator.comparingDouble(Cost::seconds);
+    return Stream.of(runs)
+        .map(costs -> Stream.of(costs).sorted(byTime).toList().get(ROUNDS / 2))
+        .toList();
   }
 
   private static Cost measure(List<String> arguments, String jar, double limit, Path directory)
