@@ -2,6 +2,8 @@ package dev.redflag.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.redflag.testkit.mariadb.MariaDbServer;
 import dev.redflag.testkit.postgres.PostgresServer;
@@ -41,6 +43,7 @@ class SpringRowsIT {
     String log =
         Maven.run(
                 clubs,
+                "redflag:scan",
                 "verify",
                 "-Dredflag.rows",
                 "-Dredflag.failTests=false",
@@ -54,10 +57,13 @@ class SpringRowsIT {
         .contains("released before the transaction commits", "schema was generated")
         .doesNotContain("REAL MAIL");
     assertThat(clubs.findings(Maven.REPORT, "project")).isEmpty();
-    assertThat(
-            JsonParser.parseString(clubs.read(Maven.REPORT))
-                .getAsJsonObject()
-                .getAsJsonArray("rows"))
+    JsonObject report = JsonParser.parseString(clubs.read(Maven.REPORT)).getAsJsonObject();
+    assertThat(report.getAsJsonArray("candidates"))
+        .map(JsonElement::getAsJsonObject)
+        .filteredOn(candidate -> !candidate.get("provedBy").isJsonNull())
+        .extracting(candidate -> candidate.get("variable").getAsString())
+        .containsExactly("com.acme.Club.likes");
+    assertThat(report.getAsJsonArray("rows"))
         .extracting(
             row ->
                 Stream.of("method", "table", "confidence")
