@@ -117,6 +117,15 @@ public class Beans {
     }
   }
 
+  @Service
+  public static class Tickets {
+    private static int underOnlyInstance;
+
+    public synchronized int next() {
+      return ++underOnlyInstance;
+    }
+  }
+
   public interface Step {
     void setInput(String input);
   }

@@ -166,4 +166,23 @@ public class Statics {
       }
     }
   }
+
+  public static class Plugins {
+    private static final List<String> NAMES =
+        new ArrayList<>(); // candidate: collection-misuse, last
+    private static String root; // candidate: unordered-access, last
+
+    public static void addPlugin(String name) {
+      NAMES.add(name);
+    }
+
+    public String open(Properties given) {
+      initRoot(given);
+      return root + NAMES.get(0);
+    }
+
+    private static void initRoot(Properties given) {
+      root = given.getProperty("root");
+    }
+  }
 }

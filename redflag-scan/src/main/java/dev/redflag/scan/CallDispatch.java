@@ -39,7 +39,6 @@ record CallDispatch(WalkPoint at) {
     List<ScannedMethod> targets = at.walk().code.targets(step.symbol());
     String exact = step.opcode() == Opcodes.INVOKESPECIAL ? null : classOf(receiver);
     if (exact != null && (targets.isEmpty() || !targets.get(0).is(Opcodes.ACC_PRIVATE))) {
-
       ScannedMethod target = at.walk().code.method(exact, step.symbol());
       targets = target == null ? List.of() : List.of(target);
     }

@@ -62,6 +62,17 @@ final class CodeWalk {
     static final Exit UNKNOWN = new Exit(Untracked.UNKNOWN, Guards.NONE);
   }
 
+  /** What the walk knows about the calls of one method. */
+  private static final class Visits {
+    final Map<Context, Exit> exits = new HashMap<>(2);
+
+    /** The calls that access no shared state. Other locks or phases need no further visit. */
+    final Map<List<Referent>, Exit> inert = new HashMap<>(2);
+
+    /** The bodies of the tasks that call it. */
+    final Set<Object> tasks = new HashSet<>(2);
+  }
+
   final ScannedCode code;
   final FieldContents contents;
   final SharedClasses shared;
@@ -74,17 +85,13 @@ final class CodeWalk {
   final AccessLog log = new AccessLog();
 
   private final Set<Context> entryContexts = new LinkedHashSet<>();
-  private final Map<ScannedMethod, Map<Context, Exit>> visited = new HashMap<>();
+  private final Map<ScannedMethod, Visits> visited = new HashMap<>();
   private final Map<ScannedClass, ObjectPath> instances = new HashMap<>();
   private final Map<ScannedClass, ObjectPath> statics = new HashMap<>();
   private final Map<ScannedClass, ObjectPath> locals = new HashMap<>();
-  private final Map<ScannedMethod, Set<Object>> inTasks = new HashMap<>();
   private final Deque<Runnable> deferred = new ArrayDeque<>();
   private final Set<ScannedMethod> limited = new LinkedHashSet<>();
   private int nesting;
-
-  /** The calls that access no shared state. Other locks or phases need no further visit. */
-  private final Map<ScannedMethod, Map<List<Referent>, Exit>> inert = new HashMap<>();
 
   /** Counts the accesses, and the calls that may lead to one. */
   long effects;
@@ -160,8 +167,13 @@ final class CodeWalk {
 
   /** Returns true if one of some task bodies calls a method, and nothing but tasks does. */
   boolean isPartOf(Set<Object> bodies, ScannedMethod method) {
-    return !Collections.disjoint(inTasks.getOrDefault(method, Set.of()), bodies)
-        && inTasks.keySet().containsAll(entries.callersOf(method));
+    return !Collections.disjoint(tasksCalling(method), bodies)
+        && entries.callersOf(method).stream().noneMatch(caller -> tasksCalling(caller).isEmpty());
+  }
+
+  private Set<Object> tasksCalling(ScannedMethod method) {
+    Visits visits = visited.get(method);
+    return visits == null ? Set.of() : visits.tasks;
   }
 
   Referent classObject(@Nullable ScannedClass type) {
@@ -197,16 +209,17 @@ final class CodeWalk {
   }
 
   Exit visit(Context context, @Nullable CallTrace caller) {
+    Visits visits = visited.computeIfAbsent(context.method, key -> new Visits());
     Task task = context.timing.task();
     if (task != null) {
-      inTasks.computeIfAbsent(context.method, key -> new HashSet<>(2)).add(task.body());
+      visits.tasks.add(task.body());
     }
-    Exit exit = inert.getOrDefault(context.method, Map.of()).get(context.arguments);
+    Exit exit = visits.inert.get(context.arguments);
     // An entry that returns a shared object hands it out, which is an access.
     if (exit != null && (exit.value instanceof Untracked || !isEntry(context))) {
       return exit;
     }
-    Map<Context, Exit> known = visited.computeIfAbsent(context.method, key -> new HashMap<>(2));
+    Map<Context, Exit> known = visits.exits;
     long before = effects++;
     exit = known.get(context);
     if (exit != null) {
@@ -227,7 +240,7 @@ final class CodeWalk {
     known.put(context, exit);
     if (effects == before + 1) {
       effects = before;
-      inert.computeIfAbsent(context.method, key -> new HashMap<>(2)).put(context.arguments, exit);
+      visits.inert.put(context.arguments, exit);
     }
     return exit;
   }

@@ -73,7 +73,6 @@ record Doubts(Conflict conflict, CodeWalk walk) {
     boolean holdsObject = !conflict.variable().path().last().symbol.valueClass().isEmpty();
     return (holdsObject && passes(write, Doubts::ends))
         || other.manner().phase() == Phase.REGISTRATION
-        || RoleFact.EXPECTING_LOCK.lists(other.trace().entry().name)
         || (!conflict.isDoubleCheck()
             && (passes(other, Doubts::sets) || passes(write, Doubts::starts)));
   }

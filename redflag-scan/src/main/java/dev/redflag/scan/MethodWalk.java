@@ -137,10 +137,7 @@ final class MethodWalk {
     }
     ScannedClass type = walk.code.find(creation.symbol().owner());
     Sign sign = walk.shared.signOf(type);
-    return (type == null
-            || (!type.isAnonymous
-                && (sign == Sign.NONE || sign == Sign.LOCKS)
-                && !walk.tasks.hasTasks(type)))
+    return (type == null || (!type.isAnonymous && (sign == Sign.NONE || sign == Sign.LOCKS)))
         && method.steps.stream()
             .filter(step -> step.kind() == Kind.LAMBDA || createsClosure(step))
             .flatMap(step -> step.operands().stream())
@@ -278,9 +275,7 @@ final class MethodWalk {
     return write.kind() == Kind.WRITE
         && !write.locks().isEmpty()
         && write.symbol().descriptor().equals("Z")
-        && method.initializes(write)
-        && method.steps.stream()
-            .noneMatch(step -> step.locks().isEmpty() && step.symbol().equals(write.symbol()));
+        && method.initializes(write);
   }
 
   /** An object belongs to the thread that replaces it in its field under a lock. */

@@ -48,7 +48,6 @@ record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bod
             .reduce(trace.entry(), (inner, outer) -> outer);
     return trace.hops() <= Timing.MAX_HOPS
         && !entry.owner.isAnonymous
-        && entry.steps.stream().noneMatch(step -> step.symbol().name().equals("inEventLoop"))
         && (!timing.beside().isEmpty()
             || (!walk.isPartOf(bodies, entry) && !walk.entries.isOrderedByCallers(entry)));
   }
@@ -75,26 +74,11 @@ record TaskConflicts(CodeWalk walk, AccessLog.Variable variable, Set<Object> bod
     return Stream.of(write, other)
             .map(side -> side.manner().timing().task())
             .anyMatch(task -> task != null && bodies.contains(task.body()))
-        && !constructs(write, other)
-        && !constructs(other, write)
         && !onlyConfigures(write, other)
         && !onlyConfigures(other, write)
         && !isHandedOver(write, other)
         && !isHandedOver(other, write)
         && (!AccessLog.ARRAY.equals(variable.object()) || updatesFixedElement(write.trace()));
-  }
-
-  /** A constructor overlaps only the tasks that it has started itself. */
-  private boolean constructs(Side access, Side inTask) {
-    Task task = inTask.manner().timing().task();
-    ObjectPath path = variable.path();
-    return !path.isStatic
-        && access.manner().timing().task() == null
-        && access
-            .trace()
-            .outwards()
-            .anyMatch(at -> at.method().isInitializer() && at.method().owner.equals(path.rootClass))
-        && (task == null || !task.belongsTo(access.manner().timing().beside()));
   }
 
   /** A setter precedes the start of a task, unless it clears a field or sets a polled flag. */

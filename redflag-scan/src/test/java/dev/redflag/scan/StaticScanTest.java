@@ -80,6 +80,7 @@ class StaticScanTest {
         "Incidental",
         "Lombok",
         "Tasks",
+        "Starts",
         "Shapes",
         "Rows"
       })

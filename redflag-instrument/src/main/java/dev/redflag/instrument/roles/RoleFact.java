@@ -68,8 +68,7 @@ public enum RoleFact {
   SETTING,
   SWITCHING,
   REGISTERING,
-  LISTING,
-  EXPECTING_LOCK;
+  LISTING;
 
   private record Row(Set<String> names, List<String> patterns) {}
 

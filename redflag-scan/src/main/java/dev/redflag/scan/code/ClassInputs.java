@@ -105,8 +105,7 @@ public final class ClassInputs {
 
   /** The walk compares symbols all the time, which is fastest for identical ones. */
   CodeSymbol canonical(CodeSymbol symbol) {
-    CodeSymbol known = symbols.putIfAbsent(symbol, symbol);
-    return known == null ? symbol : known;
+    return symbols.computeIfAbsent(symbol, key -> key);
   }
 
   static boolean isArchive(String path) {

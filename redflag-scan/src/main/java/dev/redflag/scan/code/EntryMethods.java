@@ -1,7 +1,6 @@
 package dev.redflag.scan.code;
 
 import dev.redflag.instrument.effects.CodeStep;
-import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.roles.MethodPurposes;
 import dev.redflag.instrument.roles.MethodRole;
 import dev.redflag.instrument.roles.MethodRole.Guard;
@@ -18,14 +17,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 
 /** Decides which methods are called from outside the scanned code, and when. */
 public final class EntryMethods {
-
-  private static final int MAX_CALLER_DEPTH = 4;
-
   /** When code runs. A method passes its phase on to those that it calls. */
   public enum Phase {
     /** In any number of threads at once. */
@@ -52,9 +47,6 @@ public final class EntryMethods {
 
   private final Set<ScannedClass> userInterface = new HashSet<>();
 
-  /** The top-level classes that contain a call of each symbol. */
-  private final Map<CodeSymbol, Set<String>> calledIn = new HashMap<>();
-
   /** The methods whose receiver a caller in another class locks for the call. */
   private final Set<ScannedMethod> lockedByClients = new HashSet<>();
 
@@ -72,7 +64,6 @@ public final class EntryMethods {
         for (CodeStep step : method.steps) {
           if ((step.kind() == CodeStep.Kind.CALL || step.kind() == CodeStep.Kind.LAMBDA)
               && !step.symbol().equals(method.symbol)) {
-            calledIn.computeIfAbsent(step.symbol(), key -> new HashSet<>(2)).add(type.nest);
             for (ScannedMethod target : code.targets(step.symbol())) {
               callers.computeIfAbsent(target, key -> new LinkedHashSet<>()).add(method);
               if (method.locksReceiverOf(step)
@@ -125,11 +116,11 @@ public final class EntryMethods {
         || (shared.signOf(type) == Sign.LOCKS && lockedByClients.contains(method))) {
       return false;
     } else if (shared.signOf(type) == Sign.BEAN
-        && (hasOutsideCaller(method) || isOnlyCalledAtStartUp(method, 0))) {
+        && (hasOutsideCaller(method) || isOnlyCalledAtStartUp(method))) {
       return false;
     } else if (isPublic(method)) {
       return (type.is(Opcodes.ACC_PUBLIC) && !type.fields.containsKey("this$0"))
-          || !isCalledInternally(type, method);
+          || !callers.containsKey(method);
     }
     // Beside public methods, one that nothing calls is for tests or subclasses.
     boolean mayBeUsed =
@@ -142,7 +133,7 @@ public final class EntryMethods {
                             isPublic(other)
                                 && !other.isInitializer()
                                 && !other.name.equals("main")));
-    return mayBeUsed && !callers.containsKey(method) && !isCalledInternally(type, method);
+    return mayBeUsed && !callers.containsKey(method);
   }
 
   /** Nested classes are inside. One of them resumes each of Kotlin's suspending functions. */
@@ -154,34 +145,9 @@ public final class EntryMethods {
                     && !caller.owner.name.startsWith(method.owner.name + "$"));
   }
 
-  /** Kotlin's internal methods, and the overrides of protected ones, are public only in form. */
-  private boolean isPublic(ScannedMethod method) {
-    String signature = method.symbol.signature();
-    return method.is(Opcodes.ACC_PUBLIC)
-        && !method.name.contains("$")
-        && (method.isInitializer()
-            || code.ancestors(method.owner.name).stream()
-                .map(above -> above.methods.get(signature))
-                .noneMatch(declared -> declared != null && declared.is(Opcodes.ACC_PROTECTED)));
-  }
-
-  /** Returns true if the scanned code calls a method other than through a public interface. */
-  private boolean isCalledInternally(ScannedClass type, ScannedMethod method) {
-    if (method.isInitializer()) {
-      return callers.containsKey(method);
-    }
-    return code.ancestors(type.name).stream()
-        .flatMap(above -> Stream.concat(Stream.of(above.name), above.supertypes.stream()))
-        .anyMatch(
-            owner -> {
-              Set<String> nests =
-                  calledIn.get(new CodeSymbol(owner, method.name, method.symbol.descriptor()));
-              ScannedClass named = code.find(owner);
-              return nests != null
-                  && (!isPublic(method)
-                      || (named != null && !named.is(Opcodes.ACC_PUBLIC))
-                      || (nests.contains(type.nest) && !type.nest.equals(type.name)));
-            });
+  /** Kotlin's internal methods are public only in form. */
+  private static boolean isPublic(ScannedMethod method) {
+    return method.is(Opcodes.ACC_PUBLIC) && !method.name.contains("$");
   }
 
   /** Returns the phase in which an entry is called. */
@@ -193,20 +159,17 @@ public final class EntryMethods {
                     && method.is(Opcodes.ACC_STATIC)
                     && method.symbol.descriptor().endsWith("V"))
                 || method.isInitializer())
-            && isOnlyCalledAtStartUp(method, 0);
+            && isOnlyCalledAtStartUp(method);
     return (fillsAtStartUp && phase != Phase.ALONE) ? Phase.SETTING : phase;
   }
 
-  private boolean isOnlyCalledAtStartUp(ScannedMethod method, int depth) {
-    Set<ScannedMethod> all = callers.get(method);
-    return all != null
-        && depth < MAX_CALLER_DEPTH
-        && all.stream()
+  private boolean isOnlyCalledAtStartUp(ScannedMethod method) {
+    return callers.containsKey(method)
+        && callersOf(method).stream()
             .allMatch(
                 caller ->
                     !caller.name.equals("main")
-                        && (declaredPhase(caller).compareTo(Phase.SETTING) >= 0
-                            || isOnlyCalledAtStartUp(caller, depth + 1)));
+                        && declaredPhase(caller).compareTo(Phase.SETTING) >= 0);
   }
 
   /** Returns the phase that a method's own declaration and code suggest. */
@@ -293,20 +256,12 @@ public final class EntryMethods {
       return (sign == Sign.BEAN || sign == Sign.STATIC) ? Phase.ALONE : Phase.OPERATION;
     }
     return switch (roleOf(method).purpose()) {
-      case OPERATION ->
-          isRunnable(method)
-              ? Phase.TASK
-              : isNamedLikeSetting(method) ? Phase.REGISTRATION : Phase.OPERATION;
+      case OPERATION -> isNamedLikeSetting(method) ? Phase.REGISTRATION : Phase.OPERATION;
       case MAYBE_START_UP, MAYBE_LIFECYCLE -> Phase.REGISTRATION;
       case SERIAL -> Phase.TASK;
       case SETTER -> Phase.SETTING;
       case LIFECYCLE -> method.annotations.contains("PostConstruct") ? Phase.ALONE : Phase.SETTING;
     };
-  }
-
-  private boolean isRunnable(ScannedMethod method) {
-    return method.symbol.signature().equals("run()V")
-        && (shared.signOf(method.owner) != Sign.NONE || method.owner.fields.containsKey("this$0"));
   }
 
   /** No test shows how a method is used here, so more names lower its rank than for twins. */

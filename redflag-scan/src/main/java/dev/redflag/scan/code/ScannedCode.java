@@ -150,9 +150,8 @@ public final class ScannedCode implements ClassFiles {
 
   /** Returns the method that a call names or, if that is abstract, its few implementations. */
   public List<ScannedMethod> targets(CodeSymbol call) {
-    return classes.containsKey(call.owner())
-        ? targets.computeIfAbsent(call, this::findTargets)
-        : List.of();
+    List<ScannedMethod> known = targets.get(call);
+    return known != null ? known : targets.computeIfAbsent(call, this::findTargets);
   }
 
   private List<ScannedMethod> findTargets(CodeSymbol call) {

@@ -36,7 +36,6 @@ public final class SharedClasses {
   final SharedByDesign design;
   private final Map<ScannedClass, Sign> signs = new HashMap<>();
   private final Set<ScannedClass> behindProxy = new HashSet<>();
-  private final Set<String> inStaticFields = new HashSet<>();
 
   /** Classifies all classes, given the user's patterns of thread-safe ones. */
   public SharedClasses(
@@ -51,15 +50,13 @@ public final class SharedClasses {
           .forEach(method -> wiring.add(type.name, method.annotationNodes, method.steps, design));
       for (ScannedField field : type.fields.values()) {
         locks |= field.annotations.contains("GuardedBy");
-        if (field.is(Opcodes.ACC_STATIC)) {
-          inStaticFields.add(field.symbol.valueClass());
-          inStaticFields.addAll(contents.of(field, false).classes());
-        } else if (locks && field.name.startsWith("this$")) {
+        if (locks && field.name.startsWith("this$")) {
           locking.add(field.symbol.valueClass());
-        } else if (contents
-            .of(field, false)
-            .traits()
-            .contains(FieldContents.Trait.SYNCHRONIZED_WRAPPER)) {
+        } else if (!field.is(Opcodes.ACC_STATIC)
+            && contents
+                .of(field, false)
+                .traits()
+                .contains(FieldContents.Trait.SYNCHRONIZED_WRAPPER)) {
           locking.add(type.name);
         }
       }
@@ -102,8 +99,6 @@ public final class SharedClasses {
 
   /** Returns true if a class may have only one instance, whose lock can then guard static state. */
   public boolean maybeSingleton(ScannedClass type) {
-    return signOf(type) == Sign.BEAN
-        || signOf(type) == Sign.STATIC
-        || inStaticFields.contains(type.name);
+    return signOf(type) == Sign.BEAN || signOf(type) == Sign.STATIC;
   }
 }
