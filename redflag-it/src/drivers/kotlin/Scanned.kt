@@ -6,6 +6,9 @@ import java.util.Date
 import java.util.concurrent.locks.ReentrantReadWriteLock
 import kotlin.concurrent.read
 import kotlin.concurrent.write
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.launch
 
 annotation class Service
 
@@ -70,4 +73,13 @@ class Box {
     fun live(): List<Int> = synchronized(this) { live }
 
     fun copy() = synchronized(this) { copied.toList() }
+}
+
+class Crawler(private val scope: CoroutineScope) {
+    private val visited = mutableListOf<String>() // candidate
+    private var shown = 0
+
+    fun visit(url: String) = scope.launch(Dispatchers.IO) { visited.add(url) }
+
+    fun show() = scope.launch(Dispatchers.Main) { shown++ }
 }

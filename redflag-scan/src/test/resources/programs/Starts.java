@@ -139,6 +139,34 @@ public class Starts {
     }
   }
 
+  public static class InClosures {
+    public void each(List<String> words, Executor pool) { // candidate: collection-misuse
+      Set<String> seen = new HashSet<>();
+      words.forEach(word -> pool.execute(() -> seen.add(word)));
+    }
+
+    public int inTurn(List<String> words) {
+      Set<String> seen = new HashSet<>();
+      words.forEach(word -> CompletableFuture.runAsync(() -> seen.add(word)).join());
+      return seen.size();
+    }
+
+    public int afterAll(List<String> words, ExecutorService pool) throws Exception {
+      Set<String> seen = new HashSet<>();
+      seen.add("");
+      words.forEach(
+          word ->
+              pool.execute(
+                  () -> {
+                    synchronized (seen) {
+                      seen.add(word);
+                    }
+                  }));
+      pool.awaitTermination(1, TimeUnit.DAYS);
+      return seen.size();
+    }
+  }
+
   public static class Status {
     private static int inEventThread;
     private static int inCaller; // candidate: lost-update

@@ -111,7 +111,7 @@ record TaskLaunch(WalkPoint at, Start start, List<Referent> arguments) {
                         || here.method().is(Opcodes.ACC_STATIC))
             .toList();
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
-    if (start == Start.PARALLEL || (!startsItself() && frames.stream().anyMatch(this::repeats))) {
+    if (start == Start.PARALLEL || (!startsItself() && repeatsBeforeJoin(frames))) {
       traits.add(Trait.MULTIPLE);
     }
     if (start == Start.PARALLEL || frames.stream().anyMatch(this::waitsLater)) {
@@ -173,6 +173,14 @@ record TaskLaunch(WalkPoint at, Start start, List<Referent> arguments) {
 
   private Position positionOf(CallTrace frame) {
     return at.walk().tasks.positionOf(frame.method(), frame.index());
+  }
+
+  /** A helper that waits for its task runs one at a time, however often it is called. */
+  private boolean repeatsBeforeJoin(List<CallTrace> frames) {
+    return frames.stream()
+        .filter(frame -> repeats(frame) || waitsLater(frame))
+        .limit(1)
+        .anyMatch(this::repeats);
   }
 
   /** A loop that joins each task at once runs one after the other. */

@@ -46,6 +46,7 @@ public final class TaskStarts {
   private final IdentityHashMap<CodeStep, Start> starts = new IdentityHashMap<>();
   private final Set<ScannedClass> taskClasses = new LinkedHashSet<>();
   private final Set<ScannedMethod> starters = new HashSet<>();
+  private final Set<ScannedMethod> indirectStarters = new HashSet<>();
   private final Set<ScannedClass> withThreads = new HashSet<>();
   private final Set<String> owners = new HashSet<>();
 
@@ -64,6 +65,7 @@ public final class TaskStarts {
         code.classes().stream().flatMap(type -> type.methods.values().stream()).toList();
     Set<String> started = new HashSet<>();
     methods.forEach(method -> findStarts(method, started));
+    findIndirectStarters(methods);
     for (int depth = 0; depth <= MAX_DEPTH; depth++) {
       positions.keySet().forEach(method -> names.add(method.name));
       Map<ScannedMethod, Position[]> deeper = new HashMap<>();
@@ -92,6 +94,19 @@ public final class TaskStarts {
         step.operands().forEach(operand -> started.addAll(classesOf(method, operand)));
       }
     }
+  }
+
+  private void findIndirectStarters(List<ScannedMethod> methods) {
+    Set<CodeSymbol> entrances = new HashSet<>();
+    for (ScannedMethod starter : starters) {
+      entrances.add(starter.symbol);
+      if (starter.owner.isAnonymous) { // Its creator calls its constructor.
+        starter.owner.methods.values().forEach(method -> entrances.add(method.symbol));
+      }
+    }
+    methods.stream()
+        .filter(method -> method.steps.stream().anyMatch(step -> entrances.contains(step.symbol())))
+        .forEach(indirectStarters::add);
   }
 
   private boolean mayStartOrJoin(ScannedMethod method, boolean isDirect) {
@@ -258,15 +273,9 @@ public final class TaskStarts {
     return starts.get(step);
   }
 
-  /** Returns true if a method starts a task, or calls one that does. */
+  /** Returns true if a method starts a task itself, in a method that it calls, or in a closure. */
   public boolean startsTasks(ScannedMethod method) {
-    return starters.contains(method)
-        || (positions.containsKey(method)
-            && method.steps.stream()
-                .anyMatch(
-                    step ->
-                        step.kind() == CodeStep.Kind.CALL
-                            && code.targets(step.symbol()).stream().anyMatch(starters::contains)));
+    return starters.contains(method) || indirectStarters.contains(method);
   }
 
   /** Returns true if a class is a task, or starts a thread or submits to one. */
