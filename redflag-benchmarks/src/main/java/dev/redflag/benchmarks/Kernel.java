@@ -1,6 +1,7 @@
 package dev.redflag.benchmarks;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * One benchmark program: it builds its input, does its work with a number of threads, and checks
@@ -8,10 +9,9 @@ import java.util.List;
  */
 public interface Kernel {
   /** The name on the command line and in tables: lower case, unique. */
-  String name();
-
-  /** One sentence for the list of programs. */
-  String description();
+  default String name() {
+    return getClass().getSimpleName().toLowerCase(Locale.ROOT);
+  }
 
   /**
    * The variables that race on purpose, as the report names them (declaring class, dot, field);

@@ -33,8 +33,11 @@ import dev.redflag.benchmarks.real.RxJava;
 import dev.redflag.benchmarks.real.Tomcat;
 import dev.redflag.benchmarks.real.Xalan;
 import dev.redflag.benchmarks.suites.TestSuite;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The list of all benchmark programs. */
 public final class Kernels {
@@ -83,6 +86,13 @@ public final class Kernels {
     };
   }
 
+  /** Returns a line for each program, with its group, its name and what it does. */
+  public static String list() throws IOException {
+    try (InputStream in = Kernels.class.getResourceAsStream("programs.txt")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   /** Returns the group of the program with that name. */
   public static Group groupOf(String name) {
     for (Group group : Group.values()) {
@@ -95,11 +105,7 @@ public final class Kernels {
 
   /** New instances of all programs, in the order of tables. */
   public static List<Kernel> all() {
-    List<Kernel> all = new ArrayList<>();
-    for (Group group : Group.values()) {
-      all.addAll(of(group));
-    }
-    return all;
+    return Stream.of(Group.values()).flatMap(group -> of(group).stream()).toList();
   }
 
   /**

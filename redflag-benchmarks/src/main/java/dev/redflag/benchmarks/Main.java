@@ -1,10 +1,7 @@
 package dev.redflag.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,8 +11,6 @@ import java.util.List;
  * run at least.
  */
 public final class Main {
-  private static final Path STATUS = Path.of("/proc/self/status");
-
   private static final OperatingSystemMXBean SYSTEM =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
@@ -57,7 +52,7 @@ public final class Main {
     try {
       repeat(kernel, size, threads, warmUpMs);
       Times times = repeat(kernel, size, threads, measureMs);
-      long rssKb = Files.isReadable(STATUS) ? highWaterKb(Files.readAllLines(STATUS)) : 0;
+      long rssKb = ResidentMemory.peakKb("self");
       System.gc();
       long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
       return new Measurement(kernel.name(), times.millis(), times.cpuMs(), heap >> 10, rssKb);
@@ -76,7 +71,7 @@ public final class Main {
     } finally {
       kernel.close();
     }
-    long rssKb = Files.isReadable(STATUS) ? highWaterKb(Files.readAllLines(STATUS)) : 0;
+    long rssKb = ResidentMemory.peakKb("self");
     long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getCommitted();
     return new Measurement(
         kernel.name(), new double[] {0}, SYSTEM.getProcessCpuTime() / 1e6, heap >> 10, rssKb);
@@ -104,7 +99,7 @@ public final class Main {
   }
 
   /** The figure of the line {@code VmHWM: N kB} of a process's status; 0 if there is none. */
-  static long highWaterKb(List<String> status) throws IOException {
+  static long highWaterKb(List<String> status) {
     for (String line : status) {
       if (line.startsWith("VmHWM:")) {
         return Long.parseLong(line.replaceAll("\\D", ""));

@@ -11,8 +11,9 @@ final class RaceStorm extends SplitWork {
   private final long[] buckets = new long[64];
   private long updates;
 
-  RaceStorm() {
-    super("storm", "Unsynchronized statistics that race all the time");
+  @Override
+  public String name() {
+    return "storm";
   }
 
   @Override

@@ -5,17 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads the memory use of another process from Linux. */
+/** Reads the memory use of a process from Linux. */
 @NullMarked
 public final class ResidentMemory {
   private ResidentMemory() {}
 
   public static long peakKb(Process process) {
+    return peakKb(Long.toString(process.pid()));
+  }
+
+  static long peakKb(String pid) {
     try {
-      return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
-          .filter(line -> line.startsWith("VmHWM:"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-          .sum();
+      return Main.highWaterKb(Files.readAllLines(Path.of("/proc", pid, "status")));
     } catch (IOException ended) {
       return 0;
     }

@@ -6,32 +6,14 @@ import org.jspecify.annotations.NullMarked;
 /** A program that consists of independent jobs, which its threads divide among themselves. */
 @NullMarked
 public abstract class SplitWork implements Kernel {
-  private final String name;
-  private final String description;
   private boolean[] correct = new boolean[0];
   private Size size = Size.QUICK;
-
-  /** Creates a program with a name and a description for the list of programs. */
-  protected SplitWork(String name, String description) {
-    this.name = name;
-    this.description = description;
-  }
 
   /** Returns the number of jobs. */
   protected abstract int jobs(Size size);
 
   /** Runs one job, and returns whether its result is correct. */
   protected abstract boolean runJob(int job, Size size) throws Exception;
-
-  @Override
-  public final String name() {
-    return name;
-  }
-
-  @Override
-  public final String description() {
-    return description;
-  }
 
   @Override
   public void setUp(Size chosen) throws Exception {

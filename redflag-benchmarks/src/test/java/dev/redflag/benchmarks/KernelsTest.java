@@ -71,6 +71,14 @@ class KernelsTest {
   }
 
   @Test
+  void theListDescribesEachProgramInItsGroup() throws Exception {
+    assertThat(
+            Kernels.list().lines().map(line -> line.replaceAll("(\\S+) +(\\S+) +\\S.*", "$1 $2")))
+        .containsExactlyElementsOf(
+            names().stream().map(n -> Kernels.groupOf(n).label() + " " + n).toList());
+  }
+
+  @Test
   void intendedRacesNameFieldsThatExist() throws Exception {
     Set<String> kernelsWithRaces = new HashSet<>();
     for (Kernel kernel : Kernels.all()) {

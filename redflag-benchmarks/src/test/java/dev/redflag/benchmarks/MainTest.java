@@ -14,16 +14,6 @@ class MainTest {
     boolean closed;
 
     @Override
-    public String name() {
-      return "counting";
-    }
-
-    @Override
-    public String description() {
-      return "counts";
-    }
-
-    @Override
     public void setUp(Size size) {
       setUps++;
     }

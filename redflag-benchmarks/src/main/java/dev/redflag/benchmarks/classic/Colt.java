@@ -121,16 +121,6 @@ public final class Colt implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "colt";
-  }
-
-  @Override
-  public String description() {
-    return "dense and sparse linear algebra behind abstract matrix types";
-  }
-
-  @Override
   public void setUp(Size size) {
     n = size.pick(150, 700);
     Random random = new Random(1951);

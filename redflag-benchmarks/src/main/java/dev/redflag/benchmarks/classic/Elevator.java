@@ -96,16 +96,6 @@ public final class Elevator implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "elevator";
-  }
-
-  @Override
-  public String description() {
-    return "simulation of lifts that share a control panel";
-  }
-
-  @Override
   public void setUp(Size size) {
     floors = 20;
     people = size.pick(5_000, 100_000);

@@ -136,16 +136,6 @@ public final class Hedc implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "hedc";
-  }
-
-  @Override
-  public String description() {
-    return "crawler with a pool of tasks over canned pages";
-  }
-
-  @Override
   public List<String> intendedRaces() {
     if (!KEEP_RACES) {
       return List.of();

@@ -37,16 +37,6 @@ public final class Jbb implements Kernel {
   private record Item(int id, long price) {}
 
   @Override
-  public String name() {
-    return "jbb";
-  }
-
-  @Override
-  public String description() {
-    return "transaction server with warehouses, orders and payments";
-  }
-
-  @Override
   public List<String> intendedRaces() {
     String company = Jbb.class.getName();
     return KEEP_RACES ? List.of(company + ".mode", company + ".transactions") : List.of();

@@ -214,16 +214,6 @@ public final class Mtrt implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "mtrt";
-  }
-
-  @Override
-  public String description() {
-    return "ray tracing of triangles in an octree";
-  }
-
-  @Override
   public List<String> intendedRaces() {
     return KEEP_RACE ? List.of(Mtrt.class.getName() + ".rowsDone") : List.of();
   }

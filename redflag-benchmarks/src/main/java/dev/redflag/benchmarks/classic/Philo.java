@@ -83,16 +83,6 @@ public final class Philo implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "philo";
-  }
-
-  @Override
-  public String description() {
-    return "dining philosophers";
-  }
-
-  @Override
   public void setUp(Size size) {
     meals = size.pick(100_000, 2_000_000);
     forks = new Fork[0];

@@ -178,16 +178,6 @@ public final class Raja implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "raja";
-  }
-
-  @Override
-  public String description() {
-    return "object-oriented ray tracing of solids and textures";
-  }
-
-  @Override
   public void setUp(Size size) {
     width = size.pick(200, 900);
     pixels = new int[width * width];

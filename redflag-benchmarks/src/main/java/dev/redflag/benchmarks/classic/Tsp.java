@@ -55,16 +55,6 @@ public final class Tsp implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "tsp";
-  }
-
-  @Override
-  public String description() {
-    return "travelling salesman by branch and bound";
-  }
-
-  @Override
   public List<String> intendedRaces() {
     return KEEP_RACE ? List.of(Tsp.class.getName() + ".shortest") : List.of();
   }

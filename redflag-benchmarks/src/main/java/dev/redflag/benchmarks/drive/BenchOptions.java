@@ -8,8 +8,11 @@ import dev.redflag.benchmarks.Size;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -80,6 +83,9 @@ public record BenchOptions(
         --json FILE        writes the results as JSON
         --svg FILE         writes a bar chart of the slowdowns
         --markdown FILE    writes them as a table with a column for each detector
+        --paper NAME       runs instead the main experiment of a paper, and prints the paper's
+                           figures too: fasttrack, racetrack, multirace, datacollider or caper;
+                           with --quick only a check of about a minute
         --proved N         counts instead in how many of N runs racechaser and litehb prove each race
                            that fasttrack reports
         --whole            times whole processes instead, from start to exit, on as many rounds as
@@ -110,8 +116,7 @@ public record BenchOptions(
         --budget           measures instead what a production detector (default datacollider) costs a
                            saturated server, beside a JVM without it, in --rounds windows of
                            --measure ms (default: two minutes); '--detectors none' is the control
-        --sampling         measures instead what datacollider costs and finds at several rates, in
-                           pairs of JVMs; a slowdown with its 95% interval over --forks pairs
+        --sampling         '--paper datacollider' on the full inputs, with the default choice of sites
         --windows          measures instead what racechaser (or datacollider) costs in windows of
                            one JVM, to which the agent is attached and detached in turn
         --settle MS        how long a program runs after each attaching and detaching, before its
@@ -135,132 +140,103 @@ public record BenchOptions(
    * @throws UsageException for wrong use, and where the agent or the JDK is missing
    */
   public static BenchOptions parse(String[] args, Path root) throws UsageException {
-    boolean quick = false;
-    String detectors = "fasttrack";
+    return parse("", List.of(args), root);
+  }
+
+  /**
+   * Reads the command line of a mode with its own defaults.
+   *
+   * @param defaults options and programs, separated by spaces, that the command line can replace
+   */
+  public static BenchOptions parse(String defaults, List<String> args, Path root)
+      throws UsageException {
+    Words words = new Words();
+    List<String> usual = words.read(defaults.isEmpty() ? List.of() : List.of(defaults.split(" ")));
+    List<String> named = words.read(args);
+    List<String> names = named.isEmpty() ? usual : named;
+    boolean quick = words.has("--quick");
+    if (!words.has("--drawn") && (words.has("--from") || words.has("--seed"))) {
+      throw new UsageException("--from and --seed are of pairs that are drawn: give --drawn N too");
+    }
     List<String> switches = new ArrayList<>();
-    Path agent = root.resolve("redflag-agent/target/redflag.jar");
-    Path jdk = Path.of(System.getProperty("java.home"));
-    List<String> jvmArgs = List.of("-Xms32m");
-    int threads = Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors()));
-    int forks = 0;
-    int timeout = 0;
-    int warmUp = 0;
-    int warmUpReal = 0;
-    int measure = 0;
-    int settle = 1_000;
-    int rounds = 0;
-    int proved = 0;
-    int drawn = 0;
-    String from = null;
-    int seed = 0;
-    Path json = null;
-    Path svg = null;
-    Path markdown = null;
-    List<String> names = new ArrayList<>();
-    Words words = new Words(args);
-    while (words.hasNext()) {
-      String word = words.next();
-      switch (word) {
-        case "--quick" -> quick = true;
-        case "--detectors" -> detectors = words.value();
-        case "--switches" -> {
-          for (String text : words.value().split(",")) {
-            switches.add(DetectorSpec.checkSwitch(text));
-          }
-        }
-        case "--threads" -> threads = words.number(1, Crew.MAX_THREADS);
-        case "--forks" -> forks = words.number(1, 100);
-        case "--warm-up" -> warmUp = words.number(1, 600_000);
-        case "--warm-up-real" -> warmUpReal = words.number(1, 600_000);
-        case "--measure" -> measure = words.number(1, 600_000);
-        case "--settle" -> settle = words.number(1, 600_000);
-        case "--rounds" -> rounds = words.number(1, 1_000);
-        case "--timeout" -> timeout = words.number(1, 86_400);
-        case "--jdk" -> jdk = Path.of(words.value());
-        case "--jvm-args" -> jvmArgs = List.of(words.value().trim().split("\\s+"));
-        case "--agent" -> agent = Path.of(words.value());
-        case "--proved" -> proved = words.number(1, 100);
-        case "--drawn" -> drawn = words.number(1, 1_000);
-        case "--from" -> from = words.value();
-        case "--seed" -> seed = words.number(1, 999_999_999);
-        case "--json" -> json = Path.of(words.value());
-        case "--markdown" -> markdown = Path.of(words.value());
-        case "--svg" -> svg = Path.of(words.value());
-        default -> {
-          if (word.startsWith("-")) {
-            throw wrongUse("there is no option '" + word + "'; see ./bench --help");
-          }
-          names.add(word);
-        }
+    for (String list : words.all("--switches")) {
+      for (String text : list.split(",")) {
+        switches.add(DetectorSpec.checkSwitch(text));
       }
     }
-    if (drawn == 0 && (from != null || seed != 0)) {
-      throw wrongUse("--from and --seed are of pairs that are drawn: give --drawn N too");
-    }
-    List<DetectorSpec> specs = parseDetectors(detectors);
+    List<DetectorSpec> specs = parseDetectors(words.text("--detectors", "fasttrack"));
+    Path jdk = words.path("--jdk", Path.of(System.getProperty("java.home")));
     if (!Files.isExecutable(jdk.resolve("bin/java"))) {
-      throw wrongUse("there is no JDK at " + jdk);
+      throw new UsageException("there is no JDK at " + jdk);
     }
-    List<String> kernels = names.isEmpty() ? unnamed(quick) : chooseKernels(names);
-    if (agent.toString().equals("none") || specs.isEmpty()) {
-      agent = null;
-      specs = List.of();
-    } else if (!Files.isRegularFile(agent)) {
+    Path agent = words.path("--agent", root.resolve("redflag-agent/target/redflag.jar"));
+    boolean plain = agent.toString().equals("none") || specs.isEmpty();
+    int processors = Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors()));
+    int warmUp = words.number("--warm-up", 600_000, quick ? 500 : 3_000);
+    BenchOptions options =
+        new BenchOptions(
+            quick ? Size.QUICK : Size.FULL,
+            plain ? List.of() : specs,
+            List.copyOf(switches),
+            plain ? null : agent,
+            jdk,
+            List.of(words.text("--jvm-args", "-Xms32m").trim().split("\\s+")),
+            words.number("--threads", Crew.MAX_THREADS, processors),
+            words.number("--forks", 100, quick ? 1 : 3),
+            words.number("--timeout", 86_400, quick ? 60 : 600),
+            warmUp,
+            words.number("--warm-up-real", 600_000, warmUp),
+            words.number("--measure", 600_000, quick ? 300 : 3_000),
+            words.number("--settle", 600_000, 1_000),
+            words.number("--rounds", 1_000, quick ? 3 : 6),
+            words.number("--proved", 100, 0),
+            words.number("--drawn", 1_000, 0),
+            words.text("--from", DrawnPairs.CODE),
+            words.number("--seed", 999_999_999, 1),
+            words.path("--json", null),
+            words.path("--svg", null),
+            words.path("--markdown", null),
+            chooseKernels(names.isEmpty() && quick ? List.of("grande", "classic") : names));
+    if (!plain && !Files.isRegularFile(agent)) {
       throw new UsageException(
           UsageException.UNAVAILABLE,
           "there is no agent at " + agent + "; build it, or measure plain runs with --agent none");
     }
-    int warmUpMs = warmUp != 0 ? warmUp : quick ? 500 : 3_000;
-    return new BenchOptions(
-        quick ? Size.QUICK : Size.FULL,
-        specs,
-        List.copyOf(switches),
-        agent,
-        jdk,
-        jvmArgs,
-        threads,
-        forks != 0 ? forks : quick ? 1 : 3,
-        timeout != 0 ? timeout : quick ? 60 : 600,
-        warmUpMs,
-        warmUpReal != 0 ? warmUpReal : warmUpMs,
-        measure != 0 ? measure : quick ? 300 : 3_000,
-        settle,
-        rounds != 0 ? rounds : quick ? 3 : 6,
-        proved,
-        drawn,
-        from != null ? from : DrawnPairs.CODE,
-        seed != 0 ? seed : 1,
-        json,
-        svg,
-        markdown,
-        kernels);
+    return options;
   }
 
-  private static UsageException wrongUse(String message) {
-    return new UsageException(UsageException.WRONG_USE, message);
+  /** Returns these options, or throws if there is no detector or one that needs a pair. */
+  public BenchOptions requireWholePrograms(String mode) throws UsageException {
+    if (detectors.isEmpty() || detectors.stream().anyMatch(DetectorSpec::isOfPairs)) {
+      throw new UsageException(mode + " needs the agent, and detectors of whole programs");
+    }
+    return this;
+  }
+
+  /** Returns the command of a measured JVM, which has the driver's class path. */
+  List<String> command(List<String> flags, Class<?> main, Object... arguments) {
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(jvmArgs);
+    command.addAll(flags);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    List.of(arguments).forEach(argument -> command.add(argument.toString()));
+    return command;
+  }
+
+  /** Returns the executable of the measured JVMs. */
+  public String java() {
+    return jdk.resolve("bin/java").toString();
   }
 
   private static List<DetectorSpec> parseDetectors(String text) throws UsageException {
     if (text.equals("none")) {
       return List.of();
     }
-    List<DetectorSpec> specs = new ArrayList<>();
+    Set<DetectorSpec> specs = new LinkedHashSet<>();
     for (String part : text.split(",")) {
-      DetectorSpec spec = DetectorSpec.parse(part);
-      if (!specs.contains(spec)) {
-        specs.add(spec);
-      }
+      specs.add(DetectorSpec.parse(part));
     }
     return List.copyOf(specs);
-  }
-
-  /** The programs where none is named: a quick run leaves out the libraries and servers. */
-  private static List<String> unnamed(boolean quick) {
-    return Kernels.all().stream()
-        .map(Kernel::name)
-        .filter(
-            name -> !quick || Set.of(Group.GRANDE, Group.CLASSIC).contains(Kernels.groupOf(name)))
-        .toList();
   }
 
   /** Whether a program is a library or a server. */
@@ -269,88 +245,87 @@ public record BenchOptions(
   }
 
   /** How long the JVM of a program warms up, in milliseconds. */
-  int warmUpMs(String kernel) {
+  public int warmUpMs(String kernel) {
     return isReal(kernel) ? warmUpRealMs : warmUpMs;
   }
 
-  /** Whether the programs are those where none is named. */
-  boolean areUnnamed() {
-    return kernels.equals(unnamed(size == Size.QUICK));
-  }
-
+  /** Returns the named programs and groups, or all programs if there is no name. */
   private static List<String> chooseKernels(List<String> names) throws UsageException {
-    List<String> all = Kernels.all().stream().map(Kernel::name).toList();
-    Set<String> chosen = new LinkedHashSet<>();
-    for (String name : names) {
-      boolean known = all.contains(name);
-      if (known) {
-        chosen.add(name);
-      }
-      for (Group group : Group.values()) {
-        if (group.label().equals(name)) {
-          known = true;
-          Kernels.of(group).forEach(kernel -> chosen.add(kernel.name()));
+    Set<String> unknown = new LinkedHashSet<>(names);
+    List<String> chosen = new ArrayList<>();
+    for (Group group : Group.values()) {
+      unknown.remove(group.label());
+      for (Kernel kernel : Kernels.of(group)) {
+        unknown.remove(kernel.name());
+        if (names.isEmpty() || names.contains(group.label()) || names.contains(kernel.name())) {
+          chosen.add(kernel.name());
         }
       }
-      if (!known) {
-        throw wrongUse("no benchmark or group is called '" + name + "'; see ./bench --list");
-      }
     }
-    return all.stream().filter(chosen::contains).toList();
+    if (!unknown.isEmpty()) {
+      String name = unknown.iterator().next();
+      throw new UsageException(
+          "no benchmark or group is called '" + name + "'; see ./bench --list");
+    }
+    return List.copyOf(chosen);
   }
 
-  /** The words of a command line; an option's value may follow it or an equals sign. */
+  /** The options of a command line; a value may follow its option or an equals sign. */
   private static final class Words {
-    private final String[] args;
-    private int next;
-    private String option;
-    // What stood after the equals sign, until it is taken.
-    private String attached;
+    private static final String WITH_VALUE =
+        "--(detectors|switches|threads|forks|warm-up|warm-up-real|measure|settle|rounds|timeout"
+            + "|jdk|jvm-args|agent|proved|drawn|from|seed|json|markdown|svg)";
 
-    Words(String[] args) {
-      this.args = args;
-    }
+    private final Map<String, List<String>> values = new HashMap<>();
 
-    boolean hasNext() throws UsageException {
-      if (attached != null) {
-        throw wrongUse("the option '" + option + "' takes no value");
-      }
-      return next < args.length;
-    }
-
-    String next() {
-      option = args[next++];
-      int equals = option.indexOf('=');
-      if (option.startsWith("--") && equals > 0) {
-        attached = option.substring(equals + 1);
-        option = option.substring(0, equals);
-      }
-      return option;
-    }
-
-    String value() throws UsageException {
-      String value = attached;
-      attached = null;
-      if (value == null && next < args.length) {
-        value = args[next++];
-      }
-      if (value == null || value.isEmpty()) {
-        throw wrongUse("the option '" + option + "' needs a value");
-      }
-      return value;
-    }
-
-    int number(int least, int most) throws UsageException {
-      String text = value();
-      if (text.matches("\\d{1,9}")) {
-        int number = Integer.parseInt(text);
-        if (number >= least && number <= most) {
-          return number;
+    /** Adds the options of a command line, and returns its other words. */
+    List<String> read(List<String> args) throws UsageException {
+      List<String> names = new ArrayList<>();
+      for (Iterator<String> rest = args.iterator(); rest.hasNext(); ) {
+        String word = rest.next();
+        String[] parts = word.split("=", 2);
+        if (!word.startsWith("-")) {
+          names.add(word);
+        } else if (word.equals("--quick")) {
+          all(word).add("");
+        } else if (parts[0].equals("--quick")) {
+          throw new UsageException("the option '--quick' takes no value");
+        } else if (!parts[0].matches(WITH_VALUE)) {
+          throw new UsageException("there is no option '" + parts[0] + "'; see ./bench --help");
+        } else {
+          String value = parts.length > 1 ? parts[1] : rest.hasNext() ? rest.next() : "";
+          if (value.isEmpty()) {
+            throw new UsageException("the option '" + parts[0] + "' needs a value");
+          }
+          all(parts[0]).add(value);
         }
       }
-      throw wrongUse(
-          String.format(
-              "the option '%s' needs a number from %d to %d, not '%s'", option, least, most, text));
+      return names;
+    }
+
+    List<String> all(String option) {
+      return values.computeIfAbsent(option, key -> new ArrayList<>());
+    }
+
+    boolean has(String option) {
+      return !all(option).isEmpty();
+    }
+
+    String text(String option, String otherwise) {
+      return has(option) ? all(option).get(all(option).size() - 1) : otherwise;
+    }
+
+    Path path(String option, Path otherwise) {
+      return has(option) ? Path.of(text(option, "")) : otherwise;
+    }
+
+    int number(String option, int most, int otherwise) throws UsageException {
+      String text = text(option, Integer.toString(otherwise));
+      if (has(option) && !(text.matches("0*[1-9]\\d{0,8}") && Integer.parseInt(text) <= most)) {
+        throw new UsageException(
+            "the option '%s' needs a number from 1 to %d, not '%s'".formatted(option, most, text));
+      }
+      return Integer.parseInt(text);
     }
   }
 }

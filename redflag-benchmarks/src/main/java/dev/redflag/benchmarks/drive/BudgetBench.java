@@ -24,17 +24,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class BudgetBench {
-  private static final List<String> DEFAULTS =
-      List.of(
-          "--quick",
-          "--forks",
-          "3",
-          "--rounds",
-          "2",
-          "--measure",
-          "60000",
-          "--jvm-args",
-          "-Xms512m -Xmx512m");
+  private static final String DEFAULTS =
+      "--quick --detectors datacollider --forks 3 --rounds 2 --measure 60000 ";
 
   /** The control, in which neither JVM has an agent. */
   private static final DetectorSpec NONE = new DetectorSpec("none", List.of());
@@ -57,35 +48,27 @@ final class BudgetBench {
 
   /** Prints the table for a command line, and returns the exit status. */
   static int run(List<String> words, Path root, PrintStream out)
-      throws InterruptedException, UsageException {
-    List<String> all = new ArrayList<>(DEFAULTS);
-    all.addAll(words);
-    BenchOptions options = BenchOptions.parse(all.toArray(new String[0]), root);
+      throws IOException, InterruptedException, UsageException, Fork.FailedException {
     List<String> services =
         Kernels.all().stream().filter(Service.class::isInstance).map(Kernel::name).toList();
-    List<String> programs = options.areUnnamed() ? services : options.kernels();
-    if (!services.containsAll(programs)) {
-      throw new UsageException(
-          UsageException.WRONG_USE, "--budget measures only " + String.join(", ", services));
+    String defaults = DEFAULTS + String.join(" ", services);
+    List<String> all = new ArrayList<>(List.of("--jvm-args", "-Xms512m -Xmx512m"));
+    all.addAll(words);
+    BenchOptions options = BenchOptions.parse(defaults, all, root);
+    if (!services.containsAll(options.kernels())) {
+      throw new UsageException("--budget measures only " + String.join(", ", services));
     }
     all.addAll(List.of("--measure", "300"));
-    BudgetBench bench =
-        new BudgetBench(options, BenchOptions.parse(all.toArray(new String[0]), root), root);
+    BudgetBench bench = new BudgetBench(options, BenchOptions.parse(defaults, all, root), root);
     BudgetTable table = new BudgetTable(out);
-    try {
-      for (DetectorSpec spec :
-          options.detectors().isEmpty() ? List.of(NONE) : options.detectors()) {
-        table.printHeader(spec.label());
-        for (String program : programs) {
-          table.printProgram(program, bench.measure(program, spec));
-        }
-        table.printTotal();
+    for (DetectorSpec spec : options.detectors().isEmpty() ? List.of(NONE) : options.detectors()) {
+      table.printHeader(spec.label());
+      for (String program : options.kernels()) {
+        table.printProgram(program, bench.measure(program, spec));
       }
-      return 0;
-    } catch (IOException | Fork.FailedException e) {
-      System.err.println("bench: " + e.getMessage());
-      return 1;
+      table.printTotal();
     }
+    return 0;
   }
 
   private List<BudgetTable.Sample> measure(String program, DetectorSpec spec)
@@ -128,7 +111,7 @@ final class BudgetBench {
     if (spec.equals(NONE)) {
       return List.of(List.of());
     }
-    String flag = "-javaagent:" + options.agent() + "=" + spec.agentOptions(options.switches());
+    String flag = spec.agentFlag(options.agent(), options.switches());
     if (spec.name().equals("caper")) {
       Path pairs = CodePairs.file(options, root, program);
       Files.deleteIfExists(Path.of(pairs + ".seen"));
@@ -162,13 +145,9 @@ final class BudgetBench {
       throws IOException, InterruptedException {
     List<List<String>> commands = new ArrayList<>();
     for (int jvm = 0; jvm < 2; jvm++) {
-      List<String> command = new ArrayList<>(List.of(options.jdk().resolve("bin/java").toString()));
-      command.addAll(options.jvmArgs());
-      command.addAll(jvm == checked ? agent : List.of());
-      command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-      command.addAll(List.of(LoadedServer.class.getName(), program));
-      List.of(options.threads(), windows, millis).forEach(n -> command.add(n.toString()));
-      commands.add(command);
+      List<String> flags = jvm == checked ? agent : List.of();
+      commands.add(
+          options.command(flags, LoadedServer.class, program, options.threads(), windows, millis));
     }
     return Duet.run(
         commands, Duration.ofMillis((long) windows * millis).plusSeconds(options.timeoutSeconds()));

@@ -15,7 +15,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class BudgetTable {
-  private static final String ROW = "%-8s %6s %5s  %-23s %-23s %-25s %6s %7s%n";
+  private static final String HEAD =
+      "program  window pairs  time per request, %     CPU per request, %      p99 latency, %"
+          + "            pauses  paused";
 
   /** The ratios in each window of one pair of JVMs, and the agent's counters for the whole run. */
   record Sample(List<Window> ratios, Map<String, Long> statistics) {}
@@ -30,16 +32,7 @@ final class BudgetTable {
   void printHeader(String setting) {
     all.clear();
     out.println(setting);
-    out.printf(
-        ROW,
-        "program",
-        "window",
-        "pairs",
-        "time per request, %",
-        "CPU per request, %",
-        "p99 latency, %",
-        "pauses",
-        "paused");
+    out.println(HEAD);
   }
 
   void printProgram(String program, List<Sample> samples) {
@@ -55,7 +48,7 @@ final class BudgetTable {
   private void printRows(String name, List<Sample> samples) {
     for (int window = 0; window < samples.get(0).ratios().size(); window++) {
       out.printf(
-          ROW,
+          "%-8s %6s %5s  %-23s %-23s %-25s %6s %7s%n",
           name,
           window + 1,
           samples.size(),
@@ -63,18 +56,15 @@ final class BudgetTable {
           overhead(samples, window, Window::cpu),
           overhead(samples, window, Window::p99),
           Math.round(mean(samples, "waits")),
-          String.format(
-              Locale.ROOT, "%.1f%%", mean(samples, "the same in thousandths of the run") / 10));
+          String.format(Locale.ROOT, "%.1f%%", mean(samples, Fork.WAITED) / 10));
     }
   }
 
   private static String overhead(List<Sample> samples, int window, ToDoubleFunction<Window> cost) {
-    double[] interval =
-        SamplingBench.interval(
-            samples.stream().map(s -> s.ratios().get(window)).mapToDouble(cost).toArray());
-    return samples.size() < 2
-        ? percent(interval[0])
-        : percent(interval[0]) + " (" + percent(interval[1]) + " to " + percent(interval[2]) + ")";
+    Interval i =
+        Interval.of(samples.stream().map(s -> s.ratios().get(window)).mapToDouble(cost).toArray());
+    String bounds = " (" + percent(i.low()) + " to " + percent(i.high()) + ")";
+    return percent(i.mean()) + (samples.size() < 2 ? "" : bounds);
   }
 
   private static String percent(double ratio) {

@@ -1,5 +1,6 @@
 package dev.redflag.benchmarks.drive;
 
+import dev.redflag.benchmarks.Directories;
 import dev.redflag.benchmarks.Kernel;
 import dev.redflag.benchmarks.Kernels;
 import dev.redflag.benchmarks.Size;
@@ -7,11 +8,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
  * for what is reached by reflection, the classes that a run of it loads, with the jars that they
  * are from.
  */
-final class CodePairs {
+public final class CodePairs {
   private static final String MAIN = "OneProgram";
   private static final String SOURCE_OF_CLASS = " source: file:";
 
@@ -41,6 +41,10 @@ final class CodePairs {
       }
       """;
 
+  /** A main class without accesses. */
+  public static final String EMPTY =
+      "class " + MAIN + " { public static void main(String[] a) {} }";
+
   private CodePairs() {}
 
   /** The file of pairs of a program; it is kept until something is built anew. */
@@ -48,21 +52,20 @@ final class CodePairs {
       throws IOException, InterruptedException, UsageException, Fork.FailedException {
     Path target = root.resolve("redflag-benchmarks/target");
     Path built = target.resolve("bench-built");
-    String size = options.size().name().toLowerCase(Locale.ROOT);
-    Path file = target.resolve("pairs").resolve(program + "-" + size + ".pairs");
+    Path file = target.resolve("pairs").resolve(program + "-" + options.size().label() + ".pairs");
     boolean fresh =
         Files.exists(file)
             && Files.exists(built)
             && Files.getLastModifiedTime(file).compareTo(Files.getLastModifiedTime(built)) > 0;
     if (!fresh) {
-      Files.createDirectories(file.getParent());
-      write(options, root, program, file);
+      write(options, root, source(options, program), file, SECONDS);
     }
     return file;
   }
 
-  /** Writes the file of pairs of a program. */
-  private static void write(BenchOptions options, Path root, String program, Path file)
+  /** Writes the file of pairs of a main class, with further flags of {@code redflag pairs}. */
+  public static Fork write(
+      BenchOptions options, Path root, String source, Path file, int seconds, String... flags)
       throws IOException, InterruptedException, UsageException, Fork.FailedException {
     Path command = root.resolve("redflag-cli/target/redflag-cli.jar");
     if (!Files.isRegularFile(command)) {
@@ -71,36 +74,21 @@ final class CodePairs {
     }
     Path directory = Files.createTempDirectory("redflag-bench");
     try {
-      compile(source(options, program), directory);
+      compile(source, directory);
       Path loaded = directory.resolve("loaded");
-      String java = options.jdk().resolve("bin/java").toString();
       String all = directory + File.pathSeparator + System.getProperty("java.class.path");
-      Path output = directory.resolve("output");
-      List<String> run = List.of(java, "-Xlog:class+load:file=" + loaded, "-cp", all, MAIN);
-      Fork.lines(run, output, SECONDS);
-      List<String> entries = entries(Files.readAllLines(loaded));
-      Fork.lines(
-          List.of(
-              java,
-              "-jar",
-              command.toString(),
-              "pairs",
-              "-cp",
-              String.join(File.pathSeparator, entries),
-              "--loaded",
-              loaded.toString(),
-              "-o",
-              file.toString(),
-              MAIN),
-          output,
-          SECONDS);
+      Fork.exec(
+          List.of(options.java(), "-Xlog:class+load:file=" + loaded, "-cp", all, MAIN), seconds);
+      Files.createDirectories(file.getParent());
+      List<String> pairs =
+          new ArrayList<>(List.of(options.java(), "-jar", command.toString(), "pairs"));
+      pairs.addAll(List.of(flags));
+      pairs.addAll(
+          List.of("-cp", String.join(File.pathSeparator, entries(Files.readAllLines(loaded)))));
+      pairs.addAll(List.of("--loaded", loaded.toString(), "-o", file.toString(), MAIN));
+      return Fork.exec(pairs, seconds);
     } finally {
-      try (Stream<Path> files = Files.list(directory)) {
-        for (Path each : files.toList()) {
-          Files.delete(each);
-        }
-      }
-      Files.delete(directory);
+      Directories.delete(directory);
     }
   }
 
@@ -117,7 +105,7 @@ final class CodePairs {
   }
 
   /** A main class that runs the program as a window does. */
-  static String source(BenchOptions options, String program) {
+  public static String source(BenchOptions options, String program) {
     return SOURCE.formatted(
         MAIN,
         Kernel.class.getName(),
@@ -129,19 +117,9 @@ final class CodePairs {
 
   private static void compile(String source, Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve(MAIN + ".java"), source);
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                null,
-                null,
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-d",
-                directory.toString(),
-                file.toString());
-    if (status != 0) {
+    String classPath = System.getProperty("java.class.path");
+    String[] args = {"-proc:none", "-cp", classPath, "-d", directory.toString(), file.toString()};
+    if (ToolProvider.getSystemJavaCompiler().run(null, null, null, args) != 0) {
       throw new IOException("the main class of a program was not compiled");
     }
   }

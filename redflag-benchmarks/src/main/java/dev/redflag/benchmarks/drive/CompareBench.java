@@ -1,5 +1,6 @@
 package dev.redflag.benchmarks.drive;
 
+import dev.redflag.benchmarks.Directories;
 import dev.redflag.benchmarks.Measurement;
 import dev.redflag.benchmarks.load.TimeSlices;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -68,12 +68,13 @@ final class CompareBench {
     }
   }
 
-  private static List<Path> takeBuilds(List<String> words) throws UsageException {
+  /** Removes each {@code --against JAR} from the words, and returns the jars. */
+  static List<Path> takeBuilds(List<String> words) throws UsageException {
     List<Path> builds = new ArrayList<>();
     for (int at = words.indexOf("--against"); at >= 0; at = words.indexOf("--against")) {
       words.remove(at);
       if (at == words.size() || !Files.isRegularFile(Path.of(words.get(at)))) {
-        throw new UsageException(UsageException.WRONG_USE, "--against needs the jar of an agent");
+        throw new UsageException("--against needs the jar of another build");
       }
       builds.add(Path.of(words.remove(at)));
     }
@@ -99,17 +100,14 @@ final class CompareBench {
       BenchOptions options, String program, List<String> rounds, List<Variant> variants)
       throws IOException, InterruptedException {
     List<ProcessBuilder> jvms = new ArrayList<>();
-    List<Path> findings = new ArrayList<>();
-    List<Path> outputs = new ArrayList<>();
+    Path directory = Files.createTempDirectory("redflag-bench");
     try {
       for (Variant variant : variants) {
-        Path json = Files.createTempFile("redflag-bench", ".json");
-        findings.add(json);
+        Path json = directory.resolve(jvms.size() + ".json");
         String agent = variant.detector().agentFlag(variant.agent(), json, options.switches());
         List<String> flags = new ArrayList<>(rounds);
         flags.add(agent);
-        Path output = Files.createTempFile("redflag-bench", ".txt");
-        outputs.add(output);
+        Path output = directory.resolve(jvms.size() + ".txt");
         jvms.add(
             new ProcessBuilder(Fork.command(options, program, options.size(), null, json, flags))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -118,10 +116,10 @@ final class CompareBench {
       long[] nanos = TimeSlices.run(jvms, Duration.ofSeconds(options.timeoutSeconds()));
       List<Result> results = new ArrayList<>();
       for (int i = 0; i < variants.size(); i++) {
-        if (Files.size(findings.get(i)) == 0) {
+        if (!Files.exists(directory.resolve(i + ".json"))) {
           throw new IOException("the agent did not attach for " + variants.get(i).label());
         }
-        Measurement measured = Fork.measurementIn(Fork.readLines(outputs.get(i)));
+        Measurement measured = Fork.measurementIn(Fork.readLines(directory.resolve(i + ".txt")));
         if (measured == null) {
           throw new IOException("there is no measurement for " + variants.get(i).label());
         }
@@ -130,9 +128,7 @@ final class CompareBench {
       }
       return results;
     } finally {
-      for (Path file : Stream.concat(findings.stream(), outputs.stream()).toList()) {
-        Files.deleteIfExists(file);
-      }
+      Directories.delete(directory);
     }
   }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A detector to measure, with the agent options that it is to have: {@code
@@ -16,23 +17,10 @@ public record DetectorSpec(String name, List<String> switches) {
   /** The detectors that exist. */
   public static final List<String> NAMES =
       List.of(
-          "fasttrack",
-          "racetrack",
-          "racetrack:lockset",
-          "racetrack:threadset",
-          "multirace",
-          "djit",
-          "basicvc",
-          "eraser",
-          "goldilocks",
-          "empty",
-          "datacollider",
-          "racechaser",
-          "litehb",
-          "litehb:tracking",
-          "fullhb",
-          "fullhb:tracking",
-          "caper");
+          ("fasttrack racetrack racetrack:lockset racetrack:threadset multirace djit basicvc eraser"
+                  + " goldilocks empty datacollider racechaser litehb litehb:tracking fullhb"
+                  + " fullhb:tracking caper")
+              .split(" "));
 
   /** Detectors of one pair of accesses a run. */
   private static final Set<String> OF_PAIRS =
@@ -49,9 +37,8 @@ public record DetectorSpec(String name, List<String> switches) {
    */
   public static DetectorSpec parse(String text) throws UsageException {
     String[] parts = text.split("/", -1);
-    if (!NAMES.contains(parts[0])) {
+    if (!NAMES.contains(parts[0]) && !parts[0].startsWith("multirace:")) {
       throw new UsageException(
-          UsageException.WRONG_USE,
           "no detector is called '" + parts[0] + "'; there are " + String.join(", ", NAMES));
     }
     List<String> switches = new ArrayList<>();
@@ -64,8 +51,7 @@ public record DetectorSpec(String name, List<String> switches) {
   /** Returns an agent option as it is, or throws if it has not the form {@code key=value}. */
   static String checkSwitch(String text) throws UsageException {
     if (!text.matches("[A-Za-z][\\w.-]*=[^,]+")) {
-      throw new UsageException(
-          UsageException.WRONG_USE, "'" + text + "' is not a switch; write it as key=value");
+      throw new UsageException("'" + text + "' is not a switch; write it as key=value");
     }
     return text;
   }
@@ -77,7 +63,7 @@ public record DetectorSpec(String name, List<String> switches) {
 
   /** Whether the detector is too slow for the full inputs. */
   public boolean isSlow() {
-    return SLOW.contains(name);
+    return SLOW.contains(name) || name.startsWith("multirace:");
   }
 
   /** Whether it is given a pair of accesses. */
@@ -85,28 +71,29 @@ public record DetectorSpec(String name, List<String> switches) {
     return OF_PAIRS.contains(name);
   }
 
-  /**
-   * The same detector with a pair of accesses.
-   *
-   * @param pair as the agent's option takes it
-   */
+  /** Returns this detector with a pair of accesses, as the agent's option takes it. */
   DetectorSpec of(String pair) {
-    List<String> more = new ArrayList<>(switches);
-    more.add("pair=" + pair);
-    return new DetectorSpec(name, List.copyOf(more));
+    return with("pair=" + pair);
+  }
+
+  /** Returns this detector with further agent options. */
+  public DetectorSpec with(String... more) {
+    return new DetectorSpec(name, Stream.concat(switches.stream(), Stream.of(more)).toList());
   }
 
   /** The JVM flag that attaches the agent with this detector. */
   String agentFlag(Path agent, Path findings, List<String> commonSwitches) {
-    return "-javaagent:" + agent + "=" + agentOptions(commonSwitches) + ",json=" + findings;
+    return agentFlag(agent, commonSwitches) + ",json=" + findings;
+  }
+
+  /** Returns the JVM flag that attaches the agent with this detector, and writes no findings. */
+  public String agentFlag(Path agent, List<String> commonSwitches) {
+    return "-javaagent:" + agent + "=" + agentOptions(commonSwitches);
   }
 
   /** The agent's options that select the detector and set its switches. */
   String agentOptions(List<String> commonSwitches) {
-    List<String> options = new ArrayList<>();
-    options.add("detector=" + name);
-    options.addAll(commonSwitches);
-    options.addAll(switches);
-    return String.join(",", options);
+    Stream<String> options = Stream.concat(commonSwitches.stream(), switches.stream());
+    return "detector=" + name + String.join("", options.map(option -> "," + option).toList());
   }
 }

@@ -1,12 +1,11 @@
 package dev.redflag.benchmarks.drive;
 
 import dev.redflag.benchmarks.Size;
+import dev.redflag.benchmarks.drive.PairsFile.Site;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -25,9 +24,6 @@ final class DrawnPairs {
   static final String ALIAS = "alias";
 
   private static final DetectorSpec ALIASES = new DetectorSpec("alias", List.of());
-  private static final String VARIABLE = "variable ";
-  private static final String MAIN = "main ";
-  private static final String ANY = "any ";
   private static final String END = "end ";
 
   /** Draws of pairs that are none, or were drawn before, for each that is wanted. */
@@ -50,18 +46,13 @@ final class DrawnPairs {
       List<String> all = Pairs.distinct(Fork.run(options, program, Size.QUICK, ALIASES).pairs());
       return drawn(all, count, random);
     }
-    if (options.from().equals(CODE)) {
-      Path file = CodePairs.file(options, root, program);
-      return drawn(Files.readAllLines(file), file, count, random);
-    }
-    Path file = Path.of(options.from()).resolve(program + ".pairs");
+    Path given = Path.of(options.from()).resolve(program + ".pairs");
+    Path file = options.from().equals(CODE) ? CodePairs.file(options, root, program) : given;
     if (!Files.isReadable(file)) {
       throw new UsageException(
-          UsageException.WRONG_USE,
           "there is no file of pairs '" + file + "'; make it with redflag pairs");
     }
-    return drawn(
-        Files.readString(file, StandardCharsets.UTF_8).lines().toList(), file, count, random);
+    return drawn(Files.readAllLines(file), file, count, random);
   }
 
   /** Draws of a list, each pair in an order by chance. */
@@ -75,34 +66,9 @@ final class DrawnPairs {
     return drawn;
   }
 
-  /** The accesses to one variable. */
-  private record Group(List<Site> sites) {
-    /** Pairs without order, of a site with itself too, whether they may race or not. */
-    long pairs() {
-      return sites.size() * (sites.size() + 1L) / 2;
-    }
-  }
-
-  private record Site(String name, boolean mainOnly, BitSet objects) {
-    /** Parses a name, which may follow the numbers of its objects, as in {@code {0-3,7} NAME}. */
-    static Site of(String text, boolean mainOnly) {
-      BitSet objects = new BitSet();
-      int end = text.startsWith("{") ? text.indexOf("} ") : -1;
-      if (end < 0) {
-        return new Site(text, mainOnly, objects);
-      }
-      for (String range : text.substring(1, end).split(",")) {
-        String[] bounds = range.split("-");
-        objects.set(Integer.parseInt(bounds[0]), Integer.parseInt(bounds[bounds.length - 1]) + 1);
-      }
-      return new Site(text.substring(end + 2), mainOnly, objects);
-    }
-
-    boolean mayRaceWith(Site other) {
-      return (name.contains("#write") || other.name.contains("#write"))
-          && !(mainOnly && other.mainOnly)
-          && (objects.isEmpty() || other.objects.isEmpty() || objects.intersects(other.objects));
-    }
+  /** Pairs without order, of a site with itself too, whether they may race or not. */
+  private static long pairs(List<Site> sites) {
+    return sites.size() * (sites.size() + 1L) / 2;
   }
 
   /**
@@ -114,8 +80,8 @@ final class DrawnPairs {
    */
   static List<String> drawn(List<String> lines, Path file, int count, Random random)
       throws UsageException {
-    List<Group> groups = groups(lines, file);
-    long total = groups.stream().mapToLong(Group::pairs).sum();
+    List<List<Site>> groups = groups(lines, file);
+    long total = groups.stream().mapToLong(DrawnPairs::pairs).sum();
     Set<String> drawn = new LinkedHashSet<>();
     for (long tries = (long) TRIES * count; tries > 0 && drawn.size() < count; tries--) {
       String pair = total == 0 ? null : draw(groups, total, random);
@@ -127,13 +93,13 @@ final class DrawnPairs {
   }
 
   /** One of all pairs of all groups; null where it is none that may race. */
-  private static String draw(List<Group> groups, long total, Random random) {
+  private static String draw(List<List<Site>> groups, long total, Random random) {
     long place = (long) (random.nextDouble() * total);
     int g = 0;
-    while (place >= groups.get(g).pairs()) {
-      place -= groups.get(g++).pairs();
+    while (place >= pairs(groups.get(g))) {
+      place -= pairs(groups.get(g++));
     }
-    List<Site> sites = groups.get(g).sites();
+    List<Site> sites = groups.get(g);
     int i = random.nextInt(sites.size() + 1);
     int k = random.nextInt(sites.size());
     // Half a square with its diagonal, and the same turned round: they fill the rectangle.
@@ -142,31 +108,19 @@ final class DrawnPairs {
     if (!one.mayRaceWith(other)) {
       return null;
     }
-    return random.nextBoolean() ? one.name + "," + other.name : other.name + "," + one.name;
+    return random.nextBoolean() ? one.name() + "," + other.name() : other.name() + "," + one.name();
   }
 
-  private static List<Group> groups(List<String> lines, Path file) throws UsageException {
+  private static List<List<Site>> groups(List<String> lines, Path file) throws UsageException {
     if (lines.size() < 2
         || !lines.get(0).matches("redflag-pairs [13]")
         || !lines.get(lines.size() - 1).startsWith(END)) {
       throw new UsageException(
-          UsageException.WRONG_USE,
           "'" + file + "' is no whole file of pairs of version 1 or 3; make it with redflag pairs");
     }
-    List<Group> groups = new ArrayList<>();
-    List<Site> sites = null;
-    for (String line : lines.subList(2, lines.size() - 1)) {
-      if (line.startsWith(VARIABLE)) {
-        sites = new ArrayList<>();
-        if (!line.startsWith(VARIABLE + "java.")) {
-          groups.add(new Group(sites));
-        }
-      } else if (sites != null && line.startsWith(MAIN)) {
-        sites.add(Site.of(line.substring(MAIN.length()), true));
-      } else if (sites != null && line.startsWith(ANY)) {
-        sites.add(Site.of(line.substring(ANY.length()), false));
-      }
-    }
-    return groups;
+    return PairsFile.parse(lines).variables().stream()
+        .filter(variable -> !variable.name().startsWith("java."))
+        .map(PairsFile.Variable::sites)
+        .toList();
   }
 }

@@ -3,7 +3,6 @@ package dev.redflag.benchmarks.drive;
 import dev.redflag.benchmarks.SmallPrograms;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,21 +17,17 @@ final class ExploreBench {
 
   private ExploreBench() {}
 
-  /** Measures each program, and returns 1 if an exploration did not pass. */
-  static int run(Path root, PrintStream out) throws IOException, InterruptedException {
-    try {
-      for (String program : SmallPrograms.NAMES) {
-        seconds(root, program, 1); // fills the class cache
-        double start = seconds(root, program, 1);
-        double rate = (SCHEDULES - 1) / (seconds(root, program, SCHEDULES) - start);
-        out.printf(
-            Locale.ROOT, "%s: %.0f schedules per second, after %.1f s%n", program, rate, start);
-      }
-      return 0;
-    } catch (Fork.FailedException e) {
-      out.println(e.getMessage());
-      return 1;
+  /** Measures each program, and throws if an exploration did not pass. */
+  static int run(Path root, PrintStream out)
+      throws IOException, InterruptedException, Fork.FailedException {
+    for (String program : SmallPrograms.NAMES) {
+      seconds(root, program, 1); // fills the class cache
+      double start = seconds(root, program, 1);
+      double rate = (SCHEDULES - 1) / (seconds(root, program, SCHEDULES) - start);
+      out.printf(
+          Locale.ROOT, "%s: %.0f schedules per second, after %.1f s%n", program, rate, start);
     }
+    return 0;
   }
 
   private static double seconds(Path root, String program, int schedules)
@@ -43,13 +38,6 @@ final class ExploreBench {
     command.addAll(List.of("explore", "--schedules", Integer.toString(schedules), "--", java));
     command.addAll(List.of("-cp", root.resolve("redflag-benchmarks/target/classes").toString()));
     command.addAll(List.of(SmallPrograms.class.getName(), program));
-    Path output = Files.createTempFile("redflag-bench", ".log");
-    try {
-      long start = System.nanoTime();
-      Fork.lines(command, output, TIMEOUT_SECONDS);
-      return (System.nanoTime() - start) / 1e9;
-    } finally {
-      Files.deleteIfExists(output);
-    }
+    return Fork.exec(command, TIMEOUT_SECONDS).medianMs() / 1e3;
   }
 }

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.redflag.benchmarks.Directories;
 import dev.redflag.benchmarks.Main;
 import dev.redflag.benchmarks.Measurement;
 import dev.redflag.benchmarks.Size;
@@ -16,21 +17,27 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * One measured JVM: what it measured, and what the agent found in it.
  *
  * @param findings the variable of each finding; empty for a plain run
+ * @param accurate those of them whose finding has the highest level of accuracy
  * @param pairs the two accesses of each finding that names both, the earlier one first
- * @param statistics what the agent counted, by name, where it was asked to tell
+ * @param output the lines that it printed
  */
-record Fork(
+public record Fork(
     Measurement measurement,
     List<String> findings,
+    Set<String> accurate,
     List<String> pairs,
-    Map<String, Long> statistics) {
-  private static final String WAITED = "the same in thousandths of the run";
+    List<String> output) {
+  /** The counter of the share of the run in which a thread waited. */
+  public static final String WAITED = "the same in thousandths of the run";
+
   static final String ROUNDS_FLAG = "-D" + Main.ROUNDS + "=";
 
   private static final int LINES_OF_OUTPUT = 12;
@@ -39,51 +46,29 @@ record Fork(
    * Runs a kernel in a JVM of its own.
    *
    * @param detector the detector, or null for a plain run
+   * @param jvmFlags for this JVM, after those of the options
    * @throws FailedException if the JVM fails, takes too long, or prints no measurement
    * @throws UsageException if the agent did not attach
    */
-  static Fork run(BenchOptions options, String kernel, Size size, DetectorSpec detector)
+  public static Fork run(
+      BenchOptions options, String kernel, Size size, DetectorSpec detector, String... jvmFlags)
       throws IOException, InterruptedException, UsageException, FailedException {
-    return run(options, kernel, size, detector, List.of());
-  }
-
-  /** Runs some rounds of a kernel, and measures the process from its start to its exit. */
-  static Fork whole(BenchOptions options, String kernel, DetectorSpec detector, int rounds)
-      throws IOException, InterruptedException, UsageException, FailedException {
-    return run(options, kernel, options.size(), detector, List.of(ROUNDS_FLAG + rounds));
-  }
-
-  /**
-   * The same with flags of its own.
-   *
-   * @param flags for this JVM, behind those of the options
-   */
-  static Fork run(
-      BenchOptions options, String kernel, Size size, DetectorSpec detector, List<String> flags)
-      throws IOException, InterruptedException, UsageException, FailedException {
+    List<String> flags = List.of(jvmFlags);
     Path directory = Files.createTempDirectory("redflag-bench");
-    Path output = directory.resolve("output");
     Path findings = directory.resolve("findings.json");
     try {
-      List<String> command = command(options, kernel, size, detector, findings, flags);
-      long start = System.nanoTime();
-      List<String> lines = lines(command, output, options.timeoutSeconds());
-      double elapsedMs = (System.nanoTime() - start) / 1e6;
-      Measurement measurement = measurementIn(lines);
-      if (measurement == null) {
+      Fork process =
+          exec(command(options, kernel, size, detector, findings, flags), options.timeoutSeconds());
+      List<String> lines = process.output();
+      Measurement m = measurementIn(lines);
+      if (m == null) {
         throw new FailedException("no measurement" + lastOf(lines));
       }
       if (flags.stream().anyMatch(flag -> flag.startsWith(ROUNDS_FLAG))) {
-        measurement =
-            new Measurement(
-                kernel,
-                new double[] {elapsedMs},
-                measurement.cpuMs(),
-                measurement.heapKb(),
-                measurement.rssKb());
+        m = new Measurement(kernel, process.measurement.millis(), m.cpuMs(), m.heapKb(), m.rssKb());
       }
       if (detector == null) {
-        return new Fork(measurement, List.of(), List.of(), Map.of());
+        return new Fork(m, List.of(), Set.of(), List.of(), lines);
       }
       if (!Files.isRegularFile(findings)) {
         throw new UsageException(
@@ -94,47 +79,47 @@ record Fork(
                 + lastOf(lines));
       }
       String json = Files.readString(findings);
-      return new Fork(measurement, variablesIn(json), pairsIn(json), statisticsIn(lines));
+      return new Fork(m, variablesIn(json), accurateIn(json), pairsIn(json), lines);
     } finally {
-      Files.deleteIfExists(output);
-      Files.deleteIfExists(findings);
-      Files.deleteIfExists(directory);
+      Directories.delete(directory);
     }
   }
 
+  /** Runs some rounds of a kernel, and measures the process from its start to its exit. */
+  public static Fork whole(BenchOptions options, String kernel, DetectorSpec detector, int rounds)
+      throws IOException, InterruptedException, UsageException, FailedException {
+    return run(options, kernel, options.size(), detector, ROUNDS_FLAG + rounds);
+  }
+
   /**
-   * Runs a JVM to its end.
+   * Runs any command to its end, and measures its elapsed time.
    *
-   * @param output a file for what it prints
-   * @return the lines that it printed
    * @throws FailedException if it fails or takes too long
    */
-  static List<String> lines(List<String> command, Path output, int timeoutSeconds)
+  static Fork exec(List<String> command, int timeoutSeconds)
       throws IOException, InterruptedException, FailedException {
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+    Path output = Files.createTempFile("redflag-bench", ".log");
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    long start = System.nanoTime();
+    Process process = builder.redirectOutput(output.toFile()).start();
     Thread killer = new Thread(process::destroyForcibly);
     Runtime.getRuntime().addShutdownHook(killer);
-    boolean ended;
     try {
-      ended = process.waitFor(timeoutSeconds, TimeUnit.SECONDS);
-      if (!ended) {
+      if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
         process.destroyForcibly().waitFor();
+        throw new TimedOutException(timeoutSeconds);
       }
+      double[] elapsedMs = {(System.nanoTime() - start) / 1e6};
+      List<String> lines = readLines(output);
+      if (process.exitValue() != 0) {
+        throw new FailedException("status " + process.exitValue() + lastOf(lines));
+      }
+      return new Fork(
+          new Measurement("", elapsedMs, 0, 0, 0), List.of(), Set.of(), List.of(), lines);
     } finally {
       Runtime.getRuntime().removeShutdownHook(killer);
+      Files.deleteIfExists(output);
     }
-    List<String> lines = readLines(output);
-    if (!ended) {
-      throw new FailedException("no end within " + timeoutSeconds + " s");
-    }
-    if (process.exitValue() != 0) {
-      throw new FailedException("status " + process.exitValue() + lastOf(lines));
-    }
-    return lines;
   }
 
   static List<String> command(
@@ -144,22 +129,13 @@ record Fork(
       DetectorSpec detector,
       Path findings,
       List<String> flags) {
-    List<String> command = new ArrayList<>();
-    command.add(options.jdk().resolve("bin/java").toString());
-    command.addAll(options.jvmArgs());
-    command.addAll(flags);
+    List<String> all = new ArrayList<>(flags);
     if (detector != null) {
-      command.add(detector.agentFlag(options.agent(), findings, options.switches()));
+      all.add(detector.agentFlag(options.agent(), findings, options.switches()));
     }
-    command.add("-cp");
-    command.add(System.getProperty("java.class.path"));
-    command.add(Main.class.getName());
-    command.add(kernel);
-    command.add(size == Size.QUICK ? "quick" : "full");
-    command.add(Integer.toString(options.threads()));
-    command.add(Integer.toString(options.warmUpMs(kernel)));
-    command.add(Integer.toString(options.measureMs()));
-    return command;
+    int warmUpMs = options.warmUpMs(kernel);
+    return options.command(
+        all, Main.class, kernel, size.label(), options.threads(), warmUpMs, options.measureMs());
   }
 
   /** Lines of a program's output, whatever bytes it has printed. */
@@ -168,12 +144,7 @@ record Fork(
   }
 
   static Measurement measurementIn(List<String> lines) {
-    Measurement found = null;
-    for (String line : lines) {
-      Measurement measurement = Measurement.fromLine(line);
-      found = measurement == null ? found : measurement;
-    }
-    return found;
+    return lines.stream().map(Measurement::fromLine).reduce(null, (a, b) -> b == null ? a : b);
   }
 
   /** What {@code --stats} printed; the first of several lines of one name. */
@@ -191,11 +162,8 @@ record Fork(
 
   /** The last lines of output, for a message. */
   static String lastOf(List<String> lines) {
-    StringBuilder text = new StringBuilder();
-    for (int i = Math.max(0, lines.size() - LINES_OF_OUTPUT); i < lines.size(); i++) {
-      text.append("\n    ").append(lines.get(i));
-    }
-    return text.toString();
+    int first = Math.max(0, lines.size() - LINES_OF_OUTPUT);
+    return String.join("", lines.stream().skip(first).map(line -> "\n    " + line).toList());
   }
 
   /** The variables of the findings in the agent's JSON. */
@@ -211,6 +179,18 @@ record Fork(
     } catch (JsonParseException | IllegalStateException | NullPointerException e) {
       throw new FailedException("the findings file is not as agreed: " + e.getMessage());
     }
+  }
+
+  static Set<String> accurateIn(String json) {
+    return JsonParser.parseString(json)
+        .getAsJsonObject()
+        .getAsJsonArray("findings")
+        .asList()
+        .stream()
+        .map(JsonElement::getAsJsonObject)
+        .filter(finding -> !finding.has("level") || finding.get("level").getAsInt() == 0)
+        .map(finding -> finding.get("variable").getAsString())
+        .collect(Collectors.toSet());
   }
 
   /** The two accesses of each finding in the agent's JSON, where it names both. */
@@ -234,20 +214,42 @@ record Fork(
     return site != null && !site.isJsonNull();
   }
 
-  /**
-   * The share of the run in which a thread waited, as {@code racechaser} counts it, in thousandths;
-   * -1 where it was not said.
-   */
-  int waitedPermille() {
-    return statistics.getOrDefault(WAITED, -1L).intValue();
+  /** Returns the median time of a round. */
+  public double medianMs() {
+    return measurement.medianMs();
+  }
+
+  /** Returns the peak resident memory, or the live heap if the system does not report that. */
+  public double memoryKb() {
+    return measurement.rssKb() > 0 ? measurement.rssKb() : measurement.heapKb();
+  }
+
+  /** Returns the number of variables with a finding. */
+  public double racyVariables() {
+    return Set.copyOf(findings).size();
+  }
+
+  /** Returns a counter that {@code --stats} printed, or NaN if there is none of that name. */
+  public double counter(String name) {
+    Long value = statisticsIn(output).get(name);
+    return value == null ? Double.NaN : value;
   }
 
   /** A measured JVM failed; the message says how. */
-  static final class FailedException extends Exception {
+  public static class FailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     FailedException(String message) {
       super(message);
+    }
+  }
+
+  /** A measured JVM was killed after the timeout. */
+  static final class TimedOutException extends FailedException {
+    private static final long serialVersionUID = 1L;
+
+    TimedOutException(int seconds) {
+      super("no end within " + seconds + " s");
     }
   }
 }

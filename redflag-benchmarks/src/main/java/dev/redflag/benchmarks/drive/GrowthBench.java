@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs each {@link GrowthShape} at one and at ten times its size, and compares time and memory. */
@@ -24,34 +25,33 @@ final class GrowthBench {
   private GrowthBench() {}
 
   /** Measures each shape, and returns 1 if one fails or grows too fast. */
-  static int run(Path root, PrintStream out) throws IOException, InterruptedException {
-    int status = 0;
+  static int run(Path root, PrintStream out)
+      throws IOException, InterruptedException, UsageException {
     out.println("shape          size  ms at 1x  ms at 10x   time  memory");
-    for (GrowthShape shape : GrowthShape.values()) {
-      String name = shape.name().toLowerCase(Locale.ROOT);
-      try {
-        Cost small = fastest(root, shape, shape.size());
-        Cost large = fastest(root, shape, FACTOR * shape.size());
-        double time = large.millis / small.millis;
-        double memory = large.peakKb / small.peakKb;
-        boolean exceeds = time > LIMIT || memory > LIMIT;
-        out.printf(
-            Locale.ROOT,
-            "%-10s %8d %9.0f %10.0f %5.1fx %6.1fx%s%n",
-            name,
-            shape.size(),
-            small.millis,
-            large.millis,
-            time,
-            memory,
-            exceeds ? "  more than " + LIMIT + " times" : "");
-        status = exceeds ? 1 : status;
-      } catch (Fork.FailedException e) {
-        out.println(name + ": " + e.getMessage());
-        status = 1;
-      }
+    List<String> names =
+        Stream.of(GrowthShape.values()).map(s -> s.name().toLowerCase(Locale.ROOT)).toList();
+    return Bench.forEach(names, name -> compare(name, root, out));
+  }
+
+  private static void compare(String name, Path root, PrintStream out)
+      throws IOException, InterruptedException, Fork.FailedException {
+    GrowthShape shape = GrowthShape.valueOf(name.toUpperCase(Locale.ROOT));
+    Cost small = fastest(root, shape, shape.size());
+    Cost large = fastest(root, shape, FACTOR * shape.size());
+    double time = large.millis / small.millis;
+    double memory = large.peakKb / small.peakKb;
+    out.printf(
+        Locale.ROOT,
+        "%-10s %8d %9.0f %10.0f %5.1fx %6.1fx%n",
+        name,
+        shape.size(),
+        small.millis,
+        large.millis,
+        time,
+        memory);
+    if (time > LIMIT || memory > LIMIT) {
+      throw new Fork.FailedException("it grows more than " + LIMIT + " times");
     }
-    return status;
   }
 
   private static Cost fastest(Path root, GrowthShape shape, int size)

@@ -1,18 +1,17 @@
 package dev.redflag.benchmarks.drive;
 
+import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.redflag.benchmarks.Group;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Writes results as JSON: {@code rows}, {@code geomean}, and beside them how it was measured. */
 final class JsonResults {
   private static final MathContext FOUR_DIGITS = new MathContext(4);
+  private static final Gson GSON = new GsonBuilder().setPrettyPrinting().serializeNulls().create();
 
   private JsonResults() {}
 
@@ -21,50 +20,38 @@ final class JsonResults {
     document.addProperty("jdk", jdkVersion);
     document.addProperty("threads", options.threads());
     document.addProperty("forks", options.forks());
-    document.addProperty("size", options.size().name().toLowerCase(Locale.ROOT));
-    document.add("switches", strings(options.switches()));
-    JsonArray rows = new JsonArray();
-    for (Row row : results.rows()) {
-      rows.add(toJson(row));
-    }
-    document.add("rows", rows);
+    document.addProperty("size", options.size().label());
+    document.add("switches", GSON.toJsonTree(options.switches()));
+    document.add("rows", GSON.toJsonTree(results.rows().stream().map(row -> toJson(row)).toList()));
     document.add("geomean", toJson(results.means(null)));
     JsonObject groups = new JsonObject();
     for (Group group : Group.values()) {
       groups.add(group.label(), toJson(results.means(group)));
     }
     document.add("groups", groups);
-    JsonArray failures = new JsonArray();
-    for (Results.Failure failure : results.failures()) {
-      JsonObject object = new JsonObject();
-      object.addProperty("benchmark", failure.benchmark());
-      object.addProperty("detector", failure.detector());
-      object.addProperty("reason", failure.reason());
-      failures.add(object);
-    }
-    document.add("failures", failures);
-    return new GsonBuilder().setPrettyPrinting().serializeNulls().create().toJson(document) + "\n";
+    document.add("failures", GSON.toJsonTree(results.failures()));
+    return GSON.toJson(document) + "\n";
   }
 
   private static JsonObject toJson(Row row) {
     JsonObject object = new JsonObject();
     object.addProperty("benchmark", row.benchmark());
     object.addProperty("detector", row.detector());
-    object.addProperty("base_ms", rounded(row.baseMs()));
-    object.addProperty("ms", rounded(row.ms()));
+    object.addProperty("base_ms", rounded(row.plain().medianMs()));
+    object.addProperty("ms", rounded(row.woven().medianMs()));
     object.addProperty("slowdown", rounded(row.slowdown()));
     object.addProperty("memory_ratio", rounded(row.memoryRatio()));
     object.addProperty("warnings", row.warnings());
     object.addProperty("group", row.group().label());
-    object.addProperty("size", row.size().name().toLowerCase(Locale.ROOT));
-    object.addProperty("spread", rounded(row.spread()));
-    object.addProperty("slowdown_low", rounded(row.lowestMs() / row.baseMs()));
-    object.addProperty("slowdown_high", rounded(row.highestMs() / row.baseMs()));
+    object.addProperty("size", row.size().label());
+    object.addProperty("spread", rounded(row.woven().spread()));
+    object.addProperty("slowdown_low", rounded(row.lowestSlowdown()));
+    object.addProperty("slowdown_high", rounded(row.highestSlowdown()));
     object.addProperty("cpu_ratio", rounded(row.cpuRatio()));
     object.addProperty("heap_ratio", rounded(row.heapRatio()));
-    object.add("variables", strings(row.variables()));
-    object.add("unexpected", strings(row.unexpected()));
-    object.add("missed", strings(row.missed()));
+    object.add("variables", GSON.toJsonTree(row.woven().variables()));
+    object.add("unexpected", GSON.toJsonTree(row.unexpected()));
+    object.add("missed", GSON.toJsonTree(row.missed()));
     return object;
   }
 
@@ -78,12 +65,6 @@ final class JsonResults {
           object.add(detector, values);
         });
     return object;
-  }
-
-  private static JsonArray strings(List<String> values) {
-    JsonArray array = new JsonArray();
-    values.forEach(array::add);
-    return array;
   }
 
   private static BigDecimal rounded(double value) {

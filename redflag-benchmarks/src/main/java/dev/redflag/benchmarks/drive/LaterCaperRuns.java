@@ -3,7 +3,6 @@ package dev.redflag.benchmarks.drive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,37 +41,23 @@ final class LaterCaperRuns {
       pairs = CodePairs.file(options, root, kernel);
     }
     Path seen = Path.of(pairs + ".seen");
-    List<String> switches = new ArrayList<>(detector.switches());
-    switches.add("pairs=" + pairs);
-    DetectorSpec withPairs = new DetectorSpec(detector.name(), List.copyOf(switches));
+    DetectorSpec withPairs = detector.with("pairs=" + pairs);
     byte[] earlier = seenEarlier.get(detector);
     if (earlier == null) {
       Files.deleteIfExists(seen);
       for (int run = 0; run < EARLIER_RUNS; run++) {
-        System.out.println(kernel + ", " + detector.label() + ": " + observe(withPairs));
+        List<String> lines = Fork.whole(options, kernel, withPairs, rounds).output();
+        String counts =
+            lines.stream()
+                .filter(line -> line.contains("may have raced"))
+                .findFirst()
+                .orElseThrow(() -> new Fork.FailedException("no pair counts" + Fork.lastOf(lines)));
+        System.out.println(kernel + ", " + detector.label() + ": " + counts);
       }
       seenEarlier.put(detector, Files.readAllBytes(seen));
     } else {
       Files.write(seen, earlier);
     }
     return withPairs;
-  }
-
-  /** Runs the program, and returns Caper's counts of sites and pairs. */
-  private String observe(DetectorSpec detector)
-      throws IOException, InterruptedException, Fork.FailedException {
-    List<String> command =
-        Fork.command(
-            options,
-            kernel,
-            options.size(),
-            detector,
-            Path.of(pairs + ".json"),
-            List.of(Fork.ROUNDS_FLAG + rounds));
-    List<String> lines = Fork.lines(command, Path.of(pairs + ".log"), options.timeoutSeconds());
-    return lines.stream()
-        .filter(line -> line.contains("may have raced"))
-        .findFirst()
-        .orElseThrow(() -> new Fork.FailedException("no pair counts" + Fork.lastOf(lines)));
   }
 }

@@ -1,12 +1,10 @@
 package dev.redflag.benchmarks.drive;
 
 import dev.redflag.benchmarks.Size;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -14,80 +12,61 @@ import java.util.function.Predicate;
  * slowdown with the memory in brackets. What failed is a dash, and left out of the mean.
  */
 final class MarkdownTable {
-  private static final String FAILED = "-";
-
   private final Results results;
   private final BenchOptions options;
-  private final List<String> detectors;
   private final StringBuilder text = new StringBuilder();
 
   private MarkdownTable(Results results, BenchOptions options) {
     this.results = results;
     this.options = options;
-    this.detectors = options.detectors().stream().map(DetectorSpec::label).toList();
   }
 
   static String of(Results results, BenchOptions options) {
     MarkdownTable table = new MarkdownTable(results, options);
-    table.line("program", "plain, ms", options.detectors().stream().map(table::heading).toList());
-    table.line("---", "---", Collections.nCopies(table.detectors.size(), "---"));
+    String smaller = options.size() == Size.FULL ? ", quick inputs" : "";
+    table.line("program", "plain, ms", d -> "`" + d.label() + "`" + (d.isSlow() ? smaller : ""));
+    table.line("---", "---", detector -> "---");
     table.part("kernels", program -> !BenchOptions.isReal(program));
     table.part("real programs", BenchOptions::isReal);
     return table.text.toString();
   }
 
-  private String heading(DetectorSpec detector) {
-    boolean smaller = detector.isSlow() && options.size() == Size.FULL;
-    return "`" + detector.label() + "`" + (smaller ? ", quick inputs" : "");
-  }
-
-  /**
-   * Some of the programs, and their means; one that leaves a program out says of how many it is.
-   */
+  /** Some programs, and their means; one that leaves a program out says of how many it is. */
   private void part(String name, Predicate<String> within) {
     List<String> programs = options.kernels().stream().filter(within).toList();
-    if (programs.isEmpty()) {
-      return;
+    for (String program : programs) {
+      String plain =
+          results.rows().stream()
+              .filter(row -> row.benchmark().equals(program) && row.size() == options.size())
+              .map(row -> number(row.plain().medianMs()))
+              .findFirst()
+              .orElse("-");
+      line("`" + program + "`", plain, cells(List.of(program), ""));
     }
-    programs.forEach(this::program);
-    Map<String, Results.Mean> means = results.meansOf(row -> within.test(row.benchmark()));
-    List<String> cells = new ArrayList<>();
-    for (String detector : detectors) {
-      Results.Mean mean = means.get(detector);
-      cells.add(
-          mean == null
-              ? FAILED
-              : "**"
-                  + cell(mean.slowdown(), mean.memoryRatio())
-                  + "**"
-                  + (mean.rows() < programs.size() ? " of " + mean.rows() : ""));
+    if (!programs.isEmpty()) {
+      line("**" + name + "**", "", cells(programs, "**"));
     }
-    line("**" + name + "**", "", cells);
   }
 
-  private void program(String name) {
-    String plain = FAILED;
-    Map<String, String> cells = new HashMap<>();
-    for (Row row : results.rows()) {
-      if (row.benchmark().equals(name)) {
-        plain = row.size() == options.size() ? number(row.baseMs()) : plain;
-        cells.put(row.detector(), cell(row.slowdown(), row.memoryRatio()));
+  private Function<DetectorSpec, String> cells(List<String> programs, String emphasis) {
+    Map<String, Results.Mean> means = results.meansOf(row -> programs.contains(row.benchmark()));
+    return detector -> {
+      Results.Mean mean = means.get(detector.label());
+      if (mean == null) {
+        return "-";
       }
-    }
-    line(
-        "`" + name + "`",
-        plain,
-        detectors.stream().map(d -> cells.getOrDefault(d, FAILED)).toList());
+      String cell = number(mean.slowdown()) + " (" + number(mean.memoryRatio()) + ")";
+      return emphasis
+          + cell
+          + emphasis
+          + (mean.rows() < programs.size() ? " of " + mean.rows() : "");
+    };
   }
 
-  private void line(String program, String plain, List<String> cells) {
+  private void line(String program, String plain, Function<DetectorSpec, String> cell) {
     text.append("| " + program + " | " + plain + " |");
-    cells.forEach(cell -> text.append(" " + cell + " |"));
+    options.detectors().forEach(detector -> text.append(" " + cell.apply(detector) + " |"));
     text.append('\n');
-  }
-
-  private static String cell(double slowdown, double memory) {
-    return number(slowdown) + " (" + number(memory) + ")";
   }
 
   private static String number(double value) {

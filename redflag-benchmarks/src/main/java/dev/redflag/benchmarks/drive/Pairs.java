@@ -12,7 +12,7 @@ import java.util.Set;
  * location in several threads that no lock protects, as Eraser does. From such pairs RaceChaser's
  * paper took those that it measured with (section 8.2).
  */
-final class Pairs {
+public final class Pairs {
   private static final DetectorSpec PROVING = new DetectorSpec("fasttrack", List.of());
   private static final DetectorSpec SUSPECTING = new DetectorSpec("eraser", List.of());
 
@@ -54,7 +54,7 @@ final class Pairs {
   }
 
   /** Without those that two reads make, and without repeats, in whatever order of the two. */
-  static List<String> distinct(List<String> pairs) {
+  public static List<String> distinct(List<String> pairs) {
     Set<String> known = new LinkedHashSet<>();
     for (String pair : pairs) {
       boolean twoReads = pair.split("#read", -1).length > 2;

@@ -3,7 +3,6 @@ package dev.redflag.benchmarks.drive;
 import dev.redflag.benchmarks.KnownRaces;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +28,9 @@ final class PauseBench {
 
   private PauseBench() {}
 
-  /** Prints the median of each figure over several JVMs, and returns 1 if one of them failed. */
-  static int run(Path root, PrintStream out) throws IOException, InterruptedException {
+  /** Prints the median of each figure over several JVMs, and throws if one of them failed. */
+  static int run(Path root, PrintStream out)
+      throws IOException, InterruptedException, Fork.FailedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = root.resolve("redflag-benchmarks/target/classes").toString();
     List<String> plain = List.of(java, "-cp", classes, KnownRaces.class.getName());
@@ -38,31 +38,23 @@ final class PauseBench {
     checked.add(root.resolve("redflag-cli/target/redflag-cli.jar").toString());
     checked.addAll(List.of("run", "--exit-code", "0", "--"));
     checked.addAll(plain);
-    Path output = Files.createTempFile("redflag-bench", ".log");
-    try {
-      List<String> ofPlain = new ArrayList<>();
-      List<String> ofChecked = new ArrayList<>();
-      for (int fork = 0; fork < FORKS; fork++) {
-        ofPlain.addAll(Fork.lines(plain, output, TIMEOUT_SECONDS));
-        ofChecked.addAll(Fork.lines(checked, output, TIMEOUT_SECONDS));
-      }
-      out.printf(
-          Locale.ROOT, "%-48s %10s %10s%n", "Median of " + FORKS + " JVMs", "plain", "checked");
-      for (Figure figure : FIGURES) {
-        out.printf(
-            Locale.ROOT,
-            "%-48s %10.1f %10.1f%n",
-            figure.title(),
-            median(ofPlain, figure),
-            median(ofChecked, figure));
-      }
-      return 0;
-    } catch (Fork.FailedException e) {
-      out.println(e.getMessage());
-      return 1;
-    } finally {
-      Files.deleteIfExists(output);
+    List<String> ofPlain = new ArrayList<>();
+    List<String> ofChecked = new ArrayList<>();
+    for (int fork = 0; fork < FORKS; fork++) {
+      ofPlain.addAll(Fork.exec(plain, TIMEOUT_SECONDS).output());
+      ofChecked.addAll(Fork.exec(checked, TIMEOUT_SECONDS).output());
     }
+    out.printf(
+        Locale.ROOT, "%-48s %10s %10s%n", "Median of " + FORKS + " JVMs", "plain", "checked");
+    for (Figure figure : FIGURES) {
+      out.printf(
+          Locale.ROOT,
+          "%-48s %10.1f %10.1f%n",
+          figure.title(),
+          median(ofPlain, figure),
+          median(ofChecked, figure));
+    }
+    return 0;
   }
 
   private static double median(List<String> lines, Figure figure) {

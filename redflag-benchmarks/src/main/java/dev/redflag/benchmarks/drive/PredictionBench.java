@@ -27,34 +27,25 @@ final class PredictionBench {
   static int run(List<String> millions, Path root, PrintStream out)
       throws IOException, InterruptedException, UsageException {
     if (!millions.stream().allMatch(word -> word.matches("[1-9]\\d{0,2}"))) {
-      throw new UsageException(
-          UsageException.WRONG_USE, "--prediction takes only millions of events, from 1 to 999");
+      throw new UsageException("--prediction takes only millions of events, from 1 to 999");
     }
-    int status = 0;
-    for (String length : millions.isEmpty() ? DEFAULT_MILLIONS : millions) {
-      try {
-        measure(Long.parseLong(length) * 1_000_000, root, out);
-      } catch (Fork.FailedException e) {
-        out.println(length + " million events: " + e.getMessage());
-        status = 1;
-      }
-    }
-    return status;
+    return Bench.forEach(
+        millions.isEmpty() ? DEFAULT_MILLIONS : millions,
+        length -> measure(Long.parseLong(length) * 1_000_000, root, out));
   }
 
   private static void measure(long wanted, Path root, PrintStream out)
       throws IOException, InterruptedException, Fork.FailedException {
     Path trace = Files.createTempFile("redflag-bench", ".std");
-    Path output = Files.createTempFile("redflag-bench", ".log");
     trace.toFile().deleteOnExit(); // it can take gigabytes
     try {
       long events;
       try (Writer writer = Files.newBufferedWriter(trace)) {
         events = SyntheticTrace.write(wanted, writer);
       }
-      long start = System.nanoTime();
-      List<String> lines = Fork.lines(command(root, trace), output, TIMEOUT_SECONDS);
-      long nanos = System.nanoTime() - start;
+      Fork replay = Fork.exec(command(root, trace), TIMEOUT_SECONDS);
+      List<String> lines = replay.output();
+      long nanos = (long) (replay.medianMs() * 1e6);
       long predicted = lines.stream().filter(l -> l.contains("Confidence: predicted")).count();
       out.printf(
           Locale.ROOT,
@@ -71,7 +62,6 @@ final class PredictionBench {
       }
     } finally {
       Files.deleteIfExists(trace);
-      Files.deleteIfExists(output);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.redflag.benchmarks.drive;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -11,89 +10,50 @@ import java.util.Locale;
  */
 final class Proved {
   private static final String ROW = "%-12s %8s %12s %12s %16s%n";
+  private static final DetectorSpec CHASER = new DetectorSpec("racechaser", List.of("stats=true"));
+  private static final DetectorSpec LITE = new DetectorSpec("litehb", List.of());
 
-  private final BenchOptions options;
-  private final int runs;
-  private final StringBuilder table = new StringBuilder();
-
-  /** Races that were proved at least once, and at least twice. */
-  private static final class Count {
-    private int once;
-    private int twice;
-
-    void add(int proved) {
-      once += proved >= 1 ? 1 : 0;
-      twice += proved >= 2 ? 1 : 0;
-    }
-
-    @Override
-    public String toString() {
-      return once + " (" + twice + ")";
-    }
-  }
-
-  Proved(BenchOptions options, int runs) {
-    this.options = options;
-    this.runs = runs;
-  }
+  private Proved() {}
 
   /** Runs all programs and prints the table; returns the driver's status. */
-  int run() throws IOException, InterruptedException, UsageException {
-    row("benchmark", "races", "racechaser", "litehb", "most waited, %");
-    int status = 0;
-    for (String kernel : options.kernels()) {
-      try {
-        List<String> races = Pairs.racing(options, kernel);
-        if (!races.isEmpty()) {
-          prove(kernel, races);
-        }
-      } catch (Fork.FailedException e) {
-        System.err.println("bench: " + kernel + " failed: " + e.getMessage());
-        status = 1;
-      }
-    }
-    System.out.print(table);
-    return status;
+  static int run(BenchOptions options) throws IOException, InterruptedException, UsageException {
+    System.out.printf(ROW, "benchmark", "races", "racechaser", "litehb", "most waited, %");
+    return Bench.forEach(options.kernels(), kernel -> prove(options, kernel));
   }
 
-  private void prove(String kernel, List<String> races)
+  private static void prove(BenchOptions options, String kernel)
       throws IOException, InterruptedException, UsageException, Fork.FailedException {
-    Count chased = new Count();
-    Count ordered = new Count();
-    int mostWaited = 0;
+    List<String> races = Pairs.racing(options, kernel);
+    Plan plan = new Plan();
     for (String race : races) {
-      System.err.println("bench: " + kernel + ", " + race);
-      List<Fork> forks = forks(kernel, "racechaser", List.of("stats=true"), race);
-      chased.add(found(forks));
-      for (Fork fork : forks) {
-        mostWaited = Math.max(mostWaited, fork.waitedPermille());
+      for (int run = 0; run < options.proved(); run++) {
+        String pair = run % 2 == 0 ? race : Pairs.turned(race);
+        for (DetectorSpec spec : List.of(CHASER, LITE)) {
+          plan.add(
+              race, spec.name(), () -> Fork.run(options, kernel, options.size(), spec.of(pair)));
+        }
       }
-      ordered.add(found(forks(kernel, "litehb", List.of(), race)));
     }
-    row(
-        kernel,
-        Integer.toString(races.size()),
-        chased.toString(),
-        ordered.toString(),
-        String.format(Locale.ROOT, "%.1f", mostWaited / 10.0));
+    plan.runOrFail();
+    List<Samples> chased = races.stream().map(race -> plan.get(race, CHASER.name())).toList();
+    List<Samples> ordered = races.stream().map(race -> plan.get(race, LITE.name())).toList();
+    chased.stream()
+        .flatMap(samples -> samples.forks().stream())
+        .map(fork -> fork.counter(Fork.WAITED) / 10)
+        .max(Double::compare)
+        .map(most -> String.format(Locale.ROOT, "%.1f", most))
+        .ifPresent(
+            most ->
+                System.out.printf(ROW, kernel, races.size(), count(chased), count(ordered), most));
   }
 
-  private List<Fork> forks(String kernel, String detector, List<String> switches, String race)
-      throws IOException, InterruptedException, UsageException, Fork.FailedException {
-    List<Fork> forks = new ArrayList<>();
-    DetectorSpec spec = new DetectorSpec(detector, switches);
-    for (int run = 0; run < runs; run++) {
-      String pair = run % 2 == 0 ? race : Pairs.turned(race);
-      forks.add(Fork.run(options, kernel, options.size(), spec.of(pair)));
-    }
-    return forks;
-  }
-
-  private static int found(List<Fork> forks) {
-    return (int) forks.stream().filter(fork -> !fork.findings().isEmpty()).count();
-  }
-
-  private void row(Object... cells) {
-    table.append(String.format(Locale.ROOT, ROW, cells));
+  /** Races that were proved at least once, and at least twice. */
+  private static String count(List<Samples> races) {
+    List<Long> proofs =
+        races.stream()
+            .map(r -> r.forks().stream().filter(f -> !f.findings().isEmpty()).count())
+            .toList();
+    long twice = proofs.stream().filter(n -> n >= 2).count();
+    return proofs.stream().filter(n -> n >= 1).count() + " (" + twice + ")";
   }
 }

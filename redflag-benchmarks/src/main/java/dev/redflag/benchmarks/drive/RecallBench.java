@@ -2,9 +2,9 @@ package dev.redflag.benchmarks.drive;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -26,37 +26,36 @@ final class RecallBench {
     }
   }
 
-  /** Runs the programs and prints the table. Returns the number of programs that failed. */
-  static int run(BenchOptions options, PrintStream out)
+  /** Runs the programs, prints the table, and returns the exit status. */
+  static int run(List<String> words, Path root, PrintStream out)
       throws IOException, InterruptedException, UsageException {
-    DetectorSpec precise = options.detectors().get(0);
-    List<String> switches = new ArrayList<>(precise.switches());
-    switches.add("mode=fast");
-    DetectorSpec fast = new DetectorSpec(precise.name(), switches);
+    BenchOptions options =
+        BenchOptions.parse(WholeBench.DEFAULTS + " --forks 5", words, root)
+            .requireWholePrograms("--recall");
     List<Variables> all = new ArrayList<>();
-    for (String kernel : options.kernels()) {
-      try {
-        int rounds = WholeBench.calibrate(options, kernel);
-        Variables found = new Variables(kernel, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
-        for (int fork = 0; fork < options.forks(); fork++) {
-          System.err.println("bench: " + kernel + ", " + rounds + " rounds");
-          found.reference().addAll(Fork.whole(options, kernel, precise, rounds).findings());
-          found.fast().addAll(Fork.whole(options, kernel, fast, rounds).findings());
-          found.control().addAll(Fork.whole(options, kernel, precise, rounds).findings());
-        }
-        all.add(found);
-      } catch (Fork.FailedException e) {
-        out.println(kernel + " failed: " + e.getMessage());
-      }
-    }
+    int status = Bench.forEach(options.kernels(), kernel -> all.add(measure(options, kernel)));
     out.print(table(all));
-    return options.kernels().size() - all.size();
+    return status;
+  }
+
+  private static Variables measure(BenchOptions options, String kernel)
+      throws IOException, InterruptedException, UsageException, Fork.FailedException {
+    DetectorSpec precise = options.detectors().get(0);
+    DetectorSpec fast = precise.with("mode=fast");
+    int rounds = WholeBench.calibrate(options, kernel);
+    Variables found = new Variables(kernel, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    for (int fork = 0; fork < options.forks(); fork++) {
+      System.err.println("bench: " + kernel + ", " + rounds + " rounds");
+      found.reference().addAll(Fork.whole(options, kernel, precise, rounds).findings());
+      found.fast().addAll(Fork.whole(options, kernel, fast, rounds).findings());
+      found.control().addAll(Fork.whole(options, kernel, precise, rounds).findings());
+    }
+    return found;
   }
 
   static String table(List<Variables> all) {
     StringBuilder text =
-        new StringBuilder(
-            String.format(Locale.ROOT, ROW, "benchmark", "variables", "fast", "precise again"));
+        new StringBuilder(ROW.formatted("benchmark", "variables", "fast", "precise again"));
     all.forEach(one -> text.append(row(one.program(), List.of(one))));
     text.append(row("total", all));
     for (Variables one : all) {
@@ -77,13 +76,9 @@ final class RecallBench {
 
   private static String row(String label, List<Variables> programs) {
     long total = programs.stream().mapToLong(p -> p.reference().size()).sum();
-    return String.format(
-        Locale.ROOT,
-        ROW,
-        label,
-        total,
-        share(programs.stream().mapToLong(p -> p.foundBy(p.fast())).sum(), total),
-        share(programs.stream().mapToLong(p -> p.foundBy(p.control())).sum(), total));
+    long fast = programs.stream().mapToLong(p -> p.foundBy(p.fast())).sum();
+    long control = programs.stream().mapToLong(p -> p.foundBy(p.control())).sum();
+    return ROW.formatted(label, total, share(fast, total), share(control, total));
   }
 
   private static String share(long found, long total) {

@@ -9,18 +9,29 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** All rows of one run of the driver, and what failed. */
-final class Results {
+public final class Results {
   private final List<Row> rows = new ArrayList<>();
   private final List<Failure> failures = new ArrayList<>();
 
   /** A program that could not be measured; the detector is null for its plain run. */
-  record Failure(String benchmark, String detector, String reason) {}
+  public record Failure(String benchmark, String detector, String reason) {
+    @Override
+    public String toString() {
+      return benchmark
+          + (detector == null ? " plain" : " under " + detector)
+          + " failed: "
+          + reason;
+    }
+  }
 
   /** The geometric means of a detector's rows. */
   record Mean(double slowdown, double cpuRatio, double memoryRatio, int rows) {}
 
+  /** Adds a row, unless one of its JVMs failed. */
   void add(Row row) {
-    rows.add(row);
+    if (Double.isFinite(row.plain().medianMs() + row.woven().medianMs())) {
+      rows.add(row);
+    }
   }
 
   void fail(Failure failure) {
@@ -42,30 +53,19 @@ final class Results {
 
   /** The same of some rows. */
   Map<String, Mean> meansOf(Predicate<Row> within) {
-    Map<String, List<Row>> byDetector = new LinkedHashMap<>();
-    for (Row row : rows) {
-      if (within.test(row)) {
-        byDetector.computeIfAbsent(row.detector(), name -> new ArrayList<>()).add(row);
-      }
-    }
     Map<String, Mean> means = new LinkedHashMap<>();
-    byDetector.forEach(
-        (detector, its) ->
-            means.put(
-                detector,
-                new Mean(
-                    geometricMean(its, Row::slowdown),
-                    geometricMean(its, Row::cpuRatio),
-                    geometricMean(its, Row::memoryRatio),
-                    its.size())));
+    List<Row> some = rows.stream().filter(within).toList();
+    for (Row first : some) {
+      List<Row> its = some.stream().filter(row -> row.detector().equals(first.detector())).toList();
+      double slowdown = mean(its, Row::slowdown);
+      means.put(
+          first.detector(),
+          new Mean(slowdown, mean(its, Row::cpuRatio), mean(its, Row::memoryRatio), its.size()));
+    }
     return means;
   }
 
-  private static double geometricMean(List<Row> rows, ToDoubleFunction<Row> value) {
-    double logs = 0;
-    for (Row row : rows) {
-      logs += Math.log(value.applyAsDouble(row));
-    }
-    return Math.exp(logs / rows.size());
+  private static double mean(List<Row> rows, ToDoubleFunction<Row> value) {
+    return Interval.of(rows.stream().mapToDouble(value).toArray()).mean();
   }
 }

@@ -5,43 +5,67 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
-/** The forks of one program under one detector, or plain. */
-final class Samples {
+/**
+ * The forks of one program under one detector, or plain. Their figures are infinite if a fork timed
+ * out, and NaN if one failed otherwise or none ran.
+ */
+public final class Samples {
   private final List<Fork> forks = new ArrayList<>();
+  private Fork.FailedException failure;
 
   void add(Fork fork) {
     forks.add(fork);
   }
 
-  boolean isEmpty() {
-    return forks.isEmpty();
+  void fail(Fork.FailedException cause) {
+    failure = cause;
+    forks.clear();
+  }
+
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  /** Returns the forks; none after a failure. */
+  public List<Fork> forks() {
+    return List.copyOf(forks);
+  }
+
+  /** Returns the median of a figure over the forks. */
+  public double median(ToDoubleFunction<Fork> figure) {
+    if (forks.isEmpty()) {
+      return failure instanceof Fork.TimedOutException ? Double.POSITIVE_INFINITY : Double.NaN;
+    }
+    return Measurement.median(forks.stream().mapToDouble(figure).toArray());
+  }
+
+  /** Returns a figure of each fork, divided by that of the plain fork of the same repetition. */
+  public DoubleStream ratios(Samples plain, ToDoubleFunction<Fork> figure) {
+    if (plain.forks.isEmpty() || forks.isEmpty()) {
+      return DoubleStream.of((plain.forks.isEmpty() ? plain : this).median(figure));
+    }
+    double[] ratios = forks.stream().mapToDouble(figure).toArray();
+    Arrays.setAll(ratios, i -> ratios[i] / figure.applyAsDouble(plain.forks.get(i)));
+    return Arrays.stream(ratios);
   }
 
   /** The median over the forks of each fork's median. */
   double medianMs() {
-    return Measurement.median(
-        forks.stream().mapToDouble(fork -> fork.measurement().medianMs()).toArray());
+    return median(Fork::medianMs);
   }
 
   /** Returns the lowest and the highest of the forks' medians. */
   DoubleSummaryStatistics rangeMs() {
-    return forks.stream().mapToDouble(fork -> fork.measurement().medianMs()).summaryStatistics();
-  }
-
-  /** The median over the forks of the processor time of a run. */
-  double cpuMs() {
-    return Measurement.median(
-        forks.stream().mapToDouble(fork -> fork.measurement().cpuMs()).toArray());
+    return forks.stream().mapToDouble(Fork::medianMs).summaryStatistics();
   }
 
   /** The interquartile range of all measured runs over their median. */
   double spread() {
     double[] all =
-        forks.stream()
-            .flatMapToDouble(fork -> Arrays.stream(fork.measurement().millis()))
-            .toArray();
+        forks.stream().flatMapToDouble(f -> Arrays.stream(f.measurement().millis())).toArray();
     Arrays.sort(all);
     double range = quantile(all, 0.75) - quantile(all, 0.25);
     return range / Measurement.median(all);
@@ -55,27 +79,8 @@ final class Samples {
     return sorted[below] + (place - below) * (sorted[above] - sorted[below]);
   }
 
-  /** The median high water of resident memory; 0 where the system does not say. */
-  double rssKb() {
-    return Measurement.median(
-        forks.stream().mapToDouble(fork -> fork.measurement().rssKb()).toArray());
-  }
-
-  /** The median of the heap in use after the last run. */
-  double heapKb() {
-    return Measurement.median(
-        forks.stream().mapToDouble(fork -> fork.measurement().heapKb()).toArray());
-  }
-
-  /** The most findings that a fork had. */
-  int warnings() {
-    return forks.stream().mapToInt(fork -> fork.findings().size()).max().orElse(0);
-  }
-
   /** The variables that were found to race, in any fork. */
   List<String> variables() {
-    TreeSet<String> all = new TreeSet<>();
-    forks.forEach(fork -> all.addAll(fork.findings()));
-    return List.copyOf(all);
+    return forks.stream().flatMap(fork -> fork.findings().stream()).distinct().sorted().toList();
   }
 }

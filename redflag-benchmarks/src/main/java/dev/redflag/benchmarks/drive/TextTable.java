@@ -5,74 +5,60 @@ import java.util.Locale;
 
 /** Writes results as a table for a terminal. */
 final class TextTable {
-  private static final String ROW = "%-12s %-5s %-24s %10s %10s %6s %9s %7s %7s %9s  %s%n";
+  private static final String HEAD =
+      "benchmark    size  detector                   plain ms         ms    +-%%  slowdown     cpu"
+          + "  memory  warnings  %s";
+  private static final String ROW =
+      "%-12s %-5s %-24s %10.1f %10.1f %6.0f %9.2f %7.2f %7.2f %9s  %s";
+  private static final String MEAN = "%-12s %-5s %-24s %38.2f %7.2f %7.2f";
+
+  private final StringBuilder text = new StringBuilder();
 
   private TextTable() {}
 
   static String of(Results results) {
-    StringBuilder text = new StringBuilder();
-    line(
-        text,
-        "benchmark",
-        "size",
-        "detector",
-        "plain ms",
-        "ms",
-        "+-%",
-        "slowdown",
-        "cpu",
-        "memory",
-        "warnings",
-        results.rows().stream().anyMatch(row -> row.lowestMs() < row.highestMs()) ? "range" : "");
-    for (Row row : results.rows()) {
-      line(
-          text,
-          row.benchmark(),
-          row.size().name().toLowerCase(Locale.ROOT),
-          row.detector(),
-          number("%.1f", row.baseMs()),
-          number("%.1f", row.ms()),
-          number("%.0f", 100 * row.spread()),
-          number("%.2f", row.slowdown()),
-          number("%.2f", row.cpuRatio()),
-          number("%.2f", row.memoryRatio()),
-          row.warnings() + marks(row),
-          range(row));
-    }
+    TextTable table = new TextTable();
+    table.line(HEAD, results.rows().stream().allMatch(r -> range(r).isEmpty()) ? "" : "range");
+    results.rows().forEach(table::row);
     for (Group group : Group.values()) {
-      means(text, results, group, "mean " + group.label());
+      results.means(group).forEach((d, mean) -> table.mean("mean " + group.label(), d, mean));
     }
-    means(text, results, null, "mean of all");
-    notes(text, results);
-    return text.toString();
+    results.means(null).forEach((detector, mean) -> table.mean("mean of all", detector, mean));
+    for (Row row : results.rows()) {
+      String who = row.detector() + " on " + row.benchmark();
+      row.unexpected()
+          .forEach(v -> table.line("%s warns of %s, which is not meant to race", who, v));
+      row.missed()
+          .forEach(v -> table.line("%s does not warn of %s, which races on purpose", who, v));
+    }
+    results.failures().forEach(failure -> table.line("%s", failure));
+    return table.text.toString();
   }
 
-  private static void means(StringBuilder text, Results results, Group group, String label) {
-    results
-        .means(group)
-        .forEach(
-            (detector, mean) ->
-                line(
-                    text,
-                    label,
-                    mean.rows() + "x",
-                    detector,
-                    "",
-                    "",
-                    "",
-                    number("%.2f", mean.slowdown()),
-                    number("%.2f", mean.cpuRatio()),
-                    number("%.2f", mean.memoryRatio()),
-                    "",
-                    ""));
+  private void row(Row row) {
+    line(
+        ROW,
+        row.benchmark(),
+        row.size().label(),
+        row.detector(),
+        row.plain().medianMs(),
+        row.woven().medianMs(),
+        100 * row.woven().spread(),
+        row.slowdown(),
+        row.cpuRatio(),
+        row.memoryRatio(),
+        row.warnings() + marks(row),
+        range(row));
+  }
+
+  private void mean(String label, String detector, Results.Mean m) {
+    line(MEAN, label, m.rows() + "x", detector, m.slowdown(), m.cpuRatio(), m.memoryRatio());
   }
 
   /** The slowdowns of the fastest and the slowest JVM, if there were several. */
   private static String range(Row row) {
-    return row.lowestMs() < row.highestMs()
-        ? number("%.2f", row.lowestMs() / row.baseMs())
-            + " to "
-            + number("%.2f", row.highestMs() / row.baseMs())
+    return row.lowestSlowdown() < row.highestSlowdown()
+        ? String.format(Locale.ROOT, "%.2f to %.2f", row.lowestSlowdown(), row.highestSlowdown())
         : "";
   }
 
@@ -81,33 +67,8 @@ final class TextTable {
     return (row.unexpected().isEmpty() ? "" : "+") + (row.missed().isEmpty() ? "" : "-");
   }
 
-  private static void notes(StringBuilder text, Results results) {
-    for (Row row : results.rows()) {
-      for (String variable : row.unexpected()) {
-        note(text, row, "warns of " + variable + ", which is not meant to race");
-      }
-      for (String variable : row.missed()) {
-        note(text, row, "does not warn of " + variable + ", which races on purpose");
-      }
-    }
-    for (Results.Failure failure : results.failures()) {
-      String how = failure.detector() == null ? "plain" : "under " + failure.detector();
-      text.append(failure.benchmark()).append(' ').append(how).append(" failed: ");
-      text.append(failure.reason()).append(System.lineSeparator());
-    }
-  }
-
-  private static void note(StringBuilder text, Row row, String what) {
-    text.append(row.detector()).append(" on ").append(row.benchmark()).append(' ').append(what);
+  private void line(String format, Object... cells) {
+    text.append(String.format(Locale.ROOT, format, cells).stripTrailing());
     text.append(System.lineSeparator());
-  }
-
-  private static void line(StringBuilder text, Object... cells) {
-    text.append(String.format(Locale.ROOT, ROW, cells).stripTrailing());
-    text.append(System.lineSeparator());
-  }
-
-  private static String number(String format, double value) {
-    return String.format(Locale.ROOT, format, value);
   }
 }

@@ -12,6 +12,11 @@ public final class UsageException extends Exception {
 
   private final int status;
 
+  /** Creates one for a usage error. */
+  public UsageException(String message) {
+    this(WRONG_USE, message);
+  }
+
   /** Creates one with the exit status that it leads to. */
   public UsageException(int status, String message) {
     super(message);

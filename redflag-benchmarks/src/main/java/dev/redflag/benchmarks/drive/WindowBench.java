@@ -1,12 +1,12 @@
 package dev.redflag.benchmarks.drive;
 
-import dev.redflag.benchmarks.Size;
 import dev.redflag.benchmarks.reweave.Windows;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 
 /**
  * What a detector costs that can be attached and detached, in windows of one JVM: JVMs differ from
@@ -26,8 +27,8 @@ import java.util.Set;
  */
 final class WindowBench {
   /** RaceChaser's budgets (figure 2 of CC 2017). */
-  static final List<String> SETTINGS =
-      List.of("racechaser/budget=0%", "racechaser/budget=5%", "racechaser/budget=10%");
+  private static final String DEFAULTS =
+      "--detectors racechaser/budget=0%,racechaser/budget=5%,racechaser/budget=10%";
 
   private static final Set<String> MEASURED = Set.of("racechaser", "datacollider");
   private static final String NOTHING = "nothing";
@@ -37,18 +38,15 @@ final class WindowBench {
   private static final int SPARE = 10;
 
   private static final int PATIENCE_SECONDS = 60;
+  private static final List<ToDoubleFunction<Windows.Step>> RATIOS =
+      List.of(Windows.Step::ratio, Windows.Step::cpuRatio);
 
   private final BenchOptions options;
   private final Path root;
   private final PrintStream out;
 
-  /** By setting, all windows in which threads came by the pair. */
-  private final Map<String, List<Windows.Step>> passed = new LinkedHashMap<>();
-
-  /** By setting, by program, its ratios: of wall time, and of processor time. */
-  private final Map<String, List<double[]>> all = new LinkedHashMap<>();
-
-  private final Map<String, List<double[]>> allCpu = new LinkedHashMap<>();
+  /** By setting, the windows of each program. */
+  private final Map<String, List<List<Windows.Step>>> all = new LinkedHashMap<>();
 
   private WindowBench(BenchOptions options, Path root, PrintStream out) {
     this.options = options;
@@ -61,35 +59,31 @@ final class WindowBench {
     return MEASURED.contains(detector.name());
   }
 
-  /** Prints a line a program and setting, then the means; returns how many programs failed. */
-  static int run(BenchOptions options, Path root, PrintStream out)
+  /** Prints a line a program and setting, then the means; returns the exit status. */
+  static int run(List<String> words, Path root, PrintStream out)
       throws IOException, InterruptedException, UsageException {
-    WindowBench bench = new WindowBench(options, root, out);
-    bench.line(
-        "benchmark",
-        "setting",
-        "windows",
-        "slowdown",
-        "95%",
-        "cpu",
-        "95%",
-        "waited",
-        "wall",
-        "found",
-        "hot",
-        "passed",
-        "pairs");
-    int failed = 0;
-    for (String program : options.kernels()) {
-      try {
-        bench.measure(program);
-      } catch (Fork.FailedException e) {
-        out.println(program + " failed: " + e.getMessage());
-        failed++;
+    BenchOptions options = BenchOptions.parse(DEFAULTS, words, root);
+    for (DetectorSpec detector : options.detectors()) {
+      if (!isMeasured(detector)) {
+        throw new UsageException(
+            "--windows measures racechaser or datacollider, which can be attached and detached; '%s' cannot"
+                .formatted(detector.name()));
       }
     }
+    if (options.detectors().stream().map(DetectorSpec::name).distinct().count() != 1) {
+      throw new UsageException("--windows needs the agent, and one detector a time");
+    }
+    if (options.drawn() > 0 && !options.detectors().get(0).isOfPairs()) {
+      throw new UsageException("--drawn draws pairs, which racechaser alone is given");
+    }
+    WindowBench bench = new WindowBench(options, root, out);
+    bench.line(
+        List.of(
+            "benchmark setting windows slowdown 95% cpu 95% waited wall found hot passed pairs"
+                .split(" ")));
+    int status = Bench.forEach(options.kernels(), bench::measure);
     bench.means();
-    return failed;
+    return status;
   }
 
   private void measure(String program)
@@ -177,32 +171,25 @@ final class WindowBench {
 
   private List<Windows.Step> fork(String program, List<String> plan)
       throws IOException, InterruptedException, Fork.FailedException {
-    Path directory = Files.createTempDirectory("redflag-bench");
-    Path file = directory.resolve("plan");
-    Path output = directory.resolve("output");
+    Path file = Files.createTempFile("redflag-bench", ".plan");
     try {
-      Files.write(file, plan);
-      List<String> command = new ArrayList<>();
-      command.add(options.jdk().resolve("bin/java").toString());
-      command.addAll(options.jvmArgs());
-      command.add("-Djdk.attach.allowAttachSelf=true");
-      command.add("-XX:+EnableDynamicAgentLoading");
-      command.add("-cp");
-      command.add(System.getProperty("java.class.path"));
-      command.add(Windows.class.getName());
-      command.add(program);
-      command.add(options.size() == Size.QUICK ? "quick" : "full");
-      command.add(Integer.toString(options.threads()));
-      command.add(Integer.toString(options.warmUpMs(program)));
-      command.add(Integer.toString(options.measureMs()));
-      command.add(Integer.toString(options.settleMs()));
-      command.add(Integer.toString(rounds()));
-      command.add(options.agent().toAbsolutePath().toString());
-      command.add(file.toString());
+      List<String> command =
+          options.command(
+              List.of("-Djdk.attach.allowAttachSelf=true", "-XX:+EnableDynamicAgentLoading"),
+              Windows.class,
+              program,
+              options.size().label(),
+              options.threads(),
+              options.warmUpMs(program),
+              options.measureMs(),
+              options.settleMs(),
+              rounds(),
+              options.agent().toAbsolutePath(),
+              Files.write(file, plan));
       long windows = (long) rounds() * (options.detectors().size() + 1);
       long millis =
           options.warmUpMs(program) + 4 * windows * (options.measureMs() + options.settleMs());
-      List<String> lines = Fork.lines(command, output, (int) (millis / 1000) + PATIENCE_SECONDS);
+      List<String> lines = Fork.exec(command, (int) (millis / 1000) + PATIENCE_SECONDS).output();
       List<Windows.Step> steps = Windows.Step.in(lines);
       if (options.drawn() == 0) {
         lines.stream()
@@ -215,21 +202,12 @@ final class WindowBench {
       return steps;
     } finally {
       Files.deleteIfExists(file);
-      Files.deleteIfExists(output);
-      Files.deleteIfExists(directory);
     }
   }
 
   private void tell(String program, String label, List<Windows.Step> steps, int pairs) {
-    double[] ratios = steps.stream().mapToDouble(Windows.Step::ratio).toArray();
-    double[] cpuRatios = steps.stream().mapToDouble(Windows.Step::cpuRatio).toArray();
-    all.computeIfAbsent(label, l -> new ArrayList<>()).add(ratios);
-    allCpu.computeIfAbsent(label, l -> new ArrayList<>()).add(cpuRatios);
-    boolean attached = !label.equals(NOTHING);
-    steps.stream()
-        .filter(step -> step.passes() > 0)
-        .forEach(step -> passed.computeIfAbsent(label, l -> new ArrayList<>()).add(step));
-    row(program, label, ratios, cpuRatios, attached ? rest(steps, Integer.toString(pairs)) : null);
+    all.computeIfAbsent(label, l -> new ArrayList<>()).add(steps);
+    row(program, label, List.of(steps), label.equals(NOTHING) ? null : rest(steps, "" + pairs));
   }
 
   /** The last cells of a row. */
@@ -253,19 +231,15 @@ final class WindowBench {
   }
 
   private void means() {
+    all.forEach((label, programs) -> row("mean of " + programs.size(), label, programs, null));
     all.forEach(
         (label, programs) -> {
-          String mean = "mean of " + programs.size();
-          row(mean, label, means(programs), means(allCpu.get(label)), null);
+          List<Windows.Step> passed =
+              programs.stream().flatMap(List::stream).filter(step -> step.passes() > 0).toList();
+          if (options.drawn() > 0 && !passed.isEmpty()) {
+            row("all passed", label, List.of(passed), rest(passed, ""));
+          }
         });
-    if (options.drawn() > 0) {
-      passed.forEach(
-          (label, steps) -> {
-            double[] ratios = steps.stream().mapToDouble(Windows.Step::ratio).toArray();
-            double[] cpuRatios = steps.stream().mapToDouble(Windows.Step::cpuRatio).toArray();
-            row("all passed", label, ratios, cpuRatios, rest(steps, ""));
-          });
-    }
   }
 
   /**
@@ -275,32 +249,27 @@ final class WindowBench {
   static double[] means(List<double[]> programs) {
     int rounds = programs.stream().mapToInt(ratios -> ratios.length).min().orElse(0);
     double[] means = new double[rounds];
-    for (int round = 0; round < rounds; round++) {
-      double sum = 0;
-      for (double[] ratios : programs) {
-        sum += Math.log(ratios[round]);
-      }
-      means[round] = Math.exp(sum / programs.size());
-    }
+    Arrays.setAll(
+        means, i -> Interval.of(programs.stream().mapToDouble(p -> p[i]).toArray()).mean());
     return means;
   }
 
-  private void row(String program, String label, double[] wall, double[] cpu, String[] rest) {
-    List<Object> cells = new ArrayList<>(List.of(program, label, wall.length));
-    for (double[] ratios : List.of(wall, cpu)) {
-      double[] interval = SamplingBench.interval(ratios);
-      cells.add(number("%.3f", interval[0]));
-      cells.add(
-          ratios.length < 2
-              ? ""
-              : number("%.3f", interval[1]) + " to " + number("%.3f", interval[2]));
+  private void row(String program, String label, List<List<Windows.Step>> steps, String[] rest) {
+    int rounds = steps.stream().mapToInt(List::size).min().orElse(0);
+    List<Object> cells = new ArrayList<>(List.of(program, label, rounds));
+    for (ToDoubleFunction<Windows.Step> ratio : RATIOS) {
+      Interval i =
+          Interval.of(
+              means(steps.stream().map(s -> s.stream().mapToDouble(ratio).toArray()).toList()));
+      cells.add(number("%.3f", i.mean()));
+      cells.add(rounds < 2 ? "" : number("%.3f", i.low()) + " to " + number("%.3f", i.high()));
     }
     cells.addAll(rest == null ? List.of("", "", "", "", "", "") : List.of(rest));
-    line(cells.toArray());
+    line(cells);
   }
 
-  private void line(Object... cells) {
-    out.print(String.format(Locale.ROOT, ROW, cells).stripTrailing() + System.lineSeparator());
+  private void line(List<?> cells) {
+    out.println(String.format(Locale.ROOT, ROW, cells.toArray()).stripTrailing());
   }
 
   private static String number(String format, double value) {

@@ -22,16 +22,6 @@ public final class Crypt implements Kernel {
   private int[] decryptKey;
 
   @Override
-  public String name() {
-    return "crypt";
-  }
-
-  @Override
-  public String description() {
-    return "IDEA encryption and decryption of a byte array";
-  }
-
-  @Override
   public void setUp(Size size) {
     int bytes = size.pick(1_000_000, 20_000_000);
     Random random = new Random(136);

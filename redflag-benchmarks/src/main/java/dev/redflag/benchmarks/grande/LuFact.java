@@ -22,16 +22,6 @@ public final class LuFact implements Kernel {
   private double[] rightSide;
 
   @Override
-  public String name() {
-    return "lufact";
-  }
-
-  @Override
-  public String description() {
-    return "LU factorization of a dense matrix with partial pivoting";
-  }
-
-  @Override
   public void setUp(Size size) {
     n = size.pick(300, 1400);
     Random random = new Random(1325);

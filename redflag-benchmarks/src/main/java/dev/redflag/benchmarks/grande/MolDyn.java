@@ -64,16 +64,6 @@ public final class MolDyn implements Kernel {
     }
   }
 
-  @Override
-  public String name() {
-    return "moldyn";
-  }
-
-  @Override
-  public String description() {
-    return "molecular dynamics with Lennard-Jones forces";
-  }
-
   /** A face-centred cubic lattice with random velocities of zero sum. */
   @Override
   public void setUp(Size size) {

@@ -79,16 +79,6 @@ public final class MonteCarlo implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "montecarlo";
-  }
-
-  @Override
-  public String description() {
-    return "Monte Carlo simulation of stock prices";
-  }
-
-  @Override
   public void setUp(Size size) {
     paths = size.pick(1_000, 20_000);
     days = 500;

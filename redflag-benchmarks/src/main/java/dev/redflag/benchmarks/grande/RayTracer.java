@@ -106,16 +106,6 @@ public final class RayTracer implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "raytracer";
-  }
-
-  @Override
-  public String description() {
-    return "ray tracing of 64 spheres";
-  }
-
-  @Override
   public List<String> intendedRaces() {
     return KEEP_RACE ? List.of(RayTracer.class.getName() + ".checksum") : List.of();
   }

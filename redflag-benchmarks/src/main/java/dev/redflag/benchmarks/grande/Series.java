@@ -15,16 +15,6 @@ public final class Series implements Kernel {
   private double[][] coefficients;
 
   @Override
-  public String name() {
-    return "series";
-  }
-
-  @Override
-  public String description() {
-    return "Fourier coefficients of (x+1)^x";
-  }
-
-  @Override
   public void setUp(Size size) {
     coefficients = new double[2][size.pick(300, 6_000)];
   }

@@ -21,16 +21,6 @@ public final class Sor implements Kernel {
   private double firstResidual;
 
   @Override
-  public String name() {
-    return "sor";
-  }
-
-  @Override
-  public String description() {
-    return "successive over-relaxation of a grid";
-  }
-
-  @Override
   public void setUp(Size size) {
     n = size.pick(250, 1000);
     sweeps = size.pick(30, 100);

@@ -22,16 +22,6 @@ public final class Sparse implements Kernel {
   private double[] y;
 
   @Override
-  public String name() {
-    return "sparse";
-  }
-
-  @Override
-  public String description() {
-    return "product of a sparse matrix with a vector";
-  }
-
-  @Override
   public void setUp(Size size) {
     n = size.pick(10_000, 50_000);
     repeats = size.pick(200, 1000);

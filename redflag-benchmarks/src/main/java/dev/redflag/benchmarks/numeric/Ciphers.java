@@ -15,11 +15,6 @@ import org.jspecify.annotations.NullMarked;
 /** Bouncy Castle: encrypts and decrypts with AES and ChaCha20. */
 @NullMarked
 public final class Ciphers extends SplitWork {
-  /** Creates the program. */
-  public Ciphers() {
-    super("ciphers", "Bouncy Castle: encrypts and decrypts with AES and ChaCha20");
-  }
-
   @Override
   protected int jobs(Size size) {
     return size.pick(4, 32);

@@ -12,11 +12,6 @@ import org.jspecify.annotations.NullMarked;
 /** EJML: inverts and multiplies dense matrices. */
 @NullMarked
 public final class Ejml extends SplitWork {
-  /** Creates the program. */
-  public Ejml() {
-    super("ejml", "EJML: inverts and multiplies dense matrices");
-  }
-
   @Override
   protected int jobs(Size size) {
     return size.pick(4, 8);

@@ -13,11 +13,6 @@ public final class Fft extends SplitWork {
   /** Below the size at which JTransforms starts threads of its own. */
   private static final int POINTS = 2_048;
 
-  /** Creates the program. */
-  public Fft() {
-    super("fft", "JTransforms: forward and inverse Fourier transforms");
-  }
-
   @Override
   protected int jobs(Size size) {
     return size.pick(4, 32);

@@ -13,11 +13,6 @@ import org.jspecify.annotations.NullMarked;
 /** Commons Math: solves linear systems by LU decomposition. */
 @NullMarked
 public final class MathLu extends SplitWork {
-  /** Creates the program. */
-  public MathLu() {
-    super("mathlu", "Commons Math: solves linear systems by LU decomposition");
-  }
-
   @Override
   protected int jobs(Size size) {
     return size.pick(4, 8);

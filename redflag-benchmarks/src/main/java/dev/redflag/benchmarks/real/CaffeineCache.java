@@ -24,11 +24,6 @@ public final class CaffeineCache implements Kernel {
   }
 
   @Override
-  public String description() {
-    return "Caffeine: a bounded cache";
-  }
-
-  @Override
   public void setUp(Size size) {
     lookUps = size.pick(100_000, 1_000_000);
     cache = Caffeine.newBuilder().maximumSize(MOST).recordStats().build();

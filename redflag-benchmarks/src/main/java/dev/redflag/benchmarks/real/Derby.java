@@ -11,7 +11,7 @@ public final class Derby extends SalesDatabase {
 
   /** Creates the program. */
   public Derby() {
-    super("derby", "Derby", "jdbc:derby:memory:sales;create=true");
+    super("jdbc:derby:memory:sales;create=true");
   }
 
   @Override

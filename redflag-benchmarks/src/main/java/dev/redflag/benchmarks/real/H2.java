@@ -22,16 +22,6 @@ public final class H2 implements Service {
   private int transfers;
 
   @Override
-  public String name() {
-    return "h2";
-  }
-
-  @Override
-  public String description() {
-    return "H2 database in memory: transfers between accounts";
-  }
-
-  @Override
   public void setUp(Size size) throws SQLException {
     transfers = size.pick(500, 5_000);
     try (Connection connection = DriverManager.getConnection(URL);

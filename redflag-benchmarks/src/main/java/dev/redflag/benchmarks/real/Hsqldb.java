@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 public final class Hsqldb extends SalesDatabase {
   /** Creates the program. */
   public Hsqldb() {
-    super("hsqldb", "HSQLDB", "jdbc:hsqldb:mem:sales");
+    super("jdbc:hsqldb:mem:sales");
   }
 
   @Override

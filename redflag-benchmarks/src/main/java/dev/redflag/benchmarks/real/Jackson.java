@@ -21,11 +21,6 @@ public final class Jackson extends SplitWork {
 
   record Order(long id, String customer, List<Item> items) {}
 
-  /** Creates the program. */
-  public Jackson() {
-    super("jackson", "Jackson: all threads write and read JSON with one mapper");
-  }
-
   @Override
   protected int jobs(Size size) {
     return size.pick(500, 5_000);

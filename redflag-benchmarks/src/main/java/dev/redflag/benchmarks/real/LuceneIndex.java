@@ -30,11 +30,6 @@ public final class LuceneIndex implements Kernel {
   }
 
   @Override
-  public String description() {
-    return "Lucene: indexing";
-  }
-
-  @Override
   public void setUp(Size size) throws IOException {
     documents = size.pick(500, 3_000);
     close();

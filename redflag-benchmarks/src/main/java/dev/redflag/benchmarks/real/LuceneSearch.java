@@ -37,11 +37,6 @@ public final class LuceneSearch implements Kernel {
   }
 
   @Override
-  public String description() {
-    return "Lucene: searching";
-  }
-
-  @Override
   public void setUp(Size size) throws Exception {
     queries = size.pick(200, 500);
     hits = new long[queries];

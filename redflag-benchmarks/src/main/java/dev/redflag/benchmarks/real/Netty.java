@@ -59,16 +59,6 @@ public final class Netty implements Kernel {
   }
 
   @Override
-  public String name() {
-    return "netty";
-  }
-
-  @Override
-  public String description() {
-    return "Netty: an echo server";
-  }
-
-  @Override
   public void setUp(Size size) throws InterruptedException {
     messages = size.pick(1_000, 12_000);
     echoed = new int[messages];

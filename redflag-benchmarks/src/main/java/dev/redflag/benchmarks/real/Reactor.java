@@ -20,16 +20,6 @@ public final class Reactor implements Kernel {
   private long handedOver;
 
   @Override
-  public String name() {
-    return "reactor";
-  }
-
-  @Override
-  public String description() {
-    return "Reactor: parallel streams with hand-overs between threads";
-  }
-
-  @Override
   public void setUp(Size size) {
     numbers = size.pick(20_000, 300_000);
     sum = 0;

@@ -11,11 +11,6 @@ import org.jspecify.annotations.NullMarked;
 public final class RxJava extends SplitWork {
   private static final int ITEMS = 20_000;
 
-  /** Creates the program. */
-  public RxJava() {
-    super("rxjava", "RxJava: pipelines that cross schedulers");
-  }
-
   @Override
   protected int jobs(Size size) {
     return size.pick(8, 64);

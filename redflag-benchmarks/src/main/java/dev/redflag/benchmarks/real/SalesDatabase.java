@@ -17,8 +17,7 @@ abstract class SalesDatabase extends SplitWork {
 
   private final String url;
 
-  SalesDatabase(String name, String product, String url) {
-    super(name, product + ": inserts and queries in one database");
+  SalesDatabase(String url) {
     this.url = url;
   }
 

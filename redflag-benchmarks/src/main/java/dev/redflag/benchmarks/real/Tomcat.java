@@ -1,6 +1,7 @@
 package dev.redflag.benchmarks.real;
 
 import dev.redflag.benchmarks.Crew;
+import dev.redflag.benchmarks.Directories;
 import dev.redflag.benchmarks.Service;
 import dev.redflag.benchmarks.Size;
 import dev.redflag.benchmarks.WrongResultException;
@@ -16,12 +17,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
 
@@ -50,16 +48,6 @@ public final class Tomcat implements Service {
         writer.printf("%d squared is %d%n", i, i * i);
       }
     }
-  }
-
-  @Override
-  public String name() {
-    return "tomcat";
-  }
-
-  @Override
-  public String description() {
-    return "embedded Tomcat: a servlet over kept connections";
   }
 
   @Override
@@ -120,13 +108,7 @@ public final class Tomcat implements Service {
       server.stop();
       server.destroy();
       server = null;
-      List<Path> files;
-      try (Stream<Path> walk = Files.walk(base)) {
-        files = walk.sorted(Comparator.reverseOrder()).toList();
-      }
-      for (Path file : files) {
-        Files.delete(file);
-      }
+      Directories.delete(base);
     }
   }
 

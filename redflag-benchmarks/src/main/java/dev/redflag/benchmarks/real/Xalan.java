@@ -49,16 +49,6 @@ public final class Xalan implements Service {
   private String[] outputs;
 
   @Override
-  public String name() {
-    return "xalan";
-  }
-
-  @Override
-  public String description() {
-    return "Xalan: style-sheet transformations";
-  }
-
-  @Override
   public void setUp(Size size) throws TransformerException {
     documents = size.pick(150, 2_000);
     outputs = new String[documents];

@@ -314,17 +314,9 @@ public final class Windows {
 
     /** The line that {@link #in} reads. */
     String toLine() {
-      return String.join(
-          " ",
-          MARK,
-          Integer.toString(number),
-          before.toWords(),
-          other.toWords(),
-          after.toWords(),
-          Integer.toString(found),
-          Integer.toString(waited),
-          Integer.toString(hot),
-          Long.toString(passes));
+      String windows = before.toWords() + " " + other.toWords() + " " + after.toWords();
+      return String.format(
+          Locale.ROOT, "%s %d %s %d %d %d %d", MARK, number, windows, found, waited, hot, passes);
     }
 
     /** Those among the lines of a JVM's output. */

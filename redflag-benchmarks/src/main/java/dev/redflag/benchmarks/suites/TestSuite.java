@@ -21,7 +21,6 @@ public final class TestSuite implements Kernel {
   private static final String UNRUNNABLE = "$BulkTest";
 
   private final String name;
-  private final String library;
   private final String root;
   private final List<String> packages;
 
@@ -32,9 +31,8 @@ public final class TestSuite implements Kernel {
   private @Nullable TestExecutionSummary summary;
 
   /** The first package alone is the quick input. */
-  private TestSuite(String name, String library, String root, String excluded, String... packages) {
+  private TestSuite(String name, String root, String excluded, String... packages) {
     this.name = name;
-    this.library = library;
     this.root = root;
     this.excluded = excluded;
     this.packages = List.of(packages);
@@ -44,7 +42,6 @@ public final class TestSuite implements Kernel {
   public static TestSuite collections() {
     return new TestSuite(
         "collections",
-        "Commons Collections",
         "org.apache.commons.collections4",
         ".*(Compatibility|Canonical|Serializ).*",
         "multiset",
@@ -59,18 +56,12 @@ public final class TestSuite implements Kernel {
 
   /** Returns the tests of Commons Codec. */
   public static TestSuite codec() {
-    return new TestSuite(
-        "codec", "Commons Codec", "org.apache.commons.codec", "", "net", "language");
+    return new TestSuite("codec", "org.apache.commons.codec", "", "net", "language");
   }
 
   @Override
   public String name() {
     return name;
-  }
-
-  @Override
-  public String description() {
-    return library + ": a part of its test suite";
   }
 
   @Override

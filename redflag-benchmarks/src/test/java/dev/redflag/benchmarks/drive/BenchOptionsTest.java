@@ -116,6 +116,24 @@ class BenchOptionsTest {
   }
 
   @Test
+  void theCommandLineReplacesTheDefaultsOfAMode() throws Exception {
+    String defaults = "--forks 2 --measure 7 --switches a=1 sor";
+    assertThat(BenchOptions.parse(defaults, List.of("--forks=4", "--switches=b=2", "tsp"), root))
+        .extracting("forks", "measureMs", "switches", "kernels")
+        .containsExactly(4, 7, List.of("a=1", "b=2"), List.of("tsp"));
+    assertThat(BenchOptions.parse(defaults, List.of(), root).kernels()).containsExactly("sor");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--paper eraser, eraser", "--paper=counts, counts", "--paper --quick, --quick"})
+  void anUnknownPaperIsAUsageError(String line, String culprit) {
+    UsageException e =
+        catchThrowableOfType(UsageException.class, () -> Bench.run(List.of(line.split(" ")), root));
+    assertThat(e.status()).isEqualTo(64);
+    assertThat(e).hasMessageEndingWith("multirace, datacollider, caper, not '" + culprit + "'");
+  }
+
+  @Test
   void noAgentMeansPlainRunsOnly() throws Exception {
     Files.delete(agent);
     assertThat(parse("--agent", "none").detectors()).isEmpty();

@@ -94,6 +94,19 @@ class DrawnPairsTest {
   }
 
   @Test
+  void sitesWithACommonLockOrNoCommonObjectAreNoPair() {
+    List<String> sites =
+        List.of("any {1} [a] " + W, "any {0-2} " + R, "any [a,b] " + X, "any {2} " + Y);
+    List<String> lines = new ArrayList<>(LINES);
+    lines.subList(3, 9).clear();
+    lines.addAll(3, sites);
+
+    assertThat(List.of(R + "," + W, W + "," + X, W + "," + Y, X + "," + Y, W + "," + Z))
+        .filteredOn(PairsFile.parse(lines)::contains)
+        .containsExactly(R + "," + W, X + "," + Y);
+  }
+
+  @Test
   void aFileThatIsNoneIsSaid() {
     for (List<String> lines :
         List.of(List.<String>of(), List.of("a", "b"), LINES.subList(0, LINES.size() - 1))) {

@@ -13,7 +13,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +22,16 @@ import org.xml.sax.InputSource;
 class ResultsTest {
   private static Fork fork(long rssKb, List<String> findings, double... millis) {
     return new Fork(
-        new Measurement("k", millis, millis[0], 1000, rssKb), findings, List.of(), Map.of());
+        new Measurement("k", millis, millis[0], 1000, rssKb),
+        findings,
+        Set.of(),
+        List.of(),
+        List.of());
+  }
+
+  private static Fork withHeapOnly(long heapKb) {
+    Measurement measurement = new Measurement("k", new double[] {1}, 1, heapKb, 0);
+    return new Fork(measurement, List.of(), Set.of(), List.of(), List.of());
   }
 
   private static Samples samples(Fork... forks) {
@@ -38,10 +47,10 @@ class ResultsTest {
     Samples twice = samples(fork(150, List.of("K.a"), 20), fork(150, List.of("K.a"), 20));
     Samples eightfold = samples(fork(300, List.of("K.b", "K.b"), 80));
     Results results = new Results();
-    results.add(Row.of("sor", Group.GRANDE, Size.FULL, "fasttrack", plain, twice, List.of("K.a")));
+    results.add(new Row("sor", Group.GRANDE, Size.FULL, "fasttrack", plain, twice, List.of("K.a")));
     results.add(
-        Row.of("tsp", Group.CLASSIC, Size.FULL, "fasttrack", plain, eightfold, List.of("K.a")));
-    results.add(Row.of("sor", Group.GRANDE, Size.FULL, "empty", plain, plain, List.of("K.a")));
+        new Row("tsp", Group.CLASSIC, Size.FULL, "fasttrack", plain, eightfold, List.of("K.a")));
+    results.add(new Row("sor", Group.GRANDE, Size.FULL, "empty", plain, plain, List.of("K.a")));
     results.fail(new Results.Failure("tsp", "empty", "status 1"));
     return results;
   }
@@ -66,16 +75,30 @@ class ResultsTest {
 
   @Test
   void memoryIsTheHeapWhereTheSystemDoesNotTellMore() {
-    Samples plain =
-        samples(
-            new Fork(
-                new Measurement("k", new double[] {1}, 1, 100, 0), List.of(), List.of(), Map.of()));
-    Samples woven =
-        samples(
-            new Fork(
-                new Measurement("k", new double[] {1}, 1, 250, 0), List.of(), List.of(), Map.of()));
-    Row row = Row.of("k", Group.GRANDE, Size.QUICK, "empty", plain, woven, List.of());
+    Samples plain = samples(withHeapOnly(100));
+    Samples woven = samples(withHeapOnly(250));
+    Row row = new Row("k", Group.GRANDE, Size.QUICK, "empty", plain, woven, List.of());
     assertThat(row.memoryRatio()).isEqualTo(2.5);
+  }
+
+  @Test
+  void aTimeoutEndsOnlyItsOwnMeasurement() throws Exception {
+    Plan plan = new Plan();
+    List<DetectorSpec> detectors = List.of(DetectorSpec.parse("djit"), DetectorSpec.parse("empty"));
+    Plan.Job stuck =
+        () -> {
+          throw new Fork.TimedOutException(9);
+        };
+    Plan.Jobs jobs =
+        (d, n) ->
+            detectors.get(0).equals(d) ? stuck : () -> fork(1, List.of(), d == null ? 2 : 4 + n);
+    plan.alternate("sor", detectors, 2, jobs);
+
+    assertThat(plan.run()).containsExactly(new Results.Failure("sor", "djit", "no end within 9 s"));
+    Samples plain = plan.get("sor", Plan.PLAIN);
+    assertThat(plan.get("sor", "empty").ratios(plain, Fork::medianMs)).containsExactly(2.0, 2.5);
+    assertThat(plan.get("sor", "djit").medianMs()).isInfinite();
+    assertThat(plan.get("tsp", "djit").medianMs()).isNaN();
   }
 
   @Test
@@ -171,6 +194,8 @@ class ResultsTest {
         "{ \"schema\": 1, \"findings\": [ { \"id\": \"1\", \"variable\": \"a.B$C.d\" },"
             + " { \"id\": \"2\", \"variable\": \"int[]\" } ] }";
     assertThat(Fork.variablesIn(json)).containsExactly("a.B$C.d", "int[]");
+    assertThat(Fork.accurateIn(json.replace("\"id\": \"2\"", "\"level\": 2")))
+        .containsExactly("a.B$C.d");
     assertThatThrownBy(() -> Fork.variablesIn("{}")).isInstanceOf(Fork.FailedException.class);
     assertThatThrownBy(() -> Fork.variablesIn("{")).isInstanceOf(Fork.FailedException.class);
   }

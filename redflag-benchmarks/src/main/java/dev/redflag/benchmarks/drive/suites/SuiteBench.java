@@ -1,5 +1,9 @@
 package dev.redflag.benchmarks.drive.suites;
 
+import dev.redflag.benchmarks.Directories;
+import dev.redflag.benchmarks.drive.BenchOptions;
+import dev.redflag.benchmarks.drive.DetectorSpec;
+import dev.redflag.benchmarks.drive.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -8,49 +12,44 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Runs the test JVMs of public projects plainly, with JaCoCo and with Redflag, in turn. */
 public final class SuiteBench {
-  /**
-   * What to measure.
-   *
-   * @param module the directory of the benchmark module
-   * @param java the JVM's executable and options
-   * @param agents the agent flag of each setting, by its label
-   * @param rounds how often each JVM runs
-   */
-  public record Plan(
-      Path module, List<String> java, Map<String, String> agents, int rounds, int timeoutSeconds) {}
-
-  private final Plan plan;
+  private final BenchOptions options;
   private final List<String> java = new ArrayList<>();
   private final SuiteResults results = new SuiteResults();
 
-  private SuiteBench(Plan plan) {
-    this.plan = plan;
-  }
-
-  /** Returns the names of the suites. */
-  public static List<String> names() {
-    return Arrays.stream(PublicSuite.values()).map(PublicSuite::label).toList();
+  private SuiteBench(BenchOptions options) {
+    this.options = options;
   }
 
   /** Measures the named suites, and returns true if all ran and all tests kept their outcomes. */
-  public static boolean run(Plan plan, List<String> names, PrintStream out)
-      throws InterruptedException {
-    SuiteBench bench = new SuiteBench(plan);
+  public static boolean run(List<String> words, Path root, PrintStream out)
+      throws InterruptedException, UsageException {
+    List<String> all = Arrays.stream(PublicSuite.values()).map(PublicSuite::label).toList();
+    List<String> names = words.stream().filter(all::contains).toList();
+    List<String> rest = words.stream().filter(word -> !all.contains(word)).toList();
+    // No suite is left among the words, so any other program was named by mistake.
+    BenchOptions options = BenchOptions.parse("collections", rest, root);
+    if (options.detectors().isEmpty() || !options.kernels().equals(List.of("collections"))) {
+      throw new UsageException(
+          "--suites needs the agent, and runs these suites: " + String.join(", ", all));
+    }
+    SuiteBench bench = new SuiteBench(options);
     if (canIsolate()) {
       bench.java.addAll(SuiteRun.ISOLATION);
     } else {
       System.err.println("bench: 'unshare -rn' or 'ip' fails, so the tests can reach the network");
     }
-    bench.java.addAll(plan.java());
+    bench.java.add(options.java());
+    if (words.stream().anyMatch(word -> word.startsWith("--jvm-args"))) {
+      bench.java.addAll(options.jvmArgs());
+    }
     List<String> problems = new ArrayList<>();
     for (PublicSuite suite : PublicSuite.values()) {
       try {
-        if (names.contains(suite.label())) {
-          bench.measure(SuiteDirectory.prepare(suite, plan.module()));
+        if (names.isEmpty() || names.contains(suite.label())) {
+          bench.measure(SuiteDirectory.prepare(suite, root.resolve("redflag-benchmarks")));
         }
       } catch (IOException e) {
         problems.add(suite.label() + ": " + e.getMessage());
@@ -68,21 +67,21 @@ public final class SuiteBench {
   private void measure(SuiteDirectory directory) throws IOException, InterruptedException {
     Path cache = directory.path().resolve("cache");
     Path findings = directory.path().resolve("findings.json");
-    for (int round = 0; round < plan.rounds(); round++) {
+    for (int round = 0; round < options.forks(); round++) {
       measure(directory, SuiteResults.PLAIN, List.of());
       measure(directory, "jacoco", List.of("-javaagent:" + directory.jacoco() + "=append=false"));
-      for (Map.Entry<String, String> agent : plan.agents().entrySet()) {
-        SuiteDirectory.delete(cache);
-        String flag =
-            agent.getValue() + ",backgroundReports=on,cacheDir=" + cache + ",json=" + findings;
+      for (DetectorSpec agent : options.detectors()) {
+        Directories.delete(cache);
+        String flag = agent.agentFlag(options.agent().toAbsolutePath(), options.switches());
+        flag += ",backgroundReports=on,cacheDir=" + cache + ",json=" + findings;
         for (String state : List.of("cold", "warm")) {
           Files.deleteIfExists(findings);
-          measure(directory, agent.getKey() + ", " + state + " cache", List.of(flag));
+          measure(directory, agent.label() + ", " + state + " cache", List.of(flag));
           if (!Files.exists(findings)) {
-            throw new IOException("the agent did not attach with " + agent.getKey());
+            throw new IOException("the agent did not attach with " + agent.label());
           }
         }
-        measure(directory, agent.getKey() + SuiteResults.TWINS, List.of(flag + ",twins"));
+        measure(directory, agent.label() + SuiteResults.TWINS, List.of(flag + ",twins"));
       }
     }
   }
@@ -91,7 +90,7 @@ public final class SuiteBench {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(java);
     command.addAll(flags);
-    SuiteRun run = SuiteRun.measure(directory, command, plan.timeoutSeconds());
+    SuiteRun run = SuiteRun.measure(directory, command, options.timeoutSeconds());
     System.err.printf(
         Locale.ROOT, "bench: %s, %s: %.1f s%n", directory.suite().label(), setting, run.seconds());
     results.add(directory.suite(), setting, run);

@@ -1,5 +1,6 @@
 package dev.redflag.benchmarks.drive.suites;
 
+import dev.redflag.benchmarks.Directories;
 import dev.redflag.benchmarks.suites.SuiteMain;
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ record SuiteDirectory(PublicSuite suite, Path path) {
     SuiteDirectory directory = new SuiteDirectory(suite, path);
     Path done = path.resolve("prepared");
     if (!Files.exists(done) || Files.mismatch(pom, done) >= 0) {
-      delete(path);
+      Directories.delete(path);
       download(pom, suite.label(), path);
       directory.unpack(suite.jar() + ".jar", "target/classes");
       directory.unpack(suite.jar() + "-tests.jar", TEST_CLASSES, "src/test/resources");
@@ -111,17 +111,6 @@ record SuiteDirectory(PublicSuite suite, Path path) {
       Files.createDirectories(copy.getParent());
       try (InputStream bytes = SuiteMain.class.getResourceAsStream("/" + name)) {
         Files.copy(bytes, copy, StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
-  }
-
-  /** Deletes a directory with its contents, if it exists. */
-  static void delete(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
       }
     }
   }

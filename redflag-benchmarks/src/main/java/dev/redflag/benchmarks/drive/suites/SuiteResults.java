@@ -1,7 +1,9 @@
 package dev.redflag.benchmarks.drive.suites;
 
 import dev.redflag.benchmarks.Measurement;
+import dev.redflag.benchmarks.drive.Interval;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -113,10 +115,7 @@ final class SuiteResults {
 
   private static double[] geometricMeans(List<double[]> rows) {
     double[] means = new double[COLUMNS.size()];
-    for (int i = 0; i < means.length; i++) {
-      int column = i;
-      means[i] = Math.exp(rows.stream().mapToDouble(r -> Math.log(r[column])).sum() / rows.size());
-    }
+    Arrays.setAll(means, i -> Interval.of(rows.stream().mapToDouble(r -> r[i]).toArray()).mean());
     return means;
   }
 
