@@ -99,9 +99,8 @@
     <!-- One end-to-end test per feature. The profile "integration" runs the others, and builds Javadoc. -->
     <it.classes>EssentialsIT</it.classes>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- Options of a module's own for its test JVM. -->
-    <!-- Most unit tests are too short to profit from the optimizing compiler. -->
-    <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
+    <!-- Most unit tests are too short to profit from the optimizing compiler or from collector threads. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
     <boot.classpath>${maven.multiModuleProjectDirectory}/redflag-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/redflag-detectors/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>
@@ -230,6 +229,10 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm} -Xbootclasspath/a:${boot.classpath} ${boot.opens} -Xshare:auto -Xlog:disable -Xlog:all=error:stderr</argLine>
+            <systemPropertyVariables>
+              <!-- The architecture rules need only the names of the classes that they do not check. -->
+              <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
+            </systemPropertyVariables>
             <!-- Nested classes, as by default, and integration tests, because TestNg*IT matches the default include "Test*". -->
             <excludes>
               <exclude>**/*$*</exclude>

@@ -68,6 +68,8 @@
               <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDignore.symbol.file</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
               </compilerArgs>
             </configuration>
           </execution>

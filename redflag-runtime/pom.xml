@@ -14,7 +14,7 @@
 
   <properties>
     <!-- Small, so that a shadow that is not given back is found out. -->
-    <test.jvm>-Xmx384m</test.jvm>
+    <test.jvm>-Xmx384m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
   </properties>
 
   <build>

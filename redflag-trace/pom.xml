@@ -31,8 +31,8 @@
   </dependencies>
 
   <properties>
-    <!-- How many random traces each detector is measured against the oracle with. -->
-    <traces>25000</traces>
+    <!-- How many random traces each detector is measured against the oracle with. .ci/run asks for more. -->
+    <traces>5000</traces>
   </properties>
 
   <build>
