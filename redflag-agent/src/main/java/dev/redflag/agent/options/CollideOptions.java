@@ -36,7 +36,11 @@ public record CollideOptions(
   /** Those of a run that samples; null for every other run. */
   static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
     if (!detector.equals(DataColliderDetector.NAME)) {
-      refuse(List.of(Option.RATE, Option.CHOICE, Option.SITES), "detector 'datacollider'", detector, texts);
+      refuse(
+          List.of(Option.RATE, Option.CHOICE, Option.SITES),
+          "detector 'datacollider'",
+          detector,
+          texts);
       if (!detector.equals(RaceChaserDetector.NAME) && !ExploreOptions.takesLimits(texts)) {
         String those = "detector 'racechaser' or 'datacollider'";
         refuse(List.of(Option.FOR), those, detector, texts);

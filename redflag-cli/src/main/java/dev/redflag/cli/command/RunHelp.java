@@ -111,7 +111,7 @@ final class RunHelp {
             Option.DELAY,
             Option.SEED,
             Option.RATE,
-          Option.CHOICE,
+            Option.CHOICE,
             Option.SITES,
             Option.FOR,
             Option.STORE,

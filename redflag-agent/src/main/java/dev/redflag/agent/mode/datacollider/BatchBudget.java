@@ -19,8 +19,8 @@ final class BatchBudget {
   static final double INSTRUMENTATION = 0.5;
 
   /**
-   * Once sampling has begun, instrumentation counts this many times against its part. The JVM does
-   * not show all of its cost, such as the profiles and the inlining that the program loses.
+   * Once sampling has begun, instrumentation counts this many times against the budget. The JVM
+   * does not show all of its cost, such as the profiles and the inlining that the program loses.
    */
   private static final int SAFETY_FACTOR = 2;
 
@@ -125,8 +125,12 @@ final class BatchBudget {
   }
 
   private void charge(long nanos) {
-    account.charge(System.nanoTime(), hasSampled() ? SAFETY_FACTOR * nanos : nanos);
-    starvation.charge(System.nanoTime(), nanos);
+    account.charge(System.nanoTime(), safetyFactor() * nanos);
+    starvation.charge(System.nanoTime(), safetyFactor() * nanos);
+  }
+
+  private int safetyFactor() {
+    return hasSampled() ? SAFETY_FACTOR : 1;
   }
 
   boolean isInDebt() {
@@ -166,7 +170,7 @@ final class BatchBudget {
 
   /** Returns what one class may cost if a sample is overdue, and otherwise at most 0. */
   long lastResortCredit() {
-    return starvation.credit(System.nanoTime(), load.isIdle());
+    return starvation.credit(System.nanoTime(), load.isIdle()) / safetyFactor();
   }
 
   /** Returns true if code that runs in only one thread is probably start-up code. */

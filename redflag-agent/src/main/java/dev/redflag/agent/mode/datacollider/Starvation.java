@@ -16,7 +16,7 @@ final class Starvation {
   /** Until then, code that one thread runs during a warm-up is taken for start-up code. */
   private static final long START_UP = 30 * SECOND;
 
-  /** The whole budget, which is charged with all costs as they were measured. */
+  /** The whole budget, which is charged with the pauses and with all other costs. */
   private final Account whole;
 
   private final long start;
