@@ -13,6 +13,7 @@ import dev.redflag.runtime.hook.HandleHooks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.hook.JdkWaits;
+import dev.redflag.runtime.hook.ProgressionHooks;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReachabilityHooks;
 import dev.redflag.runtime.hook.ReflectionHooks;
@@ -349,6 +350,40 @@ public final class Hook {
   @Hidden
   public static void writeRun(Object array, int from, int to, ThreadState thread, int site) {
     RangeHooks.run(array, from, to, thread, site, true);
+  }
+
+  /**
+   * Before an access in a loop that follows its site's elements as a progression. If the access
+   * does not continue the progression in {@code kept}, that one is checked, and a new one begins.
+   *
+   * @return the first index of the progression that the access belongs to
+   */
+  @Hidden
+  @ForceInline
+  public static int advance(
+      Object array,
+      int index,
+      Object kept,
+      int first,
+      int next,
+      int step,
+      ThreadState thread,
+      int site,
+      boolean write) {
+    if (index == next && array == kept) {
+      return first;
+    }
+    if (kept != null) {
+      checkProgression(kept, first, next, step, thread, site, write);
+    }
+    return index;
+  }
+
+  /** Checks the elements {@code first}, {@code first + step} and so on, without {@code next}. */
+  @Hidden
+  public static void checkProgression(
+      Object array, int first, int next, int step, ThreadState thread, int site, boolean write) {
+    ProgressionHooks.check(array, first, next, step, thread, site, write);
   }
 
   // ---- arrays that are passed to JDK methods ----------------------------------------------------

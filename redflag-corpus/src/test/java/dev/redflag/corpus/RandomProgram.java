@@ -139,6 +139,7 @@ final class RandomProgram {
       default -> out.append("    step" + s + "();\n");
     }
     out.append("  }\n  void step" + s + "() {\n    int t = " + random.nextInt(9) + ";\n");
+    out.append("    int offset = t & 1;\n");
     out.append("    Item held = item == null ? NO_ITEM : item;\n");
     int parts = 1 + random.nextInt(2);
     for (int i = 0; i < parts; i++) {
@@ -271,11 +272,16 @@ final class RandomProgram {
       out.append("    try {\n");
     }
     String end = fails ? String.valueOf(length + 2) : String.valueOf(to);
-    switch (random.nextInt(5)) {
+    switch (random.nextInt(7)) {
+      case 5, 6 -> {
+        String[] steps = {" += 2", " = " + i + " + 3", " = " + i + " + 1"};
+        out.append("    for (int " + i + " = " + from + "; " + i + " < " + end + "; ");
+        out.append(i + steps[random.nextInt(steps.length)] + ") {\n");
+      }
       case 0 -> {
         String until = fails ? "-3" : String.valueOf(from);
         out.append("    for (int " + i + " = " + (to - 1) + "; ");
-        out.append(i + " >= " + until + "; " + i + "--) {\n");
+        out.append(i + " >= " + until + "; " + i + " -= " + (1 + random.nextInt(3) / 2) + ") {\n");
       }
       case 1 -> {
         out.append("    int " + i + " = " + from + ";\n");
@@ -303,7 +309,9 @@ final class RandomProgram {
     int statements = 1 + random.nextInt(3);
     for (int s = 0; s < statements; s++) {
       String index =
-          switch (random.nextInt(5)) {
+          switch (random.nextInt(7)) {
+            case 5 -> i + " + offset";
+            case 6 -> i + " + (t & 1)";
             case 0 -> i + " + 1";
             case 1 -> i + " - 1";
             default -> i;

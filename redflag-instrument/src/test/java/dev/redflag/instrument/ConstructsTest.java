@@ -64,6 +64,7 @@ class ConstructsTest {
         List.of(
             "subject.LocalArrays",
             "subject.CountedLoops",
+            "subject.Progressions",
             "subject.FieldArrays",
             "subject.Constructors",
             "subject.CoveredAccesses",
@@ -77,7 +78,7 @@ class ConstructsTest {
         }
       }
     }
-    assertThat(tests).hasSize(80);
+    assertThat(tests).hasSize(92);
     return tests;
   }
 

@@ -29,8 +29,11 @@ final class Costs {
   private static final List<String> ACCESS_CHECKS =
       List.of(
           ".AccessChecks",
+          ".CheckedElements",
           ".CheckedRanges",
           ".ElementHooks",
+          ".ProgressionHooks",
+          ".RacedRanges",
           ".RangeHooks",
           ".fasttrack.",
           ".jdk.objects.",

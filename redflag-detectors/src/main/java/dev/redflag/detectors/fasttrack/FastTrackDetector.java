@@ -110,6 +110,14 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   }
 
   @Override
+  public int recordStrided(
+      ThreadState t, TableShadow shadow, int from, int to, int stride, int site, boolean write) {
+    return counts(t) != null || ExcusedSites.contains(site)
+        ? from
+        : StridedAccesses.record(t, shadow, from, to, stride, site, write);
+  }
+
+  @Override
   @ForceInline
   public boolean isRedundantAcquire(ThreadState t, SyncObject variable) {
     return !variable.isLocked() && t.covers(variable.clock) && ignoresAcquire(t, variable);

@@ -40,15 +40,43 @@ class FastTrackRunsTest {
     }
   }
 
+  /** Accesses elements at a distance as the hooks do; adds the elements that race. */
+  private void strided(
+      ThreadState t,
+      TableShadow shadow,
+      int from,
+      int to,
+      int stride,
+      int site,
+      boolean write,
+      BitSet racing) {
+    int i = from;
+    while (i < to) {
+      int next = detector.recordStrided(t, shadow, i, to, stride, site, write);
+      if (next == i && one(t, shadow, i, site, write)) {
+        racing.set(i);
+      }
+      i = next == i ? i + stride : next;
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {24, 200, 400, 1100})
   void raceWhereTheElementsDo(int length) {
     for (int seed = 0; seed < 400; seed++) {
-      compare(length, new Random(seed * 31L + length), "seed " + seed);
+      compare(length, 1, new Random(seed * 31L + length), "seed " + seed);
     }
   }
 
-  private void compare(int length, Random random, String seed) {
+  @ParameterizedTest
+  @ValueSource(ints = {200, 1100})
+  void stridedAccessesRaceWhereTheirElementsDo(int length) {
+    for (int seed = 0; seed < 150; seed++) {
+      compare(length, 3, new Random(seed * 31L + length), "seed " + seed);
+    }
+  }
+
+  private void compare(int length, int maxStride, Random random, String seed) {
     TableShadow together = TableShadow.detached(length, Holds.ELEMENTS);
     TableShadow apart = TableShadow.detached(length, Holds.ELEMENTS);
     BitSet racing = new BitSet();
@@ -72,15 +100,18 @@ class FastTrackRunsTest {
       int to = random.nextInt(4) == 0 ? from + random.nextInt(length - from) : length;
       boolean write = random.nextInt(5) < 2;
       int site = script.site();
+      int stride = maxStride == 1 ? 1 : 1 + random.nextInt(maxStride);
       if (mostlyAlone ? random.nextInt(24) != 0 : random.nextInt(3) == 0) {
         to = Math.min(length, from + 1);
         if (from < to && one(t.state, together, from, site, write)) {
           racing.set(from);
         }
+      } else if (stride > 1) {
+        strided(t.state, together, from, to, stride, site, write, racing);
       } else {
         range(t.state, together, from, to, site, write, racing);
       }
-      for (int i = from; i < to; i++) {
+      for (int i = from; i < to; i += stride) {
         if (one(t.state, apart, i, site, write)) {
           expected.set(i);
         }

@@ -28,8 +28,9 @@ import org.objectweb.asm.tree.analysis.Value;
  * @param variable the variable; {@link #CONSTANT} or {@link #UNKNOWN} for none
  * @param plus what is added to it, or the constant
  * @param load where an unknown reference was loaded from a field or an array; else null
+ * @param terms for an unknown sum, one bit for each variable below 64 that was added into it
  */
-public record Symbol(int size, int variable, int plus, Load load) implements Value {
+public record Symbol(int size, int variable, int plus, Load load, long terms) implements Value {
   /**
    * A reference that was loaded from a field or an array.
    *
@@ -50,6 +51,10 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
     public int hashCode() {
       return Objects.hashCode(insn) * 31 + Objects.hashCode(base);
     }
+  }
+
+  public Symbol(int size, int variable, int plus, Load load) {
+    this(size, variable, plus, load, 0);
   }
 
   Symbol(int size, int variable, int plus) {
@@ -75,12 +80,25 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
             && size == s.size
             && variable == s.variable
             && plus == s.plus
+            && terms == s.terms
             && Objects.equals(load, s.load);
   }
 
   @Override
   public int hashCode() {
     return (variable * 31 + plus) * 31 + Objects.hashCode(load);
+  }
+
+  /**
+   * Returns whether the value was computed by adding something to a variable. That is only a hint,
+   * because the variable may have changed since.
+   */
+  public boolean hasTerm(int local) {
+    return variable == local || (local < Long.SIZE && (terms & (1L << local)) != 0);
+  }
+
+  private long allTerms() {
+    return variable >= 0 && variable < Long.SIZE ? 1L << variable : terms;
   }
 
   private static Symbol unknown(int size) {
@@ -245,11 +263,23 @@ public record Symbol(int size, int variable, int plus, Load load) implements Val
       if (opcode == Opcodes.ISUB && b.variable == CONSTANT) {
         return sum(a, -b.plus);
       }
+      if (opcode == Opcodes.IADD) {
+        return unknownSum(a.allTerms() | b.allTerms(), a.plus + b.plus);
+      }
+      if (opcode == Opcodes.ISUB) {
+        return unknownSum(a.allTerms(), a.plus - b.plus);
+      }
       return sized(SIZES.binaryOperation(insn, null, null));
     }
 
     private static Symbol sum(Symbol value, int plus) {
-      return value.variable == UNKNOWN ? NARROW : new Symbol(1, value.variable, value.plus + plus);
+      return value.variable == UNKNOWN
+          ? unknownSum(value.terms, value.plus + plus)
+          : new Symbol(1, value.variable, value.plus + plus);
+    }
+
+    private static Symbol unknownSum(long terms, int plus) {
+      return terms == 0 ? NARROW : new Symbol(1, UNKNOWN, plus, null, terms);
     }
 
     @Override

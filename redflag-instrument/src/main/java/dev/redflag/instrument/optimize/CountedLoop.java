@@ -6,19 +6,20 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
-import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 
 /**
- * A loop that increments or decrements a counter by one. The array accesses that every iteration
- * makes at a fixed offset from the counter are checked as ranges when the loop exits.
+ * A synchronization-free loop that changes a counter by a constant. Its array accesses that follow
+ * the counter are checked together when the loop exits.
  *
  * @param head the label at the start of the loop
  * @param frame the frame at the head, which old class files lack
- * @param increment the update of the counter
- * @param back the only jump to the head
- * @param accesses the accesses that every iteration makes, in code order
+ * @param increment the update of the counter, with the only jump to the head
+ * @param accesses the accesses that every iteration makes at a constant offset from a counter that
+ *     changes by one, in code order. The counter alone gives their ranges.
+ * @param progressions the other accesses that follow the counter, in the order in which they reach
+ *     an element. The loop tracks their indexes.
  * @param invariantReads reads of the same location in every iteration, which are checked only in
  *     the first
  * @param exits the jumps out of the loop
@@ -30,9 +31,9 @@ import org.objectweb.asm.tree.LabelNode;
 public record CountedLoop(
     LabelNode head,
     @Nullable FrameNode frame,
-    IincInsnNode increment,
-    JumpInsnNode back,
+    Increment increment,
     List<Access> accesses,
+    List<Progression> progressions,
     List<AbstractInsnNode> invariantReads,
     List<JumpInsnNode> exits,
     List<AbstractInsnNode> returns,
@@ -62,8 +63,17 @@ public record CountedLoop(
     }
   }
 
+  /**
+   * An array access whose index probably changes as the counter does.
+   *
+   * @param insn the instruction
+   * @param plus the constant part of the index
+   */
+  public record Progression(AbstractInsnNode insn, int plus) {}
+
   public CountedLoop {
     accesses = List.copyOf(accesses);
+    progressions = List.copyOf(progressions);
     invariantReads = List.copyOf(invariantReads);
     exits = List.copyOf(exits);
     returns = List.copyOf(returns);
@@ -72,11 +82,16 @@ public record CountedLoop(
 
   /** Returns the local that holds the counter. */
   public int counter() {
-    return increment.var;
+    return increment.counter();
+  }
+
+  /** Returns the only jump to the head. */
+  public JumpInsnNode back() {
+    return increment.jump();
   }
 
   public boolean countsUp() {
-    return increment.incr > 0;
+    return increment.step() > 0;
   }
 
   /**

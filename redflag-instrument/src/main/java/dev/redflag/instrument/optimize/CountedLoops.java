@@ -43,28 +43,31 @@ final class CountedLoops {
   private static final class Candidate {
     final LabelNode head;
     final FrameNode frame;
-    final IincInsnNode increment;
+    final AbstractInsnNode increment;
+    final Increment count;
     final JumpInsnNode back;
     final List<CountedLoop.Access> accesses = new ArrayList<>();
+    final List<CountedLoop.Progression> progressions = new ArrayList<>();
     final List<AbstractInsnNode> readsOfOne = new ArrayList<>();
     final List<JumpInsnNode> exits = new ArrayList<>();
     final List<AbstractInsnNode> returns = new ArrayList<>();
     final List<Integer> changing = new ArrayList<>();
 
-    Candidate(LabelNode head, FrameNode frame, IincInsnNode increment, JumpInsnNode back) {
-      this.head = head;
+    Candidate(FrameNode frame, Increment count) {
+      this.head = count.jump().label;
       this.frame = frame;
-      this.increment = increment;
-      this.back = back;
+      this.increment = count.insn();
+      this.count = count;
+      this.back = count.jump();
     }
 
     int counter() {
-      return increment.var;
+      return count.counter();
     }
 
     CountedLoop toLoop() {
       return new CountedLoop(
-          head, frame, increment, back, accesses, readsOfOne, exits, returns, changing);
+          head, frame, count, accesses, progressions, readsOfOne, exits, returns, changing);
     }
   }
 
@@ -108,22 +111,11 @@ final class CountedLoops {
     boolean accesses = false;
     for (AbstractInsnNode insn : code) {
       accesses |= Elements.isAccess(insn.getOpcode());
-      if (accesses
-          && isCount(insn)
-          && Instructions.nextReal(insn) instanceof JumpInsnNode jump
-          && isGoto(jump)) {
+      if (accesses && Increment.at(insn) != null) {
         return true;
       }
     }
     return false;
-  }
-
-  private static boolean isCount(AbstractInsnNode insn) {
-    return insn instanceof IincInsnNode count && Math.abs(count.incr) == 1;
-  }
-
-  private static boolean isGoto(JumpInsnNode jump) {
-    return jump.getOpcode() == Opcodes.GOTO;
   }
 
   private List<CountedLoop> find() {
@@ -137,11 +129,9 @@ final class CountedLoops {
     }
     List<CountedLoop> loops = new ArrayList<>();
     for (int i = 0; i < code.length && loops.size() < MAX_LOOPS; i++) {
-      if (isCount(code[i])
-          && Instructions.nextReal(code[i]) instanceof JumpInsnNode jump
-          && isGoto(jump)
-          && facts.indexOf(jump.label) < i) {
-        CountedLoop loop = loop((IincInsnNode) code[i], jump);
+      Increment count = Increment.at(code[i]);
+      if (count != null && facts.indexOf(count.jump().label) < i) {
+        CountedLoop loop = loop(count);
         if (loop != null) {
           loops.add(loop);
         }
@@ -151,7 +141,8 @@ final class CountedLoops {
   }
 
   /** The loop that ends with a count and a jump back; null where it is not one of ours. */
-  private CountedLoop loop(IincInsnNode count, JumpInsnNode back) {
+  private CountedLoop loop(Increment count) {
+    JumpInsnNode back = count.jump();
     int head = facts.indexOf(back.label);
     int end = facts.indexOf(back);
     FrameNode frame = Instructions.frameAt(back.label);
@@ -161,7 +152,7 @@ final class CountedLoops {
         || !isClosed(head, end)) {
       return null;
     }
-    Candidate loop = new Candidate(back.label, frame, count, back);
+    Candidate loop = new Candidate(frame, count);
     if (!isQuiet(loop, head, end) || !followAccesses(loop, head)) {
       return null;
     }
@@ -285,12 +276,16 @@ final class CountedLoops {
     int ordinal = 0;
     for (int i = head; code[i] != loop.increment; i++) {
       if (reach <= i && Elements.isAccess(code[i].getOpcode())) {
-        CountedLoop.Access access = access(loop, i, ordinal + 1);
+        CountedLoop.Access access = loop.count.isUnit() ? access(loop, i, ordinal + 1) : null;
         if (access != null && ++ordinal <= MAX_ACCESSES) {
           loop.accesses.add(access);
         } else if (access == null && isOfOneElement(loop, i)) {
           loop.readsOfOne.add(code[i]);
+        } else if (access == null) {
+          addProgression(loop, i);
         }
+      } else if (!loop.count.isUnit() && Elements.isAccess(code[i].getOpcode())) {
+        addProgression(loop, i);
       } else if (reach <= i && isOfOne(loop, i)) {
         loop.readsOfOne.add(code[i]);
       }
@@ -299,7 +294,27 @@ final class CountedLoops {
         reach = to < facts.indexOf(loop.back) ? Math.max(reach, to) : reach;
       }
     }
-    return !loop.accesses.isEmpty();
+    return !loop.accesses.isEmpty() || !loop.progressions.isEmpty();
+  }
+
+  /**
+   * Adds an access whose index follows the counter. The access that is furthest ahead comes first,
+   * so that each element's accesses are checked in the order in which they happened.
+   */
+  private void addProgression(Candidate loop, int i) {
+    OperandStack<Symbol> frame = frameOf(i);
+    if (frame == null || unchecked.contains(code[i]) || loop.progressions.size() == MAX_ACCESSES) {
+      return;
+    }
+    boolean store = Elements.isStore(code[i].getOpcode());
+    Symbol index = frame.peek(store ? 2 : 1);
+    if (index.hasTerm(loop.counter()) && stays(loop, frame.peek(store ? 3 : 2))) {
+      int at = 0;
+      for (CountedLoop.Progression other : loop.progressions) {
+        at += ((long) other.plus() - index.plus()) * loop.count.step() >= 0 ? 1 : 0;
+      }
+      loop.progressions.add(at, new CountedLoop.Progression(code[i], index.plus()));
+    }
   }
 
   /** Whether an instruction reads a field of an object that is the same in each turn. */

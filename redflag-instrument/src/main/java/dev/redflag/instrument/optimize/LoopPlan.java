@@ -18,12 +18,16 @@ public final class LoopPlan {
   private final List<CountedLoop> loops;
   private final Set<AbstractInsnNode> deferred = new HashSet<>();
   private final Map<AbstractInsnNode, CountedLoop> invariantReads = new HashMap<>();
+  private final Map<AbstractInsnNode, CountedLoop> progressions = new HashMap<>();
 
   private LoopPlan(List<CountedLoop> loops) {
     this.loops = List.copyOf(loops);
     for (CountedLoop loop : loops) {
       for (CountedLoop.Access access : loop.accesses()) {
         deferred.add(access.insn());
+      }
+      for (CountedLoop.Progression progression : loop.progressions()) {
+        progressions.put(progression.insn(), loop);
       }
       for (AbstractInsnNode read : loop.invariantReads()) {
         invariantReads.put(read, loop);
@@ -48,6 +52,11 @@ public final class LoopPlan {
   /** Returns the loop of a read that is checked only in the first iteration. */
   public @Nullable CountedLoop loopOfInvariantRead(AbstractInsnNode read) {
     return invariantReads.get(read);
+  }
+
+  /** Returns the loop that tracks the indexes of an access as a progression. */
+  public @Nullable CountedLoop loopOfProgression(AbstractInsnNode access) {
+    return progressions.get(access);
   }
 
   Set<AbstractInsnNode> deferredAccesses() {

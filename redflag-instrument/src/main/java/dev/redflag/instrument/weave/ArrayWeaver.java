@@ -7,6 +7,7 @@ import static org.objectweb.asm.Opcodes.DUP_X2;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
+import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.optimize.CountedLoop;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.ElementChecks;
@@ -27,7 +28,7 @@ final class ArrayWeaver {
     Emitter before = Emitter.before(body.code, insn).op(DUP2); // array index array index
     CountedLoop loop = body.plan.loops().loopOfInvariantRead(insn);
     if (loop == null) {
-      ElementChecks.check(body, before, site, false); // array index
+      check(body, insn, before, site); // array index
       return;
     }
     before
@@ -49,7 +50,8 @@ final class ArrayWeaver {
     }
     Emitter before = Emitter.before(body.code, insn);
     boolean wide = insn.getOpcode() == Opcodes.LASTORE || insn.getOpcode() == Opcodes.DASTORE;
-    ElementChecks.checkStore(body, before, wide, site);
+    ElementChecks.copyLocation(before, wide); // array index value array index
+    check(body, insn, before, site);
   }
 
   /** A store that may fail by the element's type: checked when it has not. */
@@ -59,7 +61,18 @@ final class ArrayWeaver {
     before.op(DUP2_X1); //                               array index value array index
     before.op(DUP2_X1).op(POP2); //                      array index array index value
     Emitter after = Emitter.after(body.code, insn); //   array index
-    ElementChecks.check(body, after, site, true);
+    check(body, insn, after, site);
+  }
+
+  /** Emits code that consumes an array and an index, and checks that access now or later. */
+  private static void check(Body body, AbstractInsnNode insn, Emitter at, int site) {
+    CountedLoop loop = body.plan.loops().loopOfProgression(insn);
+    if (loop == null) {
+      ElementChecks.check(body, at, site, Elements.isStore(insn.getOpcode()));
+    } else {
+      body.deferCheck(insn, site);
+      new ProgressionWeaver(body, loop, insn).advance(at);
+    }
   }
 
   /** The site of an access that is checked on the spot; 0 for all others. */

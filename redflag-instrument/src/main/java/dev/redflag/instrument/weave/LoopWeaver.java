@@ -4,6 +4,7 @@ import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.optimize.CountedLoop;
 import dev.redflag.instrument.optimize.CountedLoop.Access;
+import dev.redflag.instrument.optimize.CountedLoop.Progression;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
@@ -53,6 +54,10 @@ final class LoopWeaver {
     for (Access access : loop.followed()) {
       follow(access);
     }
+    for (Progression progression : loop.progressions()) {
+      new ProgressionWeaver(body, loop, progression.insn())
+          .begin(Emitter.before(body.code, loop.head()));
+    }
     LabelNode from = new LabelNode();
     body.code.insertBefore(loop.head(), from);
     LabelNode to = body.labelAfter(loop.back());
@@ -61,7 +66,7 @@ final class LoopWeaver {
           .push(access.ordinal())
           .local(Opcodes.ISTORE, body.locals.loopProgress(loop));
     }
-    Emitter.before(body.code, loop.increment())
+    Emitter.before(body.code, loop.increment().insn())
         .op(Opcodes.ICONST_0)
         .local(Opcodes.ISTORE, body.locals.loopProgress(loop));
     for (AbstractInsnNode exit : loop.returns()) {
@@ -130,7 +135,9 @@ final class LoopWeaver {
       boolean midway = false;
       for (JumpInsnNode exit : byTarget.get(target)) {
         exit.label = by;
-        midway |= body.code.indexOf(exit) > body.code.indexOf(loop.accesses().get(0).insn());
+        midway |=
+            !loop.accesses().isEmpty()
+                && body.code.indexOf(exit) > body.code.indexOf(loop.accesses().get(0).insn());
       }
       FrameNode there = Instructions.frameAt(target);
       body.code.add(by);
@@ -208,6 +215,12 @@ final class LoopWeaver {
    * @param midway whether a turn may have been broken off
    */
   private void check(Emitter emitter, boolean midway) {
+    for (Progression progression : loop.progressions()) {
+      if (body.deferredCheck(progression.insn()).site() != 0) {
+        atLine(emitter, body.deferredCheck(progression.insn()).line());
+        new ProgressionWeaver(body, loop, progression.insn()).check(emitter);
+      }
+    }
     List<Access> leading = loop.leading();
     for (boolean write : new boolean[] {false, true}) {
       for (Access access : leading) {

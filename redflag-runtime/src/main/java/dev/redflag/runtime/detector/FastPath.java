@@ -94,6 +94,17 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
+  /**
+   * Completes accesses to the elements {@code from}, {@code from + stride} and so on before {@code
+   * to}, as far as that is cheap and they cannot race.
+   *
+   * @return the first of these elements that is not complete, which may be {@code to} or more
+   */
+  default int recordStrided(
+      ThreadState t, TableShadow shadow, int from, int to, int stride, int site, boolean write) {
+    return from;
+  }
+
   /** Returns whether the acquire of a volatile variable would change nothing. */
   default boolean isRedundantAcquire(ThreadState t, SyncObject variable) {
     return false;

@@ -10,6 +10,7 @@ import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.Binding;
+import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.site.FieldSide;
 import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.CheckedRanges;
@@ -89,6 +90,11 @@ public final class AccessChecks {
     return EPOCHS || (ON && DETECTOR.ignoresRepeatedRanges());
   }
 
+  /** Returns whether an access that has just been checked may be skipped if it is repeated. */
+  static boolean isRecorded(ThreadState t, int site) {
+    return t.heldReads == null && !ExcusedSites.contains(site);
+  }
+
   /** Checks an access to a location of a table shadow. Returns whether it races. */
   static boolean check(ThreadState t, TableShadow shadow, int location, int site, boolean write) {
     if (!shadow.findsRoom(location)) {
@@ -97,6 +103,9 @@ public final class AccessChecks {
     boolean race = check(t, shadow.base(location), TableShadow.slot(location), shadow, site, write);
     if (race && !shadow.hasRaced) {
       CheckedRanges.noteRace(shadow);
+    }
+    if (race && write) {
+      shadow.racingWrites++;
     }
     return race;
   }

@@ -12,15 +12,17 @@ import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.thread.CheckedElements;
 import dev.redflag.runtime.thread.CheckedRanges;
+import dev.redflag.runtime.thread.RacedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * The hooks of single array elements. They try the thread's {@link CheckedRanges}, then the
- * element's shadow words, and then the detector.
+ * The hooks of single array elements. They try the thread's {@link CheckedRanges} and {@link
+ * CheckedElements}, then the element's shadow words, and then the detector.
  */
 public final class ElementHooks {
   private ElementHooks() {}
@@ -49,6 +51,9 @@ public final class ElementHooks {
 
   @DontInline
   private static void readElement(Object array, int index, int site, ThreadState t) {
+    if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, false)) {
+      return;
+    }
     TableShadow shadow = cachedShadow(array, t);
     if (shadow == null || !FAST_PATH.isRedundantRead(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.READ);
@@ -81,6 +86,9 @@ public final class ElementHooks {
 
   @DontInline
   private static void writeElement(Object array, int index, int site, ThreadState t) {
+    if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, true)) {
+      return;
+    }
     TableShadow shadow = cachedShadow(array, t);
     if (shadow == null || !FAST_PATH.isRedundantWrite(t, shadow, index)) {
       checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
@@ -152,9 +160,17 @@ public final class ElementHooks {
     if (!within || t.inRuntime) {
       return;
     }
+    boolean raced = AccessChecks.skipsRepetitions() && shadow.hasRaced;
+    long key = raced ? RacedRanges.keyOf(shadow) : 0;
+    if (raced && RacedRanges.contains(t, key, site, index, index + 1)) {
+      return;
+    }
     int added = t.history.added();
     if (check(t, shadow, index, site, moment.writes())) {
       Races.element(t, array, index, site, moment);
+    }
+    if (raced && AccessChecks.isRecorded(t, site)) {
+      RacedRanges.add(t, key, site, index, index + 1);
     }
     Values.note(t, added, array, index, site, moment);
   }

@@ -13,8 +13,8 @@ import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.thread.CheckedRanges;
+import dev.redflag.runtime.thread.RacedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
@@ -77,8 +77,15 @@ public final class RangeHooks {
       }
       int end = Math.min(to, shadow.length());
       int begin = Math.max(from, 0);
+      boolean raced = cached && shadow.hasRaced;
+      long key = raced ? RacedRanges.keyOf(shadow) : 0;
+      if (raced && RacedRanges.contains(t, key, site, begin, end)) {
+        return;
+      }
       if (EPOCHS && afterRedundant(t, shadow, begin, end, write) == end) {
-        if (begin < end) {
+        if (raced) {
+          RacedRanges.add(t, key, site, begin, end);
+        } else if (begin < end) {
           CheckedRanges.noteRepetition(t, FAST_PATH, shadow, begin, write);
         }
         return;
@@ -95,7 +102,9 @@ public final class RangeHooks {
           Races.element(t, array, i, site, write);
         }
       }
-      if (cached && t.heldReads == null && !ExcusedSites.contains(site)) {
+      if (raced && AccessChecks.isRecorded(t, site)) {
+        RacedRanges.add(t, key, site, begin, end);
+      } else if (cached && AccessChecks.isRecorded(t, site)) {
         CheckedRanges.add(t, shadow, begin, end, write);
       }
     } catch (Throwable error) {

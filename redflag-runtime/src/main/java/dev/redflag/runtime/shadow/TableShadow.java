@@ -111,6 +111,9 @@ public final class TableShadow extends IdentityEntry {
   /** Whether a race was found on one of these locations. Accessed racily. */
   public boolean hasRaced;
 
+  /** Changes whenever a write to one of these locations races. Accessed racily. */
+  public int racingWrites;
+
   TableShadow(Object referent, int hash, int length, ShadowTable table, Holds holds) {
     super(referent, hash);
     this.length = length;

@@ -87,6 +87,7 @@ public final class CheckedRanges {
   @ForceInline
   public static void noteRepetition(
       ThreadState t, Rules rules, TableShadow shadow, int index, boolean write) {
+    CheckedElements.add(t, shadow, index, write);
     if (--t.repetitionsUntilSearch < 0) {
       search(t, rules, shadow, index, write);
     }
@@ -121,10 +122,12 @@ public final class CheckedRanges {
         break;
       }
     }
-    long penalty = to - from > end(known) - start(known) ? 1 : FRUITLESS;
-    long delay = penalty * (t.repetitionsUntilSearch + (long) steps);
+    boolean isFruitless = to - from <= end(known) - start(known);
+    if (tryStore(t, shadow, from, to, write) && isFruitless) {
+      steps += CheckedElements.begin(t, shadow, write);
+    }
+    long delay = (isFruitless ? FRUITLESS : 1) * (t.repetitionsUntilSearch + (long) steps);
     t.repetitionsUntilSearch = (int) Math.min(delay, Integer.MAX_VALUE);
-    store(t, shadow, from, to, write);
   }
 
   /** Adds a range of elements whose accesses the thread has just recorded. */
@@ -132,17 +135,19 @@ public final class CheckedRanges {
     if (t.checkedRanges == NONE && t.repetitionsUntilSearch > 0) {
       t.repetitionsUntilSearch--;
     } else if (from < to && !shadow.hasRaced) {
-      store(t, shadow, from, to, write);
+      tryStore(t, shadow, from, to, write);
     }
   }
 
-  private static void store(ThreadState t, TableShadow shadow, int from, int to, boolean write) {
+  /** Returns false if the thread can cache no accesses now. */
+  private static boolean tryStore(
+      ThreadState t, TableShadow shadow, int from, int to, boolean write) {
     if (!t.epochUsed || !Memory.HAS_RANDOM_HASHES) {
-      return; // In the first case, the next release may not change the key.
+      return false; // In the first case, the next release may not change the key.
     }
     if (t.checkedRanges == NONE) {
       if (ShadowRoom.isShort()) {
-        return;
+        return false;
       }
       t.checkedRanges = new long[NONE.length];
     }
@@ -153,6 +158,7 @@ public final class CheckedRanges {
     if (write) {
       merge(t, shadow.hash(), from, to, false); // A write covers later reads.
     }
+    return true;
   }
 
   /** Joins a range with the known one if they touch, and otherwise keeps the longer one. */
@@ -171,7 +177,8 @@ public final class CheckedRanges {
 
   /**
    * Drops the ranges of an array that has raced, in all threads. Further accesses then report their
-   * own sites and stack traces. A thread that stores a range at this moment may keep it.
+   * own sites and stack traces, and get {@link RacedRanges}. A thread that stores a range at this
+   * moment may keep it.
    */
   @DontInline
   public static void noteRace(TableShadow shadow) {
@@ -181,6 +188,7 @@ public final class CheckedRanges {
       for (ThreadState thread : Threads.all()) {
         Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), false), 0);
         Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), true), 0);
+        CheckedElements.drop(thread, shadow.hash());
       }
     }
   }

@@ -11,6 +11,7 @@ import dev.redflag.runtime.sync.SyncCache;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
 import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Stable;
 
 /**
  * The shadow of a thread: its number, its clock and what it is doing.
@@ -42,8 +43,11 @@ public final class ThreadState {
     }
   }
 
-  /** The thread; null in a replay. Final, hence readable by all. */
-  public final Thread thread;
+  /**
+   * The thread; null in a replay. Final, hence readable by all. Stable, so that the array checks of
+   * other threads do not load it from the main thread's state, whose cache line keeps changing.
+   */
+  @Stable public final Thread thread;
 
   /** Tells this state from all others, also from those that have its {@link #number} later. */
   final int serial = SERIALS.next();
@@ -132,6 +136,15 @@ public final class ThreadState {
 
   /** The table of {@link CheckedRanges}. Other threads may clear its entries. */
   long[] checkedRanges = CheckedRanges.NONE;
+
+  /** The bitmaps of {@link CheckedElements}, or null. Other threads may clear their epochs. */
+  long[][] checkedElements;
+
+  /** The table of {@link RacedRanges}, or null. */
+  long[] racedRanges;
+
+  /** The accesses to raced arrays that were checked before the thread got that table. */
+  int racedAccesses;
 
   /** The repeated element accesses that pass before the next search for a checked range. */
   int repetitionsUntilSearch = CheckedRanges.FIRST_DELAY;

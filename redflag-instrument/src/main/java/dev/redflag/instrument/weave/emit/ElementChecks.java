@@ -25,6 +25,12 @@ public final class ElementChecks {
 
   /** Emits the check before a store; {@code wide} is true if the value takes two stack slots. */
   public static void checkStore(Body body, Emitter before, boolean wide, int site) {
+    copyLocation(before, wide);
+    check(body, before, site, true); // array index value
+  }
+
+  /** Pushes copies of the array and the index of a store, above its value. */
+  public static void copyLocation(Emitter before, boolean wide) {
     if (wide) { // array index value
       before.op(DUP2_X2).op(POP2); // value array index
       before.op(DUP2_X2); // array index value array index
@@ -32,6 +38,5 @@ public final class ElementChecks {
       before.op(DUP_X2).op(POP); // value array index
       before.op(DUP2_X1); // array index value array index
     }
-    check(body, before, site, true); // array index value
   }
 }

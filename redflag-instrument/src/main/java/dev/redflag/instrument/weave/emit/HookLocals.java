@@ -67,6 +67,11 @@ public final class HookLocals {
   private void allocateLoop(Emitter entry, CountedLoop loop) {
     loops.put(loop.back(), addInt(entry));
     addInt(entry);
+    for (CountedLoop.Progression progression : loop.progressions()) {
+      ranges.put(progression.insn(), addReference(entry, "java/lang/Object"));
+      addInt(entry);
+      addInt(entry);
+    }
     for (CountedLoop.Access leader : loop.followed()) {
       int array = addReference(entry, "java/lang/Object");
       addInt(entry);
@@ -138,6 +143,11 @@ public final class HookLocals {
   /** Returns the local that holds the counter's value when an access first used its array. */
   public int rangeStart(CountedLoop loop, CountedLoop.Access access) {
     return access.load() == null ? loopStart(loop) : rangeArray(access) + 1;
+  }
+
+  /** Returns the first of the three locals of a progression: its array, first and next index. */
+  public int progression(AbstractInsnNode access) {
+    return find(ranges, access);
   }
 
   private static int find(Map<AbstractInsnNode, Integer> locals, AbstractInsnNode insn) {

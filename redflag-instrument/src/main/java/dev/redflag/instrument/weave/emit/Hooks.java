@@ -39,6 +39,11 @@ public enum Hooks {
           + "Ljava/lang/Object;"),
   READ_RUN("readRun", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)V"),
   WRITE_RUN("writeRun", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;I)V"),
+  ADVANCE(
+      "advance",
+      "(Ljava/lang/Object;ILjava/lang/Object;IIILdev/redflag/runtime/thread/ThreadState;IZ)I"),
+  CHECK_PROGRESSION(
+      "checkProgression", "(Ljava/lang/Object;IIILdev/redflag/runtime/thread/ThreadState;IZ)V"),
   AFTER_READ_FIELD("afterReadField", "(Ljava/lang/Object;I)V"),
   BEFORE_WRITE_FIELD("beforeWriteField", "(Ljava/lang/Object;I)V"),
   AFTER_READ_STATIC("afterReadStatic", "(I)V"),
