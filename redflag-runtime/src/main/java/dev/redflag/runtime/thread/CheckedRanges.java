@@ -123,10 +123,10 @@ public final class CheckedRanges {
       }
     }
     boolean isFruitless = to - from <= end(known) - start(known);
-    if (tryStore(t, shadow, from, to, write) && isFruitless) {
-      steps += CheckedElements.begin(t, shadow, write);
-    }
     long delay = (isFruitless ? FRUITLESS : 1) * (t.repetitionsUntilSearch + (long) steps);
+    if (tryStore(t, shadow, from, to, write) && isFruitless) {
+      delay += CheckedElements.begin(t, shadow, write);
+    }
     t.repetitionsUntilSearch = (int) Math.min(delay, Integer.MAX_VALUE);
   }
 
