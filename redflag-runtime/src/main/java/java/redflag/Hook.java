@@ -370,13 +370,7 @@ public final class Hook {
       ThreadState thread,
       int site,
       boolean write) {
-    if (index == next && array == kept) {
-      return first;
-    }
-    if (kept != null) {
-      checkProgression(kept, first, next, step, thread, site, write);
-    }
-    return index;
+    return ProgressionHooks.advance(array, index, kept, first, next, step, thread, site, write);
   }
 
   /** Checks the elements {@code first}, {@code first + step} and so on, without {@code next}. */

@@ -25,6 +25,38 @@ public final class ProgressionHooks {
   private ProgressionHooks() {}
 
   /**
+   * Adds an access to the progression in {@code kept}, or checks that one and begins another.
+   *
+   * @return the first index of the progression that the access belongs to
+   */
+  @ForceInline
+  @SuppressWarnings("ReferenceEquality")
+  public static int advance(
+      @Nullable Object array,
+      int index,
+      @Nullable Object kept,
+      int first,
+      int next,
+      int step,
+      ThreadState t,
+      int site,
+      boolean write) {
+    if (index == next && array == kept) {
+      return first;
+    }
+    if (kept != null) {
+      checkInterrupted(kept, first, next, step, t, site, write);
+    }
+    return index;
+  }
+
+  @DontInline
+  private static void checkInterrupted(
+      Object array, int first, int next, int step, ThreadState t, int site, boolean write) {
+    check(array, first, next, step, t, site, write);
+  }
+
+  /**
    * Checks the elements {@code first}, {@code first + step} and so on, without {@code next}. The
    * last of them may be out of bounds.
    *
