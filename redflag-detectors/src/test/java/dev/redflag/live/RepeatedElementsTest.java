@@ -152,7 +152,7 @@ class RepeatedElementsTest {
     List<Boolean> covered = new ArrayList<>();
     Runnable look =
         () -> {
-          long key = RacedRanges.keyOf(ShadowTable.ARRAYS.get(array));
+          long key = RacedRanges.keyOf(ShadowTable.ARRAYS.get(array), false);
           covered.add(RacedRanges.contains(Hook.thread(), key, site, 0, LENGTH));
         };
     Runnable readRange = () -> Hook.readRun(array, 0, LENGTH, Hook.thread(), site);
@@ -174,6 +174,26 @@ class RepeatedElementsTest {
         });
 
     assertThat(covered).containsExactly(true, false, true, false);
+  }
+
+  @Test
+  void aSiteThatHasReadARacedArrayStillChecksItsWrite() {
+    int site = Live.site();
+    int other = Live.site();
+    List<String> races =
+        Live.racesOf(
+            () -> {
+              Live.elsewhere(() -> Hook.writeArray(array, 0, other));
+              Live.elsewhere(() -> readAll(other));
+              Live.elsewhere(
+                  () -> {
+                    Hook.readRun(array, 1, LENGTH, Hook.thread(), site);
+                    Hook.readRun(array, 1, LENGTH, Hook.thread(), site);
+                    Hook.writeRun(array, 9, 10, Hook.thread(), site);
+                  });
+            });
+
+    assertThat(races).containsExactly("int[][0]", "int[][9]");
   }
 
   @Test

@@ -161,7 +161,7 @@ public final class ElementHooks {
       return;
     }
     boolean raced = AccessChecks.skipsRepetitions() && shadow.hasRaced;
-    long key = raced ? RacedRanges.keyOf(shadow) : 0;
+    long key = raced ? RacedRanges.keyOf(shadow, moment.writes()) : 0;
     if (raced && RacedRanges.contains(t, key, site, index, index + 1)) {
       return;
     }

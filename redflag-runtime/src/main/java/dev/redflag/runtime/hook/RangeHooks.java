@@ -78,7 +78,7 @@ public final class RangeHooks {
       int end = Math.min(to, shadow.length());
       int begin = Math.max(from, 0);
       boolean raced = cached && shadow.hasRaced;
-      long key = raced ? RacedRanges.keyOf(shadow) : 0;
+      long key = raced ? RacedRanges.keyOf(shadow, write) : 0;
       if (raced && RacedRanges.contains(t, key, site, begin, end)) {
         return;
       }

@@ -14,12 +14,13 @@ public final class RacedRanges {
   /*
    * The table is direct-mapped by array and site. Each entry has three words:
    *
-   *   array:   | racing writes (32) | identity hash (32) |
-   *   access:  | site (22)          | epoch (42)         |
-   *   range:   | first element (32) | end (32)           |
+   *   array:   | racing writes (32) | is a write (1) | identity hash (31) |
+   *   access:  | site (22)          | epoch (42)                          |
+   *   range:   | first element (32) | end (32)                            |
    */
   private static final int SLOTS = 256;
   private static final int WORDS = 3;
+  private static final long WRITE = 1L << 31;
 
   /** A thread's first accesses to raced arrays are all checked, for their counts and traces. */
   static final int FIRST_DELAY = 2_048;
@@ -29,9 +30,11 @@ public final class RacedRanges {
   /**
    * Returns the key of an array's ranges. Take it before the accesses are checked, so that a racing
    * write during the check ends their range.
+   *
+   * @param write the kind of the accesses, because one call of the JDK can both read and write
    */
-  public static long keyOf(TableShadow shadow) {
-    return ((long) shadow.racingWrites << Integer.SIZE) | shadow.hash();
+  public static long keyOf(TableShadow shadow, boolean write) {
+    return ((long) shadow.racingWrites << Integer.SIZE) | (write ? WRITE : 0) | shadow.hash();
   }
 
   /** Returns whether the site's accesses from {@code from} to before {@code to} are repetitions. */
