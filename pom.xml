@@ -101,6 +101,8 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Most unit tests are too short to profit from the optimizing compiler or from collector threads. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- The runtime's tests of threads must come last, because what they leave slows down each collection. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
     <boot.classpath>${maven.multiModuleProjectDirectory}/redflag-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/redflag-detectors/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>

@@ -78,10 +78,26 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- A JVM has one detector, and each test class may install its own. -->
-          <reuseForks>false</reuseForks>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludes combine.children="append">
+                <exclude>**/GoldenTest.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <!-- The golden files hold the site ids that a new JVM assigns. -->
+          <execution>
+            <id>golden</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <includes>
+                <include>**/GoldenTest.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
