@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The caches of repeated array accesses skip work, and lose no race. */
 class RepeatedElementsTest {
-  private static final int LENGTH = 4_096;
+  private static final int LENGTH = 40_960;
 
   private final int[] array = new int[LENGTH];
 

@@ -160,17 +160,31 @@ public final class ElementHooks {
     if (!within || t.inRuntime) {
       return;
     }
-    boolean raced = AccessChecks.skipsRepetitions() && shadow.hasRaced;
-    long key = raced ? RacedRanges.keyOf(shadow, moment.writes()) : 0;
-    if (raced && RacedRanges.contains(t, key, site, index, index + 1)) {
-      return;
+    if (AccessChecks.skipsRepetitions() && shadow.hasRaced) {
+      checkRaced(array, shadow, index, t, site, moment);
+    } else {
+      checkAndReport(array, shadow, index, t, site, moment);
     }
+  }
+
+  @DontInline
+  private static void checkRaced(
+      Object array, TableShadow shadow, int index, ThreadState t, int site, Moment moment) {
+    long key = RacedRanges.keyOf(shadow, moment.writes());
+    if (!RacedRanges.contains(t, key, site, index, index + 1)) {
+      checkAndReport(array, shadow, index, t, site, moment);
+      if (AccessChecks.isRecorded(t, site)) {
+        RacedRanges.add(t, key, site, index, index + 1);
+      }
+    }
+  }
+
+  @ForceInline
+  private static void checkAndReport(
+      Object array, TableShadow shadow, int index, ThreadState t, int site, Moment moment) {
     int added = t.history.added();
     if (check(t, shadow, index, site, moment.writes())) {
       Races.element(t, array, index, site, moment);
-    }
-    if (raced && AccessChecks.isRecorded(t, site)) {
-      RacedRanges.add(t, key, site, index, index + 1);
     }
     Values.note(t, added, array, index, site, moment);
   }

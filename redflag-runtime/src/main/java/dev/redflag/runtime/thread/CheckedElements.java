@@ -23,8 +23,11 @@ public final class CheckedElements {
   private static final int SLOTS = 32;
   private static final int HEADER = 2;
 
-  /** The shadow words of a shorter array stay in the processor's cache. */
-  private static final int MIN_LENGTH = 1 << 11;
+  /**
+   * The shadow words of a shorter array stay in the processor's cache, so its bits would only add
+   * work. Libraries keep many buffers of up to 32,768 elements.
+   */
+  private static final int MIN_LENGTH = 40_000;
 
   /** The bits of a longer array do not. */
   private static final int MAX_LENGTH = 1 << 22;
