@@ -144,6 +144,21 @@ class StaticScanTest {
   }
 
   @Test
+  void ranksAReadForADescriptionLast() throws Exception {
+    compile(
+        """
+        private int calls, limit;
+        public synchronized void set(int n) { calls = n; limit = n; }
+        public synchronized int both() { return calls + limit; }
+        public boolean allows(int n) { return n < limit; }
+        @Override public String toString() { return "calls: " + calls; }
+        """);
+    assertThat(scan(classes).open())
+        .extracting(c -> c.variable() + (c.score() <= LAST ? ", last" : ""))
+        .containsExactly("A.limit", "A.calls, last");
+  }
+
+  @Test
   void followsLongAndRecursiveCallChains() throws Exception {
     compile(
         "static int n; public void go() { m0(); } private void m3000() { n++; go(); }"
