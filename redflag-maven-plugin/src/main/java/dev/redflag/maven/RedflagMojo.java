@@ -65,9 +65,7 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.failOn")
   @Nullable String failOn;
 
-  /**
-   * Whether findings fail the build that are only suspected because the JDK model is approximate.
-   */
+  /** Whether findings that are only suspected fail the build. */
   @Parameter(property = "redflag.failOnSuspected")
   @Nullable String failOnSuspected;
 

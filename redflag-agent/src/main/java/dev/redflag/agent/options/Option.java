@@ -205,7 +205,7 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "Also fail on findings that are only suspected because the JDK model is approximate there."),
+      "Also fail on findings that are only suspected."),
   FAIL_TESTS(
       "fail-tests",
       Type.FLAG,

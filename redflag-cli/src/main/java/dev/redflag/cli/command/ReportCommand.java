@@ -74,8 +74,7 @@ final class ReportCommand extends Subcommand {
 
   @Option(
       names = "--fail-on-suspected",
-      description =
-          "Also count findings that are only suspected because the JDK model is approximate there.")
+      description = "Also count findings that are only suspected.")
   private boolean failOnSuspected;
 
   @Option(

@@ -101,7 +101,7 @@ public final class SharingText {
         + " of "
         + total
         + (total == 1 ? " class " + one : " classes " + many)
-        + (untested == 1 ? "was" : "were")
+        + (untested == 1 || total == 1 ? "was" : "were")
         + " never shared.";
   }
 }

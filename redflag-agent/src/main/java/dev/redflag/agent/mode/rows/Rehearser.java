@@ -182,9 +182,18 @@ final class Rehearser implements RowEvents, Rehearsing {
               + " in "
               + chosen.test.name()
               + " has ended: "
-              + result.extent()
+              + describe(result.extent())
               + ".");
     }
+  }
+
+  private static String describe(Rehearsal.Extent extent) {
+    return switch (extent) {
+      case THREW -> "the call threw before it committed a write";
+      case READ_ONLY -> "the call committed no write";
+      case STOPPED -> "it could not go on";
+      case COMPLETE -> "it is complete";
+    };
   }
 
   /** Returns the name of a test without the parameters of its invocation. */
