@@ -61,7 +61,7 @@ class HappensBeforeDocTest {
   private static void section(StringBuilder out, Edge edge) {
     out.append("## ").append(edge.number()).append(". ").append(edge.text()).append("\n\n");
     Pairs.Rule whole = new Pairs.Rule(edge.number(), "");
-    out.append("Source: ").append(edge.source()).append(". ").append(modelled(edge.model()));
+    out.append("Source: ").append(edge.source()).append(".").append(modelled(edge.model()));
     out.append(" Race-free: ").append(link(PAIRS.ordered(whole)));
     out.append("; racy: ").append(link(PAIRS.racing(whole)));
     out.append(edge.reason() == null ? "" : " (" + edge.reason() + ")").append(".\n\n");
@@ -83,10 +83,10 @@ class HappensBeforeDocTest {
 
   private static String modelled(Edge.Model model) {
     return switch (model) {
-      case RULES -> "Modelled by rules.";
-      case WOVEN -> "Modelled by instrumenting the program.";
-      case STATE -> "Modelled by the `*.state` files.";
-      case NONE -> "There is no edge.";
+      case RULES -> ""; // Their table follows.
+      case WOVEN -> " Modelled by instrumenting the program.";
+      case STATE -> " Modelled by the `*.state` files.";
+      case NONE -> " There is no edge.";
     };
   }
 
