@@ -5,48 +5,74 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The command reference is generated from the help. */
+/**
+ * The command reference is generated from the help. It leaves the options of the agent to their own
+ * page, so a second golden file has the whole help of the commands that take them.
+ */
 class CommandReferenceTest {
   private static final Path PAGE = Path.of("../docs/commands.md");
+  private static final Path OPTIONS = Path.of("../docs/options.md");
+  private static final Path HELP = Path.of("src/test/resources/help.txt");
 
-  private static void describe(CommandLine command, StringBuilder page) {
-    page.append("\n## ").append(command.getCommandSpec().qualifiedName()).append("\n\n");
-    if (command.getCommandName().equals("explore")) {
-      page.append("It also takes these options of [`run`](#redflag-run): ")
-          .append(String.join(", ", removeOptionsOfRun(command)))
-          .append(".\n\n");
-    }
-    page.append("```text\n");
-    command
+  private static String help(CommandLine command) {
+    return command
         .getUsageMessage(CommandLine.Help.Ansi.OFF)
         .lines()
-        .forEach(line -> page.append(line.stripTrailing()).append('\n'));
-    page.append("```\n");
-    command.getSubcommands().values().forEach(subcommand -> describe(subcommand, page));
+        .map(line -> line.stripTrailing() + '\n')
+        .collect(Collectors.joining());
   }
 
-  /** Removes the options that {@code run} describes in the same words, and returns their names. */
-  private static List<String> removeOptionsOfRun(CommandLine command) {
-    CommandSpec run = command.getParent().getSubcommands().get("run").getCommandSpec();
-    List<String> names = new ArrayList<>();
-    for (OptionSpec option : List.copyOf(command.getCommandSpec().options())) {
-      OptionSpec ofRun = run.findOption(option.longestName());
-      if (ofRun != null
-          && !option.usageHelp()
-          && Arrays.equals(ofRun.description(), option.description())) {
-        command.getCommandSpec().remove(option);
-        names.add("`" + option.longestName() + "`");
-      }
+  private static CommandLine subcommand(String name) {
+    return Main.commandLine().getSubcommands().get(name);
+  }
+
+  private static void describe(CommandLine command, StringBuilder page) throws IOException {
+    page.append("\n## ").append(command.getCommandSpec().qualifiedName()).append("\n\n");
+    String help = help(command);
+    if (command.getCommandName().equals("run")) {
+      assertThat(optionsOfAgent(command)).hasSize(command.getCommandSpec().options().size() - 1);
+      page.append("It takes all the [options](options.md).\n\n");
+      help = help.replaceFirst("(?s)What to check:.*(?=Exit status:)", "");
+    } else if (command.getCommandName().equals("explore")) {
+      List<OptionSpec> options = optionsOfAgent(command);
+      page.append("It also takes these [options](options.md): ")
+          .append(
+              options.stream()
+                  .map(o -> '`' + o.longestName() + '`')
+                  .collect(Collectors.joining(", ")))
+          .append(".\n\n");
+      options.forEach(command.getCommandSpec()::remove);
+      help = help(command);
     }
-    return names;
+    page.append("```text\n").append(help).append("```\n");
+    for (CommandLine subcommand : command.getSubcommands().values()) {
+      describe(subcommand, page);
+    }
+  }
+
+  private static List<OptionSpec> optionsOfAgent(CommandLine command) throws IOException {
+    String page = Files.readString(OPTIONS);
+    return command.getCommandSpec().options().stream()
+        .filter(
+            o ->
+                page.contains("\n| `" + o.longestName() + '`')
+                    || page.contains("\n| `" + o.longestName() + ' '))
+        .toList();
+  }
+
+  private static void assertGolden(Path file, String text) throws IOException {
+    if ("rewrite".equals(System.getProperty("redflag.golden"))) {
+      Files.writeString(file, text);
+    }
+    assertThat(Files.readString(file))
+        .as("regenerate with -Dredflag.golden=rewrite")
+        .isEqualTo(text);
   }
 
   @Test
@@ -54,11 +80,11 @@ class CommandReferenceTest {
     StringBuilder page =
         new StringBuilder("# Commands\n\nThis page is generated from `redflag help`.\n");
     describe(Main.commandLine(), page);
-    if ("rewrite".equals(System.getProperty("redflag.golden"))) {
-      Files.writeString(PAGE, page);
-    }
-    assertThat(Files.readString(PAGE))
-        .as("regenerate with -Dredflag.golden=rewrite")
-        .isEqualTo(page.toString());
+    assertGolden(PAGE, page.toString());
+  }
+
+  @Test
+  void theHelpOfRunAndExploreIsUnchanged() throws IOException {
+    assertGolden(HELP, help(subcommand("run")) + '\n' + help(subcommand("explore")));
   }
 }
