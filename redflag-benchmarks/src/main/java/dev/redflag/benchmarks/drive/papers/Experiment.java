@@ -98,8 +98,8 @@ final class Experiment {
   }
 
   /** Prints and saves the results. Returns 1 if a figure is missing, and otherwise 0. */
-  int finish(PrintStream out) throws IOException {
-    String markdown = String.join("\n", tables.stream().map(Table::markdown).toList());
+  int finish(String heading, PrintStream out) throws IOException {
+    String markdown = heading + String.join("\n", tables.stream().map(Table::markdown).toList());
     out.println(markdown);
     Files.writeString(Files.createDirectories(directory).resolve("tables.md"), markdown);
     if (options.markdown() != null) {

@@ -72,7 +72,9 @@ public enum Paper {
       case DATACOLLIDER, SAMPLING -> DataColliderPaper.run(experiment);
       case CAPER -> CaperPaper.run(experiment);
     }
-    return experiment.finish(System.out);
+    String check = "With --quick, the figures only show that the experiment works.\n\n";
+    return experiment.finish(
+        "# " + label() + "\n\n" + (words.contains("--quick") ? check : ""), System.out);
   }
 
   Experiment experiment(List<String> words, Path root) throws UsageException {

@@ -34,7 +34,8 @@ final class RaceTrackPaper {
       cost.column(name + " memory", "%.2f", e.ratio(setting, Fork::memoryKb));
       warnings.column(name, "%.0f", e.median(setting, Fork::racyVariables));
       if (!name.equals("lockset")) {
-        warnings.column("most accurate", "%.0f", e.median(setting, f -> f.accurate().size()));
+        warnings.column(
+            name + ", most accurate", "%.0f", e.median(setting, f -> f.accurate().size()));
       }
     }
     cost.geometricMean();
