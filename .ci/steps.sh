@@ -28,8 +28,8 @@ gradle_command() {
   install "gradle-$1" bin/gradle --no-deps "gradle=$1" && echo "$tools/gradle-$1/bin/gradle"
 }
 
-# OpenJDK's tests come from Debian, and run in a network namespace.
-install_openjdk_tools() {
+# Third-party programs run in a network namespace, and OpenJDK's tests come in an xz archive.
+install_real_tools() {
   if ! PATH=$PATH:/usr/sbin:/sbin command -v ip >/dev/null || ! command -v xz >/dev/null; then
     apt-get update -qq
     apt-get install -y -qq iproute2 xz-utils

@@ -37,7 +37,7 @@ jobs:
       fail-fast: false
       matrix:
         command: ${{ fromJSON(needs.plan.outputs.commands) }}
-    # OpenJDK's tests come from Debian's archive, and run in a network namespace.
+    # OpenJDK's tests come from Debian's archive. Third-party programs run in a network namespace.
     container:
       image: debian:bookworm
       options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN

@@ -7,6 +7,7 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.LoopbackOnly;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -207,13 +208,13 @@ record OpenJdkRuns(Path directory, Path agent) {
   }
 
   private static List<String> isolated(List<String> command, boolean plain) {
-    boolean root = System.getProperty("user.name").equals("root");
-    List<String> words = new ArrayList<>(List.of("unshare", root ? "-n" : "-rn", "sh", "-c"));
-    String limit = plain ? "ulimit -t " + PLAIN_PROCESSOR_SECONDS + "; " : "";
-    words.add(limit + "PATH=$PATH:/usr/sbin:/sbin; ip link set lo up && exec \"$@\"");
-    words.add("sh");
+    List<String> words = new ArrayList<>();
+    if (plain) {
+      String limit = "ulimit -t " + PLAIN_PROCESSOR_SECONDS;
+      words.addAll(List.of("sh", "-c", limit + "; exec \"$@\"", "sh"));
+    }
     words.addAll(command);
-    return words;
+    return LoopbackOnly.wrap(words);
   }
 
   private static void copyTree(Path from, Path to) throws IOException {

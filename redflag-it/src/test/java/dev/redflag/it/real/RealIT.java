@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -58,6 +59,17 @@ class RealIT {
   @TestFactory
   Stream<DynamicNode> programs() {
     return everyJdk("programs.txt");
+  }
+
+  @Test
+  void subjectsSeeOnlyALoopbackDevice() {
+    Subject subject =
+        Subject.parse(List.of("devices", "  source programs/Devices.java", "  main Devices"))
+            .get(0);
+
+    RealRun run = RealRun.plain(subject, Jdk.running(), "plain");
+
+    assertThat(run.outcome().stdout().lines()).as(run.outcome().stderr()).containsExactly("lo");
   }
 
   private Stream<DynamicNode> everyJdk(String table) {

@@ -64,6 +64,7 @@ record RealRun(long millis, Outcome outcome, TestResults results, Findings findi
     Path reports = work.resolve("reports");
     ForkedJvm jvm =
         ForkedJvm.of(jdk)
+            .isolated()
             .in(work)
             .within(PATIENCE)
             .option(subject.jvm().toArray(new String[0]))

@@ -105,6 +105,7 @@ final class Sources {
     sources.forEach(source -> arguments.add(source.toString()));
     Outcome outcome =
         ForkedJvm.of(Jdk.running())
+            .isolated()
             .classPath(jars.resolve("*"))
             .run(main, arguments.toArray(new String[0]));
     if (outcome.status() != 0) {

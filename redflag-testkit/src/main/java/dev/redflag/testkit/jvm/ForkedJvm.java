@@ -21,6 +21,7 @@ public final class ForkedJvm {
   private final List<Path> classPath = new ArrayList<>();
   private Path directory;
   private Duration patience = Duration.ofMinutes(2);
+  private boolean isolated;
 
   private ForkedJvm(Jdk jdk) {
     this.jdk = jdk;
@@ -76,6 +77,12 @@ public final class ForkedJvm {
     return this;
   }
 
+  /** Runs the process in a network namespace that has only a loopback device. */
+  public ForkedJvm isolated() {
+    isolated = true;
+    return this;
+  }
+
   /** Extends the time that the process may take, if it is shorter. */
   ForkedJvm withinAtLeast(Duration least) {
     return patience.compareTo(least) < 0 ? within(least) : this;
@@ -97,7 +104,7 @@ public final class ForkedJvm {
     }
     command.add(main);
     command.addAll(List.of(arguments));
-    return execute(command, directory, patience);
+    return execute(isolated ? LoopbackOnly.wrap(command) : command, directory, patience);
   }
 
   /** Runs any command to its end, with nothing of this JVM's tool options in its environment. */
