@@ -25,6 +25,12 @@ public final class Soak {
   private static final int REQUESTS = 400;
   private static final int DEPLOYMENTS = 4;
 
+  /**
+   * The agent frees the shadows of dead objects after a collection, but at most once per second.
+   * Each sample collects for longer than that, so that it does not count them.
+   */
+  private static final long SWEEP_NANOS = 2_000_000_000L;
+
   private static final Map<Integer, Session> LIVE = new ConcurrentHashMap<>();
   private static long racy;
 
@@ -149,7 +155,10 @@ public final class Soak {
     Runtime runtime = Runtime.getRuntime();
     System.gc();
     System.runFinalization();
-    System.gc();
+    long begin = System.nanoTime();
+    do {
+      System.gc();
+    } while (System.nanoTime() - begin < SWEEP_NANOS);
     return runtime.totalMemory() - runtime.freeMemory();
   }
 }
