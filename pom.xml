@@ -35,30 +35,35 @@
   </scm>
 
   <modules>
+    <module>core/text</module>
+    <module>core/runtime</module>
+    <module>core/detectors</module>
+    <module>core/instrument</module>
+    <module>core/results</module>
+    <module>core/agent</module>
+
+    <module>features/explore</module>
+    <module>features/repeat</module>
+    <module>features/production</module>
+    <module>features/scan</module>
+    <module>features/pairs</module>
+    <module>features/fleet</module>
+    <module>features/trace</module>
+    <module>features/build</module>
+
     <module>redflag-api</module>
-    <module>redflag-text</module>
-    <module>redflag-runtime</module>
-    <module>redflag-detectors</module>
-    <module>redflag-happens-before</module>
-    <module>redflag-instrument</module>
-    <module>redflag-analysis</module>
-    <module>redflag-report</module>
-    <module>redflag-trace</module>
-    <module>redflag-static</module>
-    <module>redflag-scan</module>
-    <module>redflag-fleet</module>
     <module>redflag-agent</module>
     <module>redflag-cli</module>
-    <module>redflag-build</module>
     <module>redflag-junit</module>
     <module>redflag-maven-plugin</module>
     <module>redflag-gradle-plugin</module>
     <module>redflag-gradle-marker</module>
-    <module>redflag-testkit</module>
     <module>redflag-dist</module>
-    <module>redflag-corpus</module>
-    <module>redflag-benchmarks</module>
-    <module>redflag-it</module>
+
+    <module>testing/testkit</module>
+    <module>testing/corpus</module>
+    <module>testing/benchmarks</module>
+    <module>testing/it</module>
   </modules>
 
   <properties>
@@ -104,7 +109,7 @@
     <!-- The runtime's tests of threads must come last, because what they leave slows down each collection. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
-    <boot.classpath>${maven.multiModuleProjectDirectory}/redflag-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/redflag-detectors/target/classes</boot.classpath>
+    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>
   </properties>
 
@@ -323,7 +328,8 @@
         <configuration>
           <java>
             <includes>
-              <include>redflag-*/src/**/*.java</include>
+              <include>*/src/**/*.java</include>
+              <include>*/*/src/**/*.java</include>
               <include>examples/*.java</include>
             </includes>
             <googleJavaFormat>
@@ -366,7 +372,7 @@
     <profile>
       <id>jcstress</id>
       <modules>
-        <module>redflag-stress</module>
+        <module>testing/stress</module>
       </modules>
     </profile>
     <profile>
@@ -566,7 +572,7 @@
                   <target>
                     <ant antfile="${maven.multiModuleProjectDirectory}/.ci/lint.xml" inheritRefs="true">
                       <property name="lint.root" value="${maven.multiModuleProjectDirectory}"/>
-                      <property name="lint.module" value="${project.artifactId}"/>
+                      <property name="lint.module" value="${project.basedir}"/>
                       <property name="lint.output" value="${project.build.directory}/lint"/>
                     </ant>
                   </target>

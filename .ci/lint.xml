@@ -11,11 +11,11 @@
     <sequential>
       <pathconvert property="@{kind}.files" dirsep="/" pathsep="${line.separator}" setonempty="false">
         <fileset dir="${lint.root}" excludesfile="${lint.root}/.ci/lint-exempt.txt">
-          <include name="${lint.module}/src/@{kind}/java/**/*.java"/>
+          <include name="${module.path}/src/@{kind}/java/**/*.java"/>
           <!-- Programs that race on purpose. -->
-          <exclude name="redflag-corpus/src/main/**"/>
-          <exclude name="*/src/test/java/programs/**"/>
-          <exclude name="*/src/test/java/subject/**"/>
+          <exclude name="testing/corpus/src/main/**"/>
+          <exclude name="**/src/test/java/programs/**"/>
+          <exclude name="**/src/test/java/subject/**"/>
         </fileset>
         <map from="${lint.root}/" to=""/>
       </pathconvert>
@@ -36,6 +36,7 @@
   </macrodef>
 
   <target name="lint">
+    <property name="module.path" location="${lint.module}" basedir="${lint.root}" relative="true"/>
     <pathconvert property="class.path" refid="maven.test.classpath" dirsep="/"/>
     <pathconvert property="checkers.path" refid="maven.plugin.classpath" dirsep="/"/>
     <arguments kind="main" checks="-Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR"/>

@@ -25,51 +25,28 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-happens-before</artifactId>
+      <artifactId>redflag-agent-core</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-instrument</artifactId>
+      <artifactId>redflag-explore</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-analysis</artifactId>
+      <artifactId>redflag-repeat</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-report</artifactId>
+      <artifactId>redflag-production</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
       <artifactId>redflag-testkit</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>${h2.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.hsqldb</groupId>
-      <artifactId>hsqldb</artifactId>
-      <version>2.7.4</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
-      <version>3.5.6</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -108,46 +85,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <!-- What the JVM loads first is Java 8 bytecode, and compiled before the rest, which uses it. -->
-          <execution>
-            <id>compile-boot</id>
-            <phase>process-resources</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <release>8</release>
-              <includes>
-                <include>dev/redflag/agent/boot/**</include>
-              </includes>
-              <compilerArgs combine.children="append">
-                <arg>-implicit:none</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <excludes>
-                <exclude>dev/redflag/agent/boot/**</exclude>
-              </excludes>
-              <compilerArgs combine.children="append">
-                <arg>-implicit:none</arg>
-                <!-- The start of every JVM is no place for bootstrap methods. -->
-                <arg>-XDstringConcat=inline</arg>
-                <arg>--add-exports</arg>
-                <arg>java.base/jdk.internal.access=ALL-UNNAMED</arg>
-                <arg>--add-exports</arg>
-                <arg>java.base/jdk.internal.misc=ALL-UNNAMED</arg>
-                <arg>--add-exports</arg>
-                <arg>java.base/jdk.internal.ref=ALL-UNNAMED</arg>
-                <arg>--add-exports</arg>
-                <arg>java.base/jdk.internal.reflect=ALL-UNNAMED</arg>
-                <arg>--add-exports</arg>
-                <arg>java.base/jdk.internal.vm=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- This code runs while the agent starts, when bootstrap methods are expensive. -->
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
+        </configuration>
       </plugin>
       <!-- The part for the agent's own loader, with the libraries under names of ours. -->
       <plugin>
@@ -170,7 +113,7 @@
               </artifactSet>
               <filters>
                 <filter>
-                  <artifact>dev.redflag:redflag-agent</artifact>
+                  <artifact>dev.redflag:redflag-agent-core</artifact>
                   <excludes>
                     <exclude>dev/redflag/agent/boot/**</exclude>
                   </excludes>
@@ -183,6 +126,12 @@
                   </excludes>
                 </filter>
               </filters>
+              <transformers>
+                <!-- Each feature names itself in a file of this name. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>dev/redflag/agent/mode/features.txt</resource>
+                </transformer>
+              </transformers>
               <relocations>
                 <relocation>
                   <pattern>org.objectweb.asm</pattern>
@@ -231,7 +180,7 @@
                   <metainf dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,NOTICE"/>
                   <zipfileset src="${dev.redflag:redflag-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-detectors:jar}" excludes="META-INF/**"/>
-                  <fileset dir="${project.build.outputDirectory}" includes="dev/redflag/agent/boot/**"/>
+                  <zipfileset src="${dev.redflag:redflag-agent-core:jar}" includes="dev/redflag/agent/boot/**"/>
                   <zipfileset dir="${project.build.directory}/hidden" prefix="redflag-agent"/>
                 </jar>
               </target>

@@ -35,7 +35,7 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-static</artifactId>
+      <artifactId>redflag-pairs</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -138,7 +138,7 @@
               <!-- The oracle and the trace writer, which only tests need. -->
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/../redflag-trace/src/test/fixtures</root>
+                <root>${project.basedir}/../features/trace/src/test/fixtures</root>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -177,7 +177,7 @@
                     <include>dev/redflag/instrument/config/ObjectsCalls*.class</include>
                     <include>dev/redflag/instrument/config/StateMethods.class</include>
                     <include>dev/redflag/instrument/jdk/JdkStates*.class</include>
-                    <include>dev/redflag/instrument/mode/sampling/ObjectCalls.class</include>
+                    <include>dev/redflag/instrument/jdk/WatchableCalls.class</include>
                     <include>dev/redflag/instrument/flow/*.class</include>
                     <include>dev/redflag/instrument/effects/*.class</include>
                     <include>dev/redflag/instrument/roles/*</include>

@@ -7,10 +7,11 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-instrument</artifactId>
-  <description>Class bytes in, woven bytes out.</description>
+  <description>Class bytes in, woven bytes out, with the tables of what the JDK's methods do.</description>
 
   <dependencies>
     <dependency>
@@ -20,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-happens-before</artifactId>
+      <artifactId>redflag-text</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -71,6 +72,21 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
               </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The features test their weavers on the same subjects. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <!-- Maven resolves this jar even in a build that skips the tests. -->
+              <skip>false</skip>
             </configuration>
           </execution>
         </executions>

@@ -7,15 +7,21 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
-  <artifactId>redflag-report</artifactId>
-  <description>Findings as text and JSON.</description>
+  <artifactId>redflag-results</artifactId>
+  <description>Race records in, results and their reports out.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-analysis</artifactId>
+      <artifactId>redflag-text</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

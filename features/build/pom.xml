@@ -7,6 +7,7 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-build</artifactId>
@@ -37,7 +38,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <copy file="${project.basedir}/../redflag-agent/target/redflag.jar" overwrite="true"
+                <copy file="${project.basedir}/../../redflag-agent/target/redflag.jar" overwrite="true"
                       todir="${project.build.outputDirectory}/dev/redflag/build"/>
               </target>
             </configuration>

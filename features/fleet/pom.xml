@@ -7,6 +7,7 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-fleet</artifactId>
@@ -21,17 +22,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-analysis</artifactId>
+      <artifactId>redflag-results</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-report</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.redflag</groupId>
-      <artifactId>redflag-static</artifactId>
+      <artifactId>redflag-pairs</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

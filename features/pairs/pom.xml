@@ -7,15 +7,16 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
-  <artifactId>redflag-static</artifactId>
+  <artifactId>redflag-pairs</artifactId>
   <description>Pairs of accesses that may race, from class files alone.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-analysis</artifactId>
+      <artifactId>redflag-results</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

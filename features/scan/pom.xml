@@ -7,6 +7,7 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-scan</artifactId>
@@ -15,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-analysis</artifactId>
+      <artifactId>redflag-results</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -7,6 +7,7 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-corpus</artifactId>
@@ -21,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-happens-before</artifactId>
+      <artifactId>redflag-instrument</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
@@ -33,7 +34,7 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-static</artifactId>
+      <artifactId>redflag-pairs</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
@@ -90,7 +91,7 @@
               <!-- The oracle and the trace writer, which only tests need. -->
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/../redflag-trace/src/test/fixtures</root>
+                <root>${project.basedir}/../../features/trace/src/test/fixtures</root>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -137,7 +138,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The verdicts must not hang on luck: mvn -P repeated -pl redflag-corpus -am verify. -->
+      <!-- The verdicts must not hang on luck: mvn -P repeated -pl testing/corpus -am verify. -->
       <id>repeated</id>
       <properties>
         <it.classes>*IT</it.classes>

@@ -7,6 +7,7 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-it</artifactId>
@@ -30,13 +31,13 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-static</artifactId>
+      <artifactId>redflag-pairs</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-report</artifactId>
+      <artifactId>redflag-results</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -7,6 +7,7 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
   <artifactId>redflag-stress</artifactId>

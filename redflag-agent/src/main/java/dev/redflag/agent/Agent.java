@@ -1,15 +1,12 @@
 package dev.redflag.agent;
 
-import dev.redflag.agent.attach.AttachRequests;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.AgentRun;
-import dev.redflag.agent.mode.caper.CaperMode;
-import dev.redflag.agent.mode.datacollider.DataColliderMode;
-import dev.redflag.agent.mode.explore.ExploreMode;
-import dev.redflag.agent.mode.explore.TestJvmMode;
-import dev.redflag.agent.mode.racechaser.RaceChaserMode;
+import dev.redflag.agent.mode.FeatureModule;
+import dev.redflag.agent.mode.FeatureModules;
+import dev.redflag.agent.mode.full.FullMode;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -18,7 +15,6 @@ import dev.redflag.agent.output.EndReport;
 import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.suppress.SuppressionException;
-import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.report.session.BuildToolMark;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -33,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Agent implements BiConsumer<@Nullable String, Instrumentation> {
-  private final AttachRequests requests = new AttachRequests();
-
   @Override
   public void accept(@Nullable String argument, Instrumentation instrumentation) {
-    if (argument != null && requests.tryServe(argument, instrumentation)) {
-      return;
+    for (FeatureModule feature : FeatureModules.all()) {
+      if (argument != null && feature.tryServe(argument, instrumentation)) {
+        return;
+      }
     }
     try {
       Map<Option, String> texts = OptionReader.read(argument, System::getProperty, System::getenv);
@@ -53,7 +49,9 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
         boolean inBackground = AgentRun.reportsInBackground(mode, options);
         JvmEnd.beforeReport(
             new IdleOptions(options, texts, report.explorations(), tool != null, inBackground));
-        requests.serveDumpsFrom(report);
+        for (FeatureModule feature : FeatureModules.all()) {
+          feature.onStarted(report);
+        }
       }
     } catch (OptionException | SuppressionException e) {
       StandardError.say("detection is off: " + e.getMessage() + ".");
@@ -63,16 +61,13 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
   }
 
   private static AgentMode mode(Options options, Map<Option, String> texts) throws IOException {
-    if (options.detector().equals(CaperDetector.NAME)) {
-      return new CaperMode(options);
-    } else if (options.collide() != null) {
-      return new DataColliderMode(options);
-    } else if (options.chase() != null) {
-      return new RaceChaserMode(options);
+    for (FeatureModule feature : FeatureModules.all()) {
+      AgentMode mode = feature.mode(options, texts);
+      if (mode != null) {
+        return mode;
+      }
     }
-    return ExploreMode.isNeeded(options)
-        ? new ExploreMode(options, texts)
-        : new TestJvmMode(options, texts);
+    return new FullMode(options);
   }
 
   private static BuildToolMark.@Nullable Role buildToolRole() {

@@ -22,7 +22,7 @@ class LayersTest {
   static final class NoTestkit implements ImportOption {
     @Override
     public boolean includes(com.tngtech.archunit.core.importer.Location location) {
-      return !location.contains("redflag-testkit");
+      return !location.contains("testing/testkit");
     }
   }
 

@@ -35,7 +35,7 @@ class BytecodeTest {
 
   private static List<ClassNode> classes() {
     List<ClassNode> all = new ArrayList<>();
-    for (String module : List.of("../redflag-runtime", ".")) {
+    for (String module : List.of("../runtime", ".")) {
       try (Stream<Path> files = Files.walk(Path.of(module, "target", "classes"))) {
         for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
           ClassNode node = new ClassNode();

@@ -20,8 +20,7 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** The runtime turns the hooks off only in the form that {@code enterRuntime} documents. */
 class EnterRuntimeTest {
-  private static final Path RUNTIME =
-      Path.of("../redflag-runtime/target/classes/dev/redflag/runtime");
+  private static final Path RUNTIME = Path.of("../runtime/target/classes/dev/redflag/runtime");
 
   @Test
   void everyEntryIsUndoneByAFinallyBlockThatCallsNothing() throws IOException {

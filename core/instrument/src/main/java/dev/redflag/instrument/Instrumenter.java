@@ -19,8 +19,6 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.link.RelocatableClass;
 import dev.redflag.instrument.mode.fast.FastHookCalls;
 import dev.redflag.instrument.mode.fast.FastPlanner;
-import dev.redflag.instrument.mode.sampling.AccessSite;
-import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.optimize.MethodPlanner;
 import dev.redflag.instrument.optimize.Optimizer;
 import dev.redflag.instrument.pipeline.ReceivedClass;
@@ -33,7 +31,6 @@ import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
@@ -293,8 +290,8 @@ public final class Instrumenter {
     } else if (shape.isEmpty()) {
       return features == null ? null : features.requestHooks(reader).write();
     }
-    Set<AccessSite> selected = selection == null ? null : selected(shape.className(), bytes);
-    boolean checks = selected == null ? checked : !selected.isEmpty();
+    ClassPlan.Accesses selected = selection == null ? null : selection.of(shape.className(), bytes);
+    boolean checks = selection == null ? checked : selected != null;
     ClassRecord record = record(reader, loader, shape, redefined, addMembers, checks, files);
     record.dependency = dependency;
     boolean members = redefined == null ? addMembers : hasMembers(redefined, record);
@@ -306,7 +303,7 @@ public final class Instrumenter {
         features == null ? new ReceivedClass(reader) : features.requestHooks(reader);
     String requests = received.digest();
     ClassCache.Lookup lookup = null;
-    if (cache != null && selected == null) {
+    if (cache != null && selection == null) {
       ClassContext context = new ClassContext(shape, loader, record);
       String key =
           cache.key(
@@ -328,7 +325,12 @@ public final class Instrumenter {
     plan.include(requests.isEmpty() ? null : received);
     plan.checkAtomicCalls(atomics);
     WovenClass woven =
-        weave(selected == null ? plan : plan.of(among(selected)), members, hiddenUses);
+        weave(
+            selection == null
+                ? plan
+                : plan.of(checks ? selected : (method, descriptor, index) -> false),
+            members,
+            hiddenUses);
     if (lookup != null) {
       cache.store(lookup, plan.context(), woven);
     }
@@ -341,22 +343,6 @@ public final class Instrumenter {
       throw new IllegalArgumentException("version " + version + " is newer than " + NEWEST_VERSION);
     }
     return new RecordedMethod.Reader(bytes);
-  }
-
-  private static ClassPlan.Accesses among(Set<AccessSite> selected) {
-    return (method, descriptor, index) ->
-        selected.stream()
-            .anyMatch(
-                s ->
-                    s.index() == index
-                        && s.method().equals(method)
-                        && s.descriptor().equals(descriptor));
-  }
-
-  private Set<AccessSite> selected(String className, byte[] bytes) {
-    return selection.concerns(className)
-        ? selection.of(className, SiteWeaver.of(bytes, call -> selection.choosesCalls()).accesses())
-        : Set.of();
   }
 
   private ClassRecord record(

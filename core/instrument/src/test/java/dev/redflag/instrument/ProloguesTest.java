@@ -9,19 +9,14 @@ import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.JdkArrays;
 import dev.redflag.instrument.jdk.JdkStates;
-import dev.redflag.instrument.mode.escape.EscapeWeaver;
-import dev.redflag.instrument.mode.sampling.AccessSite;
-import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.instrument.testing.Prologues;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,12 +29,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Moves every method of the package {@code subject}, and so every construct that is instrumented,
  * before a {@code super()} call. The JVM must verify the result of each weaver.
  */
-class ProloguesTest {
+public class ProloguesTest {
   private static final RuleSet RULES = RuleSet.ofJdk();
   private static final CallTables TABLES =
       new CallTables(new JdkStates(RULES), new JdkArrays(RULES));
 
-  private interface Weaver {
+  public interface Weaver {
     byte[] weave(ClassLoader loader, String internalName, byte[] bytes);
   }
 
@@ -68,40 +63,11 @@ class ProloguesTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void hooksAtSingleSitesVerify(Prologues.Shape shape) throws IOException {
-    Weaver weaver =
-        (loader, name, bytes) -> {
-          SiteWeaver sites = SiteWeaver.of(bytes);
-          Map<AccessSite, Integer> armed = new HashMap<>();
-          sites.accesses().stream()
-              .filter(site -> site.bar() == null)
-              .forEach(site -> armed.put(site, 1));
-          return sites.weave(armed);
-        };
-    assertThat(verify(shape, weaver)).isEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void escapeHooksVerify(Prologues.Shape shape) throws IOException {
-    EscapeWeaver escape = new EscapeWeaver(name -> name.startsWith("java/"));
-    Weaver weaver =
-        (loader, name, bytes) -> {
-          Map<SiteName, Integer> chosen = new HashMap<>();
-          SiteWeaver.of(bytes).accesses().forEach(site -> chosen.put(site.name(), 0));
-          return escape
-              .weave(bytes, EscapeWeaver.Kind.MARKED, new EscapeWeaver.Chosen(chosen, true), null)
-              .bytes();
-        };
-    assertThat(verify(shape, weaver)).isEmpty();
-  }
-
   /** Returns the verifier's complaints. */
-  private static List<String> verify(Prologues.Shape shape, Weaver weaver) throws IOException {
+  public static List<String> verify(Prologues.Shape shape, Weaver weaver) throws IOException {
     Map<String, byte[]> classes = new TreeMap<>();
-    try (Stream<Path> files = Files.list(Path.of("target/test-classes/subject"))) {
+    try (Stream<Path> files =
+        Files.list(Path.of("../../core/instrument/target/test-classes/subject"))) {
       for (Path file : files.toList()) {
         String name = "subject." + file.getFileName().toString().replace(".class", "");
         byte[] bytes = WovenLoader.original(name);

@@ -6,7 +6,7 @@ import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.ValueSources;
-import dev.redflag.instrument.mode.sampling.ObjectCalls;
+import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
@@ -129,7 +129,7 @@ public final class HeldObjects {
   private static void addCalls(String owner, RecordedMethod method, Map<Position, HeldCall> calls) {
     AbstractInsnNode[] code = method.instructions.toArray();
     if (Arrays.stream(code)
-        .noneMatch(i -> i instanceof MethodInsnNode call && ObjectCalls.isWatchable(call))) {
+        .noneMatch(i -> i instanceof MethodInsnNode call && WatchableCalls.isWatchable(call))) {
       return;
     }
     ValueSources sources;
@@ -143,7 +143,7 @@ public final class HeldObjects {
     for (int i = 0; i < code.length; i++) {
       if (code[i] instanceof LineNumberNode number) {
         line = number.line;
-      } else if (code[i] instanceof MethodInsnNode call && ObjectCalls.isWatchable(call)) {
+      } else if (code[i] instanceof MethodInsnNode call && WatchableCalls.isWatchable(call)) {
         String holder = holderOf(call, sources);
         if (holder != null) {
           calls.put(new Position(method.name, line, indices[i]), new HeldCall(holder, call.name));
@@ -164,7 +164,7 @@ public final class HeldObjects {
     return (call.name.equals("next")
             && source instanceof MethodInsnNode factory
             && ITERATORS.contains(factory.name)
-            && ObjectCalls.isWatchable(factory))
+            && WatchableCalls.isWatchable(factory))
         ? holderOf(factory, sources)
         : null;
   }

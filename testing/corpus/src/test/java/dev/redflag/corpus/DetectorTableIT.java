@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = "redflag.golden", matches = "rewrite")
 class DetectorTableIT {
-  private static final Path DOC = Path.of("../docs/detectors.md");
+  private static final Path DOC = Path.of("../../docs/detectors.md");
   private static final String BEGIN = "<!-- corpus table: written by DetectorTableIT -->\n";
   private static final String END = "<!-- end of the corpus table -->\n";
   private static final List<String> DETECTORS =

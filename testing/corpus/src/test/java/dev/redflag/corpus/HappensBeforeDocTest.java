@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Makes {@code docs/happens-before.md} from the rules, and fails where the file is not that. */
 class HappensBeforeDocTest {
-  private static final Path DOC = Path.of("../docs/happens-before.md");
+  private static final Path DOC = Path.of("../../docs/happens-before.md");
   private static final Pairs PAIRS = new Pairs(Corpus.programs());
   private static final List<Row> ROWS = RuleSet.ofJdk().rows();
 
@@ -40,7 +40,7 @@ class HappensBeforeDocTest {
         # Happens-before
 
         This page lists the happens-before edges that Redflag models. It is generated from the rules in
-        `redflag-happens-before/src/main/resources/dev/redflag/rules/`.
+        `core/instrument/src/main/resources/dev/redflag/rules/`.
 
         - Redflag models documented edges. The JDK's internal locks, caches and counters (`jdk.quiet`)
           create none. A few undocumented edges are modelled because every implementation provides them
@@ -114,7 +114,7 @@ class HappensBeforeDocTest {
     String path = program.source().toString().replace('\\', '/');
     return "["
         + program.toString().replaceAll("^(no)?race\\.", "")
-        + "](../redflag-corpus/"
+        + "](../testing/corpus/"
         + path
         + ")";
   }

@@ -55,7 +55,7 @@ record RecordedCorpus(List<CorpusProgram> programs, List<Findings.Finding> findi
         ForkedJvm.of(jdk)
             .option("-jar")
             .run(
-                "../redflag-cli/target/redflag-cli.jar",
+                "../../redflag-cli/target/redflag-cli.jar",
                 "replay",
                 "--detector",
                 detector,

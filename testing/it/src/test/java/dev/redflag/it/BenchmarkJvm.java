@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /** JVMs with the benchmark programs, and their libraries, on the class path. */
 final class BenchmarkJvm {
-  private static final Path BENCHMARKS = Path.of("../redflag-benchmarks/target");
+  private static final Path BENCHMARKS = Path.of("../benchmarks/target");
 
   private BenchmarkJvm() {}
 

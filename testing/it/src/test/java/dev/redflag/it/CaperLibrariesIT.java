@@ -39,7 +39,7 @@ class CaperLibrariesIT {
   void examples() throws Exception {
     Path classes = directory.resolve("classes");
     List<Path> sources = new ArrayList<>(List.of(Path.of("src/drivers/examples/Examples.java")));
-    try (Stream<Path> files = Files.list(Path.of("../examples"))) {
+    try (Stream<Path> files = Files.list(Path.of("../../examples"))) {
       files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
     }
     Javac.compile(JDK, sources, classes, "--release", "17");

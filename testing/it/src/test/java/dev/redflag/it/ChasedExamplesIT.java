@@ -101,6 +101,6 @@ class ChasedExamplesIT {
   private static Outcome run(Jdk jdk, String example, String... options) {
     return ForkedJvm.of(jdk)
         .agent(ForkedJvm.agentJar(), options)
-        .run(Path.of("../examples", example + ".java").toString());
+        .run(Path.of("../../examples", example + ".java").toString());
   }
 }

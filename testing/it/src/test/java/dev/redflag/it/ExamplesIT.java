@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the examples as single source files: each reports its race, and its repaired twin none. */
 @Tag("full")
 class ExamplesIT {
-  private static final Path EXAMPLES = Path.of("../examples");
+  private static final Path EXAMPLES = Path.of("../../examples");
 
   /** The variable that each example races on. */
   private static final Map<String, String> VARIABLES =

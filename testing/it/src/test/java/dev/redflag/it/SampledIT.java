@@ -31,7 +31,7 @@ class SampledIT {
   private static final int SECONDS = 30;
   private static final int PERCENT = 5;
   private static final int RUNS = 10;
-  private static final Path BENCHMARKS = Path.of("../redflag-benchmarks/target/classes");
+  private static final Path BENCHMARKS = Path.of("../benchmarks/target/classes");
 
   @TempDir Path directory;
 
@@ -44,7 +44,7 @@ class SampledIT {
   })
   void theRaceOfAnExampleIsFoundInNineOfTenRuns(String example, String variable) {
     Jdk jdk = Jdk.all().get(0);
-    Path source = Path.of("../examples", example + ".java");
+    Path source = Path.of("../../examples", example + ".java");
     Javac.compile(Jdk.running(), List.of(source), directory, "--release", "17");
     List<Long> millis = new ArrayList<>();
     for (int seed = 1; seed <= RUNS; seed++) {

@@ -102,7 +102,13 @@ public final class AgentRun {
               afterFinding(options, report));
       RunContext context =
           new RunContext(
-              hidden, coverage, tests, report.explorations(), report.rehearsals(), printer);
+              hidden,
+              coverage,
+              tests,
+              report.explorations(),
+              report.rehearsals(),
+              printer,
+              new Contributions());
       BackgroundReports background = inBackground ? startBackground(printer, session) : null;
       Races.sink(background == null ? printer : background);
       if (options.mbean()) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param explorations collects the results of schedule exploration
  * @param rehearsals collects the results of the option rows
  * @param printer reports the findings
+ * @param contributions what is added to a fully instrumented run
  */
 @NullMarked
 public record RunContext(
@@ -25,4 +26,5 @@ public record RunContext(
     TestFailures tests,
     ExplorationLog explorations,
     RehearsalLog rehearsals,
-    FindingPrinter printer) {}
+    FindingPrinter printer,
+    Contributions contributions) {}

@@ -1,5 +1,5 @@
 /**
- * The ways to instrument a program. Each has an {@link dev.redflag.agent.mode.AgentMode} in its own
- * package. The package {@code reweave} serves the modes that add and remove hooks.
+ * The ways to instrument a program, each an {@link dev.redflag.agent.mode.AgentMode}, and the
+ * {@link dev.redflag.agent.mode.FeatureModule} through which a feature registers itself.
  */
 package dev.redflag.agent.mode;

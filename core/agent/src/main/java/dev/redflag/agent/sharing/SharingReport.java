@@ -5,7 +5,6 @@ import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
 import dev.redflag.analysis.run.Sharing.Use;
-import dev.redflag.analysis.run.Twinning;
 import dev.redflag.instrument.sharing.ClassSummary;
 import dev.redflag.runtime.site.ClassUse;
 import java.io.IOException;
@@ -16,16 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles what several threads have used in this JVM. */
-public final class SharingReport implements Supplier<Sharing> {
+public final class SharingReport {
   private final TestCounts tests;
   private final @Nullable LoadedProjectClasses loaded;
   private final @Nullable String unknown;
   private final @Nullable Path shared;
-  private final Supplier<@Nullable Twinning> twins;
   private final Map<Path, List<ClassSummary>> unloaded = new HashMap<>();
 
   /**
@@ -39,16 +36,14 @@ public final class SharingReport implements Supplier<Sharing> {
       TestCounts tests,
       @Nullable LoadedProjectClasses loaded,
       @Nullable String unknown,
-      @Nullable Path shared,
-      Supplier<@Nullable Twinning> twins) {
-    this.twins = twins;
+      @Nullable Path shared) {
     this.tests = tests;
     this.loaded = loaded;
     this.unknown = unknown;
     this.shared = shared;
   }
 
-  @Override
+  /** Returns what has been recorded so far. */
   public synchronized Sharing get() {
     Map<String, ClassSummary> summaries = new TreeMap<>();
     if (loaded != null) {
@@ -64,8 +59,7 @@ public final class SharingReport implements Supplier<Sharing> {
         classes.add(describe(summary));
       }
     }
-    return new Sharing(
-        tests.total(), tests.concurrent(), tests.sharing(), classes, unknown, twins.get());
+    return new Sharing(tests.total(), tests.concurrent(), tests.sharing(), classes, unknown, null);
   }
 
   private void addUnloaded(LoadedProjectClasses project, Map<String, ClassSummary> summaries) {

@@ -72,6 +72,11 @@ public interface TestExtension {
     return false;
   }
 
+  /** Returns true if the extension has yet to take the test, and will call the framework again. */
+  default boolean isBetweenRuns() {
+    return false;
+  }
+
   /**
    * Returns the ids that must learn of each invocation that a framework creates, if any are needed.
    */

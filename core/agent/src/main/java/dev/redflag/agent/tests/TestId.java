@@ -6,7 +6,7 @@ import dev.redflag.analysis.explore.TestPath;
 /**
  * Names one execution of a test.
  *
- * @param framework selects the {@link TestLauncher} in a worker JVM
+ * @param framework selects the launcher in a worker JVM
  * @param className the class that a framework must run to reach the test
  * @param name the name in reports, ids and schedule files
  * @param key distinguishes the test from its method's others by their arguments, whose order may

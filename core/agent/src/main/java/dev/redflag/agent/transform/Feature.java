@@ -19,6 +19,9 @@ public interface Feature {
       @Nullable ProtectionDomain domain,
       byte[] bytes) {}
 
+  /** Completes the set-up, just before the first class can be offered. */
+  default void start() {}
+
   /** Analyzes a class and requests hooks for it. */
   void requestHooks(Definition definition, ReceivedClass received);
 

@@ -4,22 +4,21 @@ import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import java.lang.ref.SoftReference;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which features add their hooks to a class. Around one instruction, they run so:
+ * Lets the features add their hooks to a class. Around one instruction, the hooks of an earlier
+ * feature enclose those of a later one. The feature modules come first, by their ranks:
  *
  * <pre>
- * exploration, stale reads, twins, rows, DETECTOR, sharing, schedule analyses, allocation sites, test frameworks
+ * feature modules, DETECTOR, sharing, schedule analyses, allocation sites, test frameworks
  *   the instruction
- * test frameworks, allocation sites, schedule analyses, sharing, DETECTOR, rows, twins, stale reads, exploration
+ * test frameworks, allocation sites, schedule analyses, sharing, DETECTOR, feature modules
  * </pre>
  */
 @NullMarked
@@ -27,25 +26,12 @@ public final class Pipeline {
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   private record Reloaded(byte[] bytes, SoftReference<ReceivedClass> requests) {}
 
-  private final List<Feature> features = new ArrayList<>();
+  private final List<Feature> features;
   private final Map<String, Reloaded> reloaded = Collections.synchronizedMap(new HashMap<>());
 
-  /** Creates the pipeline of a run. A feature that is off is null. */
-  public Pipeline(
-      @Nullable Feature exploration,
-      Feature twins,
-      @Nullable Feature rows,
-      @Nullable Feature sharing,
-      @Nullable Feature scheduleAnalyses,
-      @Nullable Feature allocationSites,
-      Feature testFrameworks) {
-    for (Feature feature :
-        Arrays.asList(
-            exploration, twins, rows, sharing, scheduleAnalyses, allocationSites, testFrameworks)) {
-      if (feature != null) {
-        features.add(feature);
-      }
-    }
+  /** Creates the pipeline of a run, from the outermost feature to the innermost. */
+  public Pipeline(List<Feature> features) {
+    this.features = features;
   }
 
   Instrumenter.Features featuresOf(Feature.Definition definition) {

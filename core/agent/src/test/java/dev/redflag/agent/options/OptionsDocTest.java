@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Makes {@code docs/options.md} from the option table, and fails where the file is not that. */
 class OptionsDocTest {
-  private static final Path DOC = Path.of("../docs/options.md");
+  private static final Path DOC = Path.of("../../docs/options.md");
 
   @Test
   void theDocumentIsMadeFromTheTable() throws IOException {

@@ -103,6 +103,10 @@ public record Sharing(
     return classes.stream().filter(ProjectClass::isUntested).toList();
   }
 
+  public Sharing withTwins(@Nullable Twinning result) {
+    return new Sharing(tests, concurrentTests, sharingTests, classes, unknown, result);
+  }
+
   /** Marks the fields that have raced, and those that hold an array or an object that has. */
   public Sharing withRaces(List<Finding> findings) {
     if (findings.isEmpty()) {

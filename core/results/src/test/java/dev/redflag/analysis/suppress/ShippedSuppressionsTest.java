@@ -51,7 +51,7 @@ class ShippedSuppressionsTest {
   void everyRaceThatIsLabelledAsIntendedIsSuppressedButNotTheProjectsOwn() throws Exception {
     Suppressions shipped = Suppressions.read(new Suppressions.Sources(List.of(), null, true));
     List<String> intended =
-        Files.readAllLines(Path.of("../redflag-it/src/real/findings.tsv")).stream()
+        Files.readAllLines(Path.of("../../testing/it/src/real/findings.tsv")).stream()
             .map(line -> line.split("\t", -1))
             .filter(cells -> cells.length > 2 && cells[2].equals("intended"))
             .map(cells -> cells[1].replace("producer*", "producerMask"))

@@ -18,7 +18,7 @@ import dev.redflag.runtime.thread.ThreadState;
  * <h2>How to write a detector</h2>
  *
  * <ol>
- *   <li>A package of its own in {@code redflag-detectors}, with {@code XDetector} (this type's
+ *   <li>A package of its own in {@code core/detectors}, with {@code XDetector} (this type's
  *       subclass) and {@code XVarState} (the state of a location).
  *   <li>Choose the {@link #layout}: {@link ShadowLayout#WORDS} gives each location two {@code long}
  *       words, {@link ShadowLayout#REFERENCE} one reference to an object of your own.

@@ -36,7 +36,7 @@ class ReweaverIT {
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                     .map(Path::of)
                     .toArray(Path[]::new))
-            .option("-Xbootclasspath/a:" + Path.of("../redflag-runtime/target/classes"))
+            .option("-Xbootclasspath/a:" + Path.of("../core/runtime/target/classes"))
             .option("-Xshare:off", "-javaagent:" + agent())
             .run("programs.Reweaving");
     assertThat(outcome.stderr()).isEmpty();

@@ -50,7 +50,7 @@ public final class CodePairs {
   /** The file of pairs of a program; it is kept until something is built anew. */
   static Path file(BenchOptions options, Path root, String program)
       throws IOException, InterruptedException, UsageException, Fork.FailedException {
-    Path target = root.resolve("redflag-benchmarks/target");
+    Path target = root.resolve("testing/benchmarks/target");
     Path built = target.resolve("bench-built");
     Path file = target.resolve("pairs").resolve(program + "-" + options.size().label() + ".pairs");
     boolean fresh =

@@ -36,7 +36,7 @@ final class ExploreBench {
     List<String> command = new ArrayList<>(List.of(java, "-jar"));
     command.add(root.resolve("redflag-cli/target/redflag-cli.jar").toString());
     command.addAll(List.of("explore", "--schedules", Integer.toString(schedules), "--", java));
-    command.addAll(List.of("-cp", root.resolve("redflag-benchmarks/target/classes").toString()));
+    command.addAll(List.of("-cp", root.resolve("testing/benchmarks/target/classes").toString()));
     command.addAll(List.of(SmallPrograms.class.getName(), program));
     return Fork.exec(command, TIMEOUT_SECONDS).medianMs() / 1e3;
   }

@@ -66,7 +66,7 @@ final class GrowthBench {
 
   private static Cost measure(Path root, GrowthShape shape, int size)
       throws IOException, InterruptedException, Fork.FailedException {
-    Path directory = Files.createDirectories(root.resolve("redflag-benchmarks/target/growth"));
+    Path directory = Files.createDirectories(root.resolve("testing/benchmarks/target/growth"));
     Path log = directory.resolve("output.log");
     boolean explored = shape == GrowthShape.STORY;
     String options =
@@ -78,7 +78,7 @@ final class GrowthBench {
                 "-Xms32m",
                 "-javaagent:" + root.resolve("redflag-agent/target/redflag.jar") + options,
                 "-cp",
-                root.resolve("redflag-benchmarks/target/classes").toString(),
+                root.resolve("testing/benchmarks/target/classes").toString(),
                 GrowthShape.class.getName(),
                 shape.name(),
                 Integer.toString(size))

@@ -32,7 +32,7 @@ final class PauseBench {
   static int run(Path root, PrintStream out)
       throws IOException, InterruptedException, Fork.FailedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classes = root.resolve("redflag-benchmarks/target/classes").toString();
+    String classes = root.resolve("testing/benchmarks/target/classes").toString();
     List<String> plain = List.of(java, "-cp", classes, KnownRaces.class.getName());
     List<String> checked = new ArrayList<>(List.of(java, "-jar"));
     checked.add(root.resolve("redflag-cli/target/redflag-cli.jar").toString());

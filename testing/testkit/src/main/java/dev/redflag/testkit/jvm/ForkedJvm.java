@@ -38,7 +38,8 @@ public final class ForkedJvm {
    * @throws IllegalStateException when it was not built
    */
   public static Path agentJar() {
-    Path jar = Path.of(System.getProperty(AGENT_PROPERTY, "../redflag-agent/target/redflag.jar"));
+    Path jar =
+        Path.of(System.getProperty(AGENT_PROPERTY, "../../redflag-agent/target/redflag.jar"));
     if (!Files.isRegularFile(jar)) {
       throw new IllegalStateException(jar.toAbsolutePath().normalize() + " was not built");
     }

@@ -2,20 +2,13 @@ package dev.redflag.agent.mode.frameworks;
 
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
-import dev.redflag.agent.mode.explore.tests.ControlledTests;
-import dev.redflag.agent.mode.explore.tests.InPlaceTests;
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.frameworks.junit4.Junit4Adapter;
-import dev.redflag.agent.mode.frameworks.junit4.Junit4Launcher;
 import dev.redflag.agent.mode.frameworks.platform.PlatformAdapter;
-import dev.redflag.agent.mode.frameworks.platform.PlatformLauncher;
 import dev.redflag.agent.mode.frameworks.testng.TestNgAdapter;
-import dev.redflag.agent.mode.frameworks.testng.TestNgLauncher;
-import dev.redflag.agent.mode.twins.TwinMode;
-import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.tests.TestFailures;
-import dev.redflag.agent.tests.TestLauncher;
 import dev.redflag.agent.tests.TestTracker;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.instrument.pipeline.ReceivedClass;
@@ -23,7 +16,10 @@ import dev.redflag.instrument.tests.InterceptionPoint;
 import dev.redflag.instrument.tests.TestFrameworkWeaver;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.work.TestListener;
+import java.redflag.TestHook;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -33,34 +29,33 @@ import org.jspecify.annotations.Nullable;
 public final class TestFrameworks implements Feature, TestListener {
   private final TestFailures failures;
   private final TestFeatures features;
-  private final Map<String, FrameworkAdapter> adapters = new HashMap<>();
+  private final List<FrameworkAdapter.Factory> factories;
+  private final boolean isScheduled;
+  private final Map<Framework, List<FrameworkAdapter>> adapters = new HashMap<>();
   private volatile @Nullable TestFrameworkWeaver weaver;
 
-  public TestFrameworks(TestFailures failures, TestTracker tracker, TwinMode twins) {
+  /**
+   * Creates the router.
+   *
+   * @param factories those of the features, in the order in which they see an event
+   * @param isScheduled whether the points for a JVM that runs schedules are needed
+   */
+  public TestFrameworks(
+      TestFailures failures,
+      TestTracker tracker,
+      List<FrameworkAdapter.Factory> factories,
+      boolean isScheduled) {
     this.failures = failures;
-    this.features = new TestFeatures(failures, tracker, twins);
-    if (features.extension instanceof InPlaceTests) {
-      System.setProperty(PlatformLauncher.PARALLEL, "false");
-    }
-  }
-
-  /** Returns a new launcher for the framework that a test's id names. */
-  public static TestLauncher launcherOf(String framework) {
-    return switch (framework) {
-      case PlatformLauncher.NAME -> new PlatformLauncher();
-      case Junit4Launcher.NAME -> new Junit4Launcher();
-      default -> new TestNgLauncher();
-    };
+    this.features = new TestFeatures(failures, tracker);
+    this.factories = factories;
+    this.isScheduled = isScheduled;
   }
 
   @Override
   public void requestHooks(Definition definition, ReceivedClass received) {
     if (TestFrameworkWeaver.concerns(definition.className())) {
       TestFrameworkWeaver known = weaver;
-      known =
-          known == null
-              ? new TestFrameworkWeaver(features.extension instanceof ControlledTests)
-              : known;
+      known = known == null ? new TestFrameworkWeaver(isScheduled) : known;
       weaver = known;
       known.weave(received);
     }
@@ -83,27 +78,34 @@ public final class TestFrameworks implements Feature, TestListener {
       @Nullable Object value, String name, Object receiver, @Nullable Object[] arguments)
       throws Throwable {
     InterceptionPoint point = InterceptionPoint.valueOf(name);
-    if (point == InterceptionPoint.TESTS_BEGIN) {
-      features.controlled().onTestsBegin();
-      return value;
-    } else if (point == InterceptionPoint.SPRING_CONTEXT_DIRTIED) {
-      Rounds rounds = features.rounds(); // Both twins use the first one's context.
-      return (rounds != null && rounds.isInSecondTwin()) ? null : value;
+    List<FrameworkAdapter> chain =
+        features.takeOriginalCall() ? null : unobserved(t -> adaptersOf(Framework.of(point)));
+    Object passed = value;
+    for (int i = 0; chain != null && i < chain.size(); i++) {
+      passed =
+          chain.get(i).intercept(new FrameworkAdapter.Event(point, passed, receiver, arguments));
+      if (value == TestHook.PROCEED && passed != TestHook.PROCEED) {
+        break; // That adapter has taken the place of the framework's method.
+      }
     }
-    FrameworkAdapter adapter =
-        features.takeOriginalCall() ? null : unobserved(t -> adapterOf(name));
-    return adapter == null
-        ? value
-        : adapter.intercept(new FrameworkAdapter.Event(point, value, receiver, arguments));
+    return passed;
   }
 
-  /** The name of a point starts with that of its framework. */
-  private synchronized FrameworkAdapter adapterOf(String point) {
-    if (point.startsWith("TESTNG")) {
-      return adapters.computeIfAbsent(TestNgLauncher.NAME, name -> new TestNgAdapter(features));
-    } else if (point.startsWith("JUNIT")) {
-      return adapters.computeIfAbsent(Junit4Launcher.NAME, name -> new Junit4Adapter(features));
+  private synchronized List<FrameworkAdapter> adaptersOf(Framework framework) {
+    return adapters.computeIfAbsent(framework, this::createAdapters);
+  }
+
+  private List<FrameworkAdapter> createAdapters(Framework framework) {
+    List<FrameworkAdapter> chain = new ArrayList<>();
+    for (FrameworkAdapter.Factory factory : factories) {
+      chain.add(factory.create(framework, features));
     }
-    return adapters.computeIfAbsent(PlatformLauncher.NAME, name -> new PlatformAdapter(features));
+    switch (framework) {
+      case JUPITER -> chain.add(new PlatformAdapter(features));
+      case JUNIT4 -> chain.add(new Junit4Adapter(features));
+      case TESTNG -> chain.add(new TestNgAdapter(features));
+      case ANY -> {}
+    }
+    return chain;
   }
 }

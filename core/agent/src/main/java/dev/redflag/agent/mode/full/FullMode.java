@@ -3,20 +3,19 @@ package dev.redflag.agent.mode.full;
 import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.CheckedAccesses;
+import dev.redflag.agent.mode.FeatureModule;
+import dev.redflag.agent.mode.FeatureModules;
 import dev.redflag.agent.mode.RunContext;
-import dev.redflag.agent.mode.racechaser.PairSelection;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
 import dev.redflag.agent.output.Recording;
-import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
-import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.detectors.litehb.LiteHbDetector;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.RuleSet;
@@ -36,12 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Instruments all synchronization, and the accesses of all classes in scope. */
 @NullMarked
-public record FullMode(Options options, @Nullable Feature exploration) implements AgentMode {
-  /** Creates the mode for a JVM that runs no schedules of an exploration. */
-  public FullMode(Options options) {
-    this(options, null);
-  }
-
+public record FullMode(Options options) implements AgentMode {
   @Override
   public Installed install(Suppressions read, Instrumentation instrumentation)
       throws IOException, OptionException {
@@ -51,16 +45,10 @@ public record FullMode(Options options, @Nullable Feature exploration) implement
     RuleSet rules = RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     RuleSet customRules = RuleFiles.addTo(RuleSet.empty(), options.rules());
     Aims aims = aims();
-    CandidateLines candidates =
-        options.caper() == null ? null : CandidateLines.read(options.caper().pairs());
-
-    PairSelection pair =
-        options.pair() == null
-            ? null
-            : new PairSelection(options.pair(), options.detector(), RunNotices::nothingChecked);
+    CheckedAccesses checked = checkedAccesses();
     ScheduleAnalyses analyses = options.schedule().any() ? ScheduleAnalyses.create(options) : null;
     Detector forAnalyses = analyses == null ? null : analyses.detector();
-    Detector chosen = forAnalyses != null ? forAnalyses : createDetector(pair);
+    Detector chosen = forAnalyses != null ? forAnalyses : createDetector(checked);
     Recording recording = startRecording(chosen);
     if (recording != null && forAnalyses != null) {
       recording.declareDetail(options.schedule().predict());
@@ -88,10 +76,8 @@ public record FullMode(Options options, @Nullable Feature exploration) implement
             rules,
             customRules,
             detector.layout(),
-            pair,
-            candidates,
-            analyses,
-            exploration);
+            checked,
+            analyses);
     return new Installed(
         suppressions,
         recording,
@@ -103,10 +89,19 @@ public record FullMode(Options options, @Nullable Feature exploration) implement
     return !options.schedule().any(); // A launcher cannot recover the evidence of their findings.
   }
 
-  private Detector createDetector(@Nullable PairSelection pair) {
-    return pair == null
-        ? DetectorCatalog.create(options.detector(), options.stats())
-        : new LiteHbDetector(options.detector(), pair.roles());
+  private @Nullable CheckedAccesses checkedAccesses() throws OptionException {
+    for (FeatureModule feature : FeatureModules.all()) {
+      CheckedAccesses checked = feature.checkedAccesses(options);
+      if (checked != null) {
+        return checked;
+      }
+    }
+    return null;
+  }
+
+  private Detector createDetector(@Nullable CheckedAccesses checked) {
+    Detector own = checked == null ? null : checked.createDetector();
+    return own == null ? DetectorCatalog.create(options.detector(), options.stats()) : own;
   }
 
   private void initializeRuntime(
@@ -130,17 +125,17 @@ public record FullMode(Options options, @Nullable Feature exploration) implement
       RunContext context,
       Instrumentation instrumentation) {
     Sweeping sweeping = new Sweeping();
+    context.contributions().addAtTestStart(sweeping::beforeTest);
     weaving.start(
         context,
         instrumentation,
-        sweeping::beforeTest,
         chosen instanceof MultiRaceDetector multiRace ? AllocationSiteFeature.of(multiRace) : null);
     if (recording != null) {
       new Flushing(recording.flusher()).start();
     }
     sweeping.begin();
-    PairSelection pair = weaving.pair();
-    return pair == null ? () -> {} : pair::end;
+    CheckedAccesses checked = weaving.checked();
+    return checked == null ? () -> {} : checked::end;
   }
 
   private void giveCompilerDirectives(Instrumentation instrumentation) {

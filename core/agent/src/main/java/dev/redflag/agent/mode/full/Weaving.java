@@ -3,16 +3,16 @@ package dev.redflag.agent.mode.full;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
+import dev.redflag.agent.mode.CheckedAccesses;
+import dev.redflag.agent.mode.Contributions;
+import dev.redflag.agent.mode.FeatureModule;
+import dev.redflag.agent.mode.FeatureModules;
+import dev.redflag.agent.mode.FullRun;
 import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.frameworks.TestFrameworks;
-import dev.redflag.agent.mode.racechaser.PairSelection;
-import dev.redflag.agent.mode.rows.RowMode;
-import dev.redflag.agent.mode.twins.TwinMode;
-import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.CoverageReport;
-import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.sharing.LoadedProjectClasses;
@@ -52,8 +52,7 @@ import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.site.ExcusedSites;
 import java.lang.instrument.Instrumentation;
 import java.redflag.TestHook;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +61,8 @@ import org.jspecify.annotations.Nullable;
  * Assembles the class transformers of a fully instrumented run.
  *
  * @param rules the JDK's rules and the custom rules
- * @param pair the only pair of sites to check, if there is one
- * @param candidates the only lines to check, if a pairs file is given
+ * @param checked the only accesses to check, if they are limited
  * @param analyses the analyses that look beyond the observed schedule, if any is selected
- * @param exploration adds the scheduling points, if the JVM runs schedules
  */
 @NullMarked
 record Weaving(
@@ -75,17 +72,12 @@ record Weaving(
     RuleSet rules,
     RuleSet customRules,
     ShadowLayout layout,
-    @Nullable PairSelection pair,
-    @Nullable CandidateLines candidates,
-    @Nullable ScheduleAnalyses analyses,
-    @Nullable Feature exploration) {
+    @Nullable CheckedAccesses checked,
+    @Nullable ScheduleAnalyses analyses) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(
-      RunContext context,
-      Instrumentation instrumentation,
-      Runnable beforeTest,
-      @Nullable Feature allocationSites) {
+      RunContext context, Instrumentation instrumentation, @Nullable Feature allocationSites) {
     ExcusedSites.add(suppressions.siteRules(annotated::concerns));
     Consumer<String> warnings = StandardError::say;
     OwnRules appliedRules = new OwnRules(warnings);
@@ -103,12 +95,12 @@ record Weaving(
         new IneffectiveRules(rules, customRules, appliedRules, instrumentation, cache));
 
     Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, cache);
-    if (candidates != null) {
-      instrumenter = instrumenter.selecting(candidates);
+    if (checked != null) {
+      instrumenter = instrumenter.selecting(checked);
     }
     JdkWeaver jdkWeaver = new JdkWeaver(rules, states);
     JdkLibraries libraries =
-        pair != null
+        (checked != null && !checked.allowsJdkLibraries())
             ? null
             : new JdkLibraries(
                 scope,
@@ -118,24 +110,33 @@ record Weaving(
                 (ofJdk, coverage) -> instrumenter(ofJdk, coverage, tables, cache));
     NamePattern threadSafe = NamePattern.of(options.twins().threadSafe());
     ClassRoles roles = new ClassRoles(options.reporting().layout());
-    String noSharing = whySharingIsUnknown();
+    Contributions parts = context.contributions();
+    String noSharing = whySharingIsUnknown(parts.isScheduled());
     LoadedProjectClasses project =
         noSharing == null
             ? new LoadedProjectClasses(options.reporting().layout(), roles, scope, threadSafe)
             : null;
-    TestCounts counts = new TestCounts();
-    TwinMode twins = new TwinMode(options, roles, threadSafe, instrumentation, exploration != null);
-    CoverageReport.includeSharing(
-        new SharingReport(counts, project, noSharing, options.launch(), twins::summary));
-    List<Runnable> atTestStart = new ArrayList<>(List.of(beforeTest));
-    RowMode rows = options.twins().rows() ? new RowMode(options, twins, context) : null;
-    if (rows != null) {
-      atTestStart.add(RowMode::onTestStart);
+    FullRun run =
+        new FullRun(options, instrumentation, context, roles, threadSafe, noSharing == null);
+    for (FeatureModule feature : FeatureModules.all()) {
+      feature.join(run);
     }
-    TestTracker tracker =
-        new TestTracker(context.tests(), counts, () -> atTestStart.forEach(Runnable::run));
-    TestFrameworks frameworks = new TestFrameworks(context.tests(), tracker, twins);
+    TestCounts counts = new TestCounts();
+    SharingReport sharing = new SharingReport(counts, project, noSharing, options.launch());
+    CoverageReport.includeSharing(() -> parts.complete(sharing.get()));
+    TestTracker tracker = new TestTracker(context.tests(), counts, parts::onTestStart);
+    TestFrameworks frameworks =
+        new TestFrameworks(context.tests(), tracker, parts.adapters(), parts.isScheduled());
     TestHook.install(frameworks);
+    Feature forAnalyses =
+        analyses == null
+            ? null
+            : analyses.feature(scope, suppressions::watches, context.coverage());
+    for (Feature feature : Arrays.asList(project, forAnalyses, allocationSites, frameworks)) {
+      if (feature != null) {
+        parts.addHooks(feature);
+      }
+    }
     HookTransformer transformer =
         new HookTransformer(
             instrumenter,
@@ -147,27 +148,18 @@ record Weaving(
             options.classDump(),
             cache,
             roles,
-            new Pipeline(
-                exploration,
-                twins,
-                rows,
-                project,
-                analyses == null
-                    ? null
-                    : analyses.feature(scope, suppressions::watches, context.coverage()),
-                allocationSites,
-                frameworks));
+            new Pipeline(parts.hooks()));
     if (startsAlone()) {
       LoneThread.begin(!needsLaterAccesses());
     }
     transformer.warmUp();
-    twins.start();
+    parts.hooks().forEach(Feature::start);
     instrumentation.addTransformer(transformer, true);
     if (analyses != null) {
       analyses.start();
     }
     if (options.fast() != null) {
-      atTestStart.add(FastMode.start(options.fast(), instrumentation));
+      parts.addAtTestStart(FastMode.start(options.fast(), instrumentation));
     }
     HiddenClasses.weaver(new ReferenceTransformer(instrumenter));
     new LoadedClasses(instrumentation, jdkWeaver, libraries, context.coverage()).weave();
@@ -182,30 +174,18 @@ record Weaving(
                   "class cache: " + cache.hits() + " found, " + cache.misses() + " not found."));
     }
     UnusedPatterns.reportAtEnd(scope, instrumentation);
-    if (noSharing != null && exploration == null && !options.twins().threadSafe().isEmpty()) {
-      JvmEnd.beforeReport(() -> reportIdlePatterns(twins));
-    }
     boolean isPlainPreciseMode = noSharing == null;
     if (isPlainPreciseMode && options.includes().isEmpty()) {
       JvmEnd.beforeReport(new CostHint());
     }
   }
 
-  /** Under a build plugin, which alone names modules, the scan may have used the patterns. */
-  private void reportIdlePatterns(TwinMode twins) {
-    boolean inBuild =
-        options.reporting().layout().outputs().stream().anyMatch(output -> output.module() != null);
-    if (!inBuild && twins.summary() == null) {
-      IdleOptions.add(Option.THREAD_SAFE, "no test ran as twins, and sharing was not recorded");
-    }
-  }
-
-  private @Nullable String whySharingIsUnknown() {
-    if (exploration != null) {
+  private @Nullable String whySharingIsUnknown(boolean isScheduled) {
+    if (isScheduled) {
       return "the code ran only under the scheduler";
     } else if (options.fast() != null) {
       return "fast mode does not record it";
-    } else if (analyses != null || pair != null || candidates != null) {
+    } else if (analyses != null || checked != null) {
       return "it is not recorded together with pairs or the schedule analyses";
     }
     return options.detector().equals(DetectorCatalog.DEFAULT)
@@ -233,9 +213,6 @@ record Weaving(
         new Instrumenter(scope, layout, coverage, tables, options.pruning())
             .noting(annotated)
             .caching(cache);
-    if (pair != null) {
-      instrumenter = instrumenter.selecting(pair);
-    }
     return options.fast() == null ? instrumenter : instrumenter.forFastMode();
   }
 }

@@ -6,6 +6,7 @@ import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;
+import dev.redflag.agent.mode.explore.frameworks.ExploredFrameworks;
 import dev.redflag.agent.mode.explore.program.MainCommand;
 import dev.redflag.agent.mode.explore.program.ScheduleLoader;
 import dev.redflag.agent.mode.explore.search.Explorer;
@@ -71,7 +72,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     PointTransformer points =
         new PointTransformer(
             project, replay == null ? options.explore().weakMemory() : replay.rules().weakMemory());
-    Installed full = new FullMode(options, points).install(suppressions, instrumentation);
+    Installed full = new FullMode(options).install(suppressions, instrumentation);
     if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       CompilerDirectives.excludeC2(instrumentation); // Each schedule loads its classes again.
     }
@@ -95,6 +96,8 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
 
     Runners runners = Runners.of(controlledJvm(full, replay, context, project), options.launch());
     context.tests().extend(runners.tests());
+    context.contributions().addScheduler(points);
+    context.contributions().addAdapters(new ExploredFrameworks(runners.tests()));
     ExploreRunHook.install(runners);
     Set<Module> agent = Set.of(ExploreMode.class.getModule());
     instrumentation.redefineModule( // to reset the common pool, and to poll descriptors

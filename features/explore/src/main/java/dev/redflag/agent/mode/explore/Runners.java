@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore;
 
+import dev.redflag.agent.mode.explore.frameworks.ExploredFrameworks;
 import dev.redflag.agent.mode.explore.program.ProgramExplorer;
 import dev.redflag.agent.mode.explore.tests.ControlledTests;
 import dev.redflag.agent.mode.explore.tests.InPlaceTests;
@@ -7,7 +8,6 @@ import dev.redflag.agent.mode.explore.tests.ReplayedTests;
 import dev.redflag.agent.mode.explore.tests.WorkerTests;
 import dev.redflag.agent.mode.explore.worker.ControlledJvm;
 import dev.redflag.agent.mode.explore.worker.WorkerChannel;
-import dev.redflag.agent.mode.frameworks.TestFrameworks;
 import dev.redflag.runtime.mode.explore.hook.Takeover;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ record Runners(ProgramExplorer program, ControlledTests tests) implements Takeov
   private static ControlledTests testsOf(ControlledJvm jvm) {
     WorkerChannel channel = jvm.channel();
     if (channel != null) {
-      return new WorkerTests(jvm, channel, TestFrameworks::launcherOf);
+      return new WorkerTests(jvm, channel, ExploredFrameworks::launcherOf);
     }
     return (jvm.results().options().inPlace() && jvm.steering() == null)
         ? new InPlaceTests(jvm)

@@ -8,9 +8,9 @@ import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.detectors.datacollider.ColliderSettings;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.EndlessLoops;
-import dev.redflag.instrument.mode.sampling.ObjectCalls;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.race.Faults;
@@ -161,7 +161,7 @@ public final class Collide implements SiteRun {
       if (in != null) {
         byte[] bytes = in.readAllBytes();
         Map<AccessSite, Integer> hooks = new HashMap<>();
-        SiteWeaver weaver = SiteWeaver.of(bytes, ObjectCalls::isWatchable);
+        SiteWeaver weaver = SiteWeaver.of(bytes, WatchableCalls::isWatchable);
         weaver.accesses().stream().filter(a -> a.bar() == null).forEach(a -> hooks.put(a, 1));
         weaver.weave(hooks);
         EndlessLoops.accessesIn(bytes);

@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.full;
+package dev.redflag.agent.mode.racechaser;
 
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.pairs.PairGroup;
@@ -6,7 +6,6 @@ import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
-import dev.redflag.instrument.Selection;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  * does. It goes by line, because a coverage agent changes bytecode indices.
  */
 @NullMarked
-final class CandidateLines implements Selection {
+public final class CandidateLines implements SiteSelection {
   private record Line(String method, int number) {}
 
   private final Map<String, Set<Line>> byClass = new HashMap<>();
@@ -42,7 +41,7 @@ final class CandidateLines implements Selection {
     }
   }
 
-  static CandidateLines read(Path file) throws OptionException {
+  public static CandidateLines read(Path file) throws OptionException {
     try {
       return new CandidateLines(PairsFile.read(file));
     } catch (PairsFileException e) {

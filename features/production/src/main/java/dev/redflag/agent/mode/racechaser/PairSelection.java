@@ -4,9 +4,8 @@ import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.detectors.litehb.LiteHbDetector;
 import dev.redflag.detectors.litehb.NamedRoles;
-import dev.redflag.detectors.litehb.PairRoles;
-import dev.redflag.instrument.Selection;
 import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
@@ -24,7 +23,7 @@ import java.util.function.Consumer;
  * The accesses of one pair, for a run that tracks all that synchronizes and checks nothing else. A
  * pair that names no accesses that can race is given up in a sentence, and nothing is checked.
  */
-public final class PairSelection implements Selection {
+public final class PairSelection implements SiteSelection {
   private final SitePair pair;
   private final String detector;
   private final Consumer<String> says;
@@ -56,9 +55,14 @@ public final class PairSelection implements Selection {
     this.roles = new OneKindRoles(pair);
   }
 
-  /** Returns the roles of the selected accesses, for the detector. */
-  public PairRoles roles() {
-    return pair.first().kind() == null ? roles : new NamedRoles(pair);
+  @Override
+  public Detector createDetector() {
+    return new LiteHbDetector(detector, pair.first().kind() == null ? roles : new NamedRoles(pair));
+  }
+
+  @Override
+  public boolean allowsJdkLibraries() {
+    return false;
   }
 
   @Override
@@ -108,6 +112,7 @@ public final class PairSelection implements Selection {
   }
 
   /** The program ends: says what of the pair was never met, or cannot race. */
+  @Override
   public synchronized void end() {
     excludeOtherKind();
     checkFields();

@@ -2,8 +2,8 @@ package dev.redflag.agent.mode.reweave;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.instrument.mode.sampling.AccessSite;
-import dev.redflag.instrument.mode.sampling.ObjectCalls;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
@@ -151,7 +151,7 @@ public final class Reweaver implements ClassFileTransformer {
     if (known != null && known.version == version && Arrays.equals(known.bytes, bytes)) {
       return known.result;
     }
-    SiteWeaver weaver = SiteWeaver.of(bytes, ObjectCalls::isWatchable);
+    SiteWeaver weaver = SiteWeaver.of(bytes, WatchableCalls::isWatchable);
     Map<AccessSite, Integer> armed = selector.armed(name.replace('/', '.'), weaver.accesses());
     byte[] result = armed.isEmpty() ? null : weaver.weave(armed);
     if (version != SiteSelector.UNKNOWN) {

@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.sampling;
 
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.jdk.WatchableCalls;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -82,7 +83,8 @@ public final class EndlessLoops {
           for (int i = first + 1; i < last; i = loops.getOrDefault(i, i) + 1) {
             AbstractInsnNode instruction = code.get(i);
             if (Instructions.isAccess(instruction.getOpcode())
-                || (instruction instanceof MethodInsnNode call && ObjectCalls.isWatchable(call))) {
+                || (instruction instanceof MethodInsnNode call
+                    && WatchableCalls.isWatchable(call))) {
               found.add(new Position(method.name, method.desc, indices[i]));
             }
           }

@@ -68,7 +68,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
     this.scheduled = scheduled;
   }
 
-  /** Registers the mode. Call this before the detector's transformer is added. */
+  @Override
   public void start() {
     if (options.twins().all()) {
       instrument();

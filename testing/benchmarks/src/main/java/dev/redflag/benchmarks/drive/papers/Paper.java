@@ -82,7 +82,7 @@ public enum Paper {
     // The class cache shortens the start of each JVM, which is not measured.
     String cache = words.stream().anyMatch(w -> w.contains("cache=")) ? "" : " --switches cache=on";
     Path directory =
-        root.resolve("redflag-benchmarks/target/papers/" + label() + (isQuick ? "-quick" : ""));
+        root.resolve("testing/benchmarks/target/papers/" + label() + (isQuick ? "-quick" : ""));
     return new Experiment((isQuick ? quick : full) + cache, words, root, directory);
   }
 

@@ -79,7 +79,7 @@ public final class ScanBench {
    */
   public static int run(Path root, Optional<Path> earlier, PrintStream out)
       throws IOException, InterruptedException {
-    Path module = root.resolve("redflag-benchmarks").toAbsolutePath();
+    Path module = root.resolve("testing/benchmarks").toAbsolutePath();
     Path directory = module.resolve("target/scan");
     SuiteDirectory.download(module.resolve("src/suites/pom.xml"), "spotbugs", directory);
     Map<String, byte[]> classes = libraryClasses();

@@ -49,7 +49,7 @@ public final class SuiteBench {
     for (PublicSuite suite : PublicSuite.values()) {
       try {
         if (names.isEmpty() || names.contains(suite.label())) {
-          bench.measure(SuiteDirectory.prepare(suite, root.resolve("redflag-benchmarks")));
+          bench.measure(SuiteDirectory.prepare(suite, root.resolve("testing/benchmarks")));
         }
       } catch (IOException e) {
         problems.add(suite.label() + ": " + e.getMessage());

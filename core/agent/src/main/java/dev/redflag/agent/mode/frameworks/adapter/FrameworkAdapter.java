@@ -4,8 +4,17 @@ import dev.redflag.instrument.tests.InterceptionPoint;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between one test framework and the features that fail, explore and twin its tests. */
+/**
+ * Translates between one test framework and one feature. An event passes through the adapters of
+ * all features, and last through the one that follows and fails the tests. Each adapter passes on
+ * the events that do not concern it.
+ */
 public interface FrameworkAdapter {
+  /** Creates the adapters of one feature, when a framework first reaches a point. */
+  interface Factory {
+    FrameworkAdapter create(Framework framework, TestFeatures features);
+  }
+
   /** A framework has reached a point, in a method with this receiver and these arguments. */
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   record Event(

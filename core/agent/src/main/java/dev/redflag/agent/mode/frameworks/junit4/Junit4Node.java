@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.agent.tests.Marks;
@@ -22,7 +23,7 @@ public record Junit4Node(Object source) implements TestNode {
   private static final Pattern JUNIT4_TEST = Pattern.compile("(?s)(.*)\\((.*)\\)");
 
   /** Returns the name of a JUnit 4 description. */
-  static String nameOf(Object description) {
+  public static String nameOf(Object description) {
     // The getters of both parts parse this text too, but JUnit 4.5 lacks them.
     String shown = String.valueOf(Reflective.call(description, "getDisplayName"));
     Matcher test = JUNIT4_TEST.matcher(shown);
@@ -46,7 +47,7 @@ public record Junit4Node(Object source) implements TestNode {
     String variant = name.substring(method.length());
     String label = Labels.of(variant, ids.notes.getOrDefault(className + variant, ""));
     return new TestId(
-        Junit4Launcher.NAME,
+        Framework.JUNIT4.name(),
         className,
         name,
         label + "." + ids.numberOf(method + ' ' + label, name),

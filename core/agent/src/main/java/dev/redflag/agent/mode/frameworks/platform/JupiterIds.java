@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.frameworks.platform;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestId;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Derives ids and names from Jupiter's descriptors. The notes hold the keys by position. */
-final class JupiterIds {
+public final class JupiterIds {
   private static final String JUPITER = "[engine:junit-jupiter]";
 
   private static final Pattern NUMBERED = Pattern.compile("/\\[([a-z-]+):#(\\d+)]$");
@@ -65,7 +66,7 @@ final class JupiterIds {
     return id.contains(JUPITER) ? id.substring(id.lastIndexOf(JUPITER)) : "";
   }
 
-  static @Nullable Object parentOf(Object descriptor) {
+  public static @Nullable Object parentOf(Object descriptor) {
     return Reflective.orNull(Reflective.call(descriptor, "getParent"));
   }
 
@@ -82,7 +83,7 @@ final class JupiterIds {
   /**
    * Returns the id of a Jupiter descriptor that is a test method, an invocation or a dynamic test.
    */
-  static TestId of(TestIds ids, Object descriptor) {
+  public static TestId of(TestIds ids, Object descriptor) {
     Object method = methodDescriptor(descriptor);
     String position = positionOf(descriptor);
     StringBuilder name = new StringBuilder();
@@ -93,7 +94,7 @@ final class JupiterIds {
     String className =
         classSegment.substring(classSegment.indexOf(':') + 1, classSegment.length() - 1);
     return new TestId(
-        PlatformLauncher.NAME, className, name.toString(), keyOf(ids, descriptor), position);
+        Framework.JUPITER.name(), className, name.toString(), keyOf(ids, descriptor), position);
   }
 
   /** Returns the Jupiter descriptor of the method that is, or that creates, a test. */

@@ -4,47 +4,31 @@ import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.Reflective.orNull;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
-import dev.redflag.agent.mode.explore.tests.ControlledTests;
-import dev.redflag.agent.mode.explore.tests.ControlledTests.Admission;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
-import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestExtension.Result;
-import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.reflect.Method;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the tests of every engine of the JUnit Platform, and repeats and twins those of Jupiter.
- */
+/** Follows, skips and fails the tests of every engine of the JUnit Platform. */
 public final class PlatformAdapter implements FrameworkAdapter {
   private final TestFeatures features;
-  private final TestFeatures.TwinPart<JupiterTwins> twins;
-
-  /** By Jupiter descriptor, the context from which its test can be prepared again. */
-  private final Map<Object, Object> parentContexts =
-      Collections.synchronizedMap(new WeakHashMap<>());
 
   public PlatformAdapter(TestFeatures features) {
     this.features = features;
-    this.twins = features.new TwinPart<>(JupiterTwins::new);
   }
 
   @Override
   public @Nullable Object intercept(Event event) throws Throwable {
-    Rounds rounds = features.rounds();
     switch (event.point()) {
       case PLATFORM_REGISTERED -> unobserved(t -> register(event.value()));
       case PLATFORM_STARTED -> unobserved(t -> start(t, event.value()));
@@ -58,27 +42,7 @@ public final class PlatformAdapter implements FrameworkAdapter {
         }
         return decision == null ? event.value() : decision;
       }
-      case JUPITER_PREPARE -> prepare(event);
-      case JUPITER_EXECUTE -> {
-        return tryExecute(event) ? event.argument(0) : event.value();
-      }
-      case JUPITER_INVOKE -> {
-        return event.returnIf(
-            rounds != null
-                && !rounds.tryStartBody(() -> features.callOriginal(event, "invokeTestMethod")));
-      }
-      case JUPITER_TEAR_DOWN -> {
-        if (rounds != null) {
-          rounds.startTearDown();
-        }
-      }
-      case JUPITER_CLASS_END -> endClass(event.value());
-      case JUPITER_LISTENER -> {
-        return features.controlled().isWorker()
-            ? TestFeatures.muted((Class<?>) event.receiver())
-            : event.passed();
-      }
-      default -> throw new IllegalArgumentException(event.point().name());
+      default -> {}
     }
     return event.passed();
   }
@@ -100,9 +64,8 @@ public final class PlatformAdapter implements FrameworkAdapter {
             t, descriptor, new PlatformNode(descriptor), PlatformNode.nameOf(descriptor), !isTest);
   }
 
-  private Object finish(Event event) throws ReflectiveOperationException {
-    JupiterTwins twin = twins.acting(event);
-    Object result = twin == null ? event.value() : twin.excuse(event.argument(0), event.value());
+  private Object finish(Event event) {
+    Object result = event.value();
     return Objects.requireNonNullElse(unobserved(t -> judge(t, event.argument(0), result)), result);
   }
 
@@ -184,54 +147,6 @@ public final class PlatformAdapter implements FrameworkAdapter {
       }
     } else {
       features.controls.noteSkipped(PlatformNode.nameOf(node));
-    }
-  }
-
-  private void prepare(Event event) {
-    JupiterTwins twin = twins.observing(event);
-    if (twin != null) {
-      twin.onPrepare(event.receiver(), event.value());
-    }
-    if (features.isBetweenSchedules()) {
-      parentContexts.put(event.receiver(), event.value());
-    }
-  }
-
-  /**
-   * Runs a test as twins or under the scheduler, and returns false if the engine must run it
-   * itself.
-   */
-  private boolean tryExecute(Event event) throws Throwable {
-    Object descriptor = event.receiver();
-    Object executor = event.arguments()[1];
-    JupiterTwins twin = twins.acting(event);
-    if (twin != null) {
-      return twin.tryRun(descriptor, event.argument(0), executor);
-    } else if (!features.isBetweenSchedules() || !new PlatformNode(descriptor).isTest()) {
-      return false;
-    }
-    ControlledTests tests = features.controlled();
-    TestId id = JupiterIds.of(tests.ids(), descriptor);
-    Object parentContext = parentContexts.remove(descriptor);
-    if (tests.admit(id) != Admission.TAKE) {
-      return false;
-    } else if (parentContext == null) { // A dynamic test has no set-up of its own.
-      tests.run(id, () -> Reflective.call(descriptor, "execute", event.arguments()));
-    } else {
-      tests.run(id, () -> JupiterTests.runAnew(descriptor, parentContext, executor));
-    }
-    return true;
-  }
-
-  private void endClass(Object context) {
-    if (features.isBetweenSchedules()) {
-      // The engine's own context has no collector, and the getter of JUnit 6 throws in that case.
-      Object state = Reflective.field(context, "state");
-      Object collector = state == null ? null : Reflective.field(state, "throwableCollector");
-      features
-          .controlled()
-          .onClassEnd(
-              collector == null ? null : (Throwable) Reflective.call(collector, "getThrowable"));
     }
   }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A {@code TestDescriptor} of any engine. */
-record PlatformNode(Object source) implements TestNode {
+public record PlatformNode(Object source) implements TestNode {
   static final String DESCRIPTOR = "org.junit.platform.engine.TestDescriptor";
 
   static final String METHOD_SOURCE = "org.junit.platform.engine.support.descriptor.MethodSource";
@@ -35,7 +35,7 @@ record PlatformNode(Object source) implements TestNode {
       Set.of("org.junit.jupiter.api.TestMethodOrder", "org.junit.jupiter.api.TestClassOrder");
 
   /** Returns the name of a descriptor of the JUnit Platform, or null if it is an engine. */
-  static @Nullable String nameOf(Object descriptor) throws ReflectiveOperationException {
+  public static @Nullable String nameOf(Object descriptor) throws ReflectiveOperationException {
     Object parent = orNull(callAs(descriptor, DESCRIPTOR, "getParent"));
     if (parent == null) {
       return null;
@@ -55,7 +55,7 @@ record PlatformNode(Object source) implements TestNode {
     return ofParent == null ? shown : ofParent + (ofParent.contains("#") ? " " : "#") + shown;
   }
 
-  static String engineOf(Object descriptor) {
+  public static String engineOf(Object descriptor) {
     String id = Reflective.get(descriptor, "getUniqueId").toString();
     int start = id.lastIndexOf("[engine:") + "[engine:".length();
     return id.substring(start, id.indexOf(']', start));

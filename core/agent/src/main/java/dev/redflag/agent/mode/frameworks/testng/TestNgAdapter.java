@@ -4,66 +4,30 @@ import static dev.redflag.agent.mode.frameworks.testng.TestNgNode.RESULT;
 import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
-import dev.redflag.agent.mode.explore.tests.ControlledTests;
-import dev.redflag.agent.mode.explore.tests.ControlledTests.Admission;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
-import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension.Result;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.thread.ThreadState;
-import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Follows, repeats and twins the tests of TestNG. */
+/** Follows, skips and fails the tests of TestNG. */
 public final class TestNgAdapter implements FrameworkAdapter {
   private final TestFeatures features;
-  private final TestFeatures.TwinPart<TestNgTwins> twins;
-  private volatile @Nullable TestNgRepetition repetition;
-
-  /** Whether the explorer has refused the test that TestNG is about to invoke. */
-  private volatile boolean refused;
 
   public TestNgAdapter(TestFeatures features) {
     this.features = features;
-    this.twins = features.new TwinPart<>(TestNgTwins::new);
   }
 
   @Override
   public @Nullable Object intercept(Event event) throws Throwable {
-    TestNgTwins twin = twins.acting(event);
     switch (event.point()) {
       case TESTNG_SWITCHED -> unobserved(t -> switchTo(t, event.passed()));
       case TESTNG_LISTENERS -> onInvocation(event);
-      case TESTNG_TEST -> {
-        return twin == null
-            ? Objects.requireNonNullElse(repeat(event), event.value())
-            : twin.runTest(event.arguments(), () -> features.callOriginal(event, "invokeMethod"));
-      }
-      case TESTNG_INVOKE -> {
-        Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];
-        return twin == null
-            ? event.value()
-            : twin.invoke((Method) event.argument(0), event.arguments()[1], values);
-      }
-      case TESTNG_STATUS -> {
-        return twin == null ? event.value() : twin.exitStatus((Integer) event.value());
-      }
-      case TESTNG_CLASS_END -> {
-        if (features.isBetweenSchedules()) {
-          features.controlled().onClassEnd(null);
-        }
-      }
-      case TESTNG_TEAR_DOWN -> {
-        return event.returnIf(features.controlled().isWorker());
-      }
-      case TESTNG_LISTENER -> {
-        return listenerFor(event.value(), (Class<?>) event.receiver());
-      }
-      default -> throw new IllegalArgumentException(event.point().name());
+      default -> {}
     }
     return event.passed();
   }
@@ -87,34 +51,41 @@ public final class TestNgAdapter implements FrameworkAdapter {
   /** TestNG is about to call its listeners, before or after it invokes a method. */
   private void onInvocation(Event event) throws ReflectiveOperationException {
     Object result = event.value();
-    if (event.argument(0).toString().equals("AFTER_INVOCATION")) {
-      TestNgTwins twin = twins.observing(event);
-      if (twin != null) {
-        twin.excuse(result);
-      }
+    if (isAfterInvocation(event)) {
       unobserved(t -> judge(t, result));
-    } else if (Boolean.TRUE.equals(unobserved(t -> trySkip(result)))) {
-      throw (RuntimeException)
-          Reflective.type(result, "org.testng.SkipException")
-              .getConstructor(String.class)
-              .newInstance(TestControls.REASON);
+    } else if (Boolean.TRUE.equals(unobserved(t -> canSkip(result) && trySkip(result)))) {
+      throw skipOf(result);
     }
+  }
+
+  /** Returns true if an event of the point {@code TESTNG_LISTENERS} follows the invocation. */
+  public static boolean isAfterInvocation(Event event) {
+    return event.argument(0).toString().equals("AFTER_INVOCATION");
+  }
+
+  /** Returns true if the invocation that TestNG announces with this result can be skipped. */
+  public static boolean canSkip(Object result) throws ReflectiveOperationException {
+    // TestNG also announces a test that it skips itself, and catches no exception then.
+    return TestNgNode.isOfTest(result)
+        && Objects.equals(callAs(result, RESULT, "getStatus"), TestNgNode.STARTED);
+  }
+
+  /** Returns the exception that skips an announced invocation. */
+  public static RuntimeException skipOf(Object result) throws ReflectiveOperationException {
+    return (RuntimeException)
+        Reflective.type(result, "org.testng.SkipException")
+            .getConstructor(String.class)
+            .newInstance(TestControls.REASON);
   }
 
   private boolean trySkip(Object result) throws ReflectiveOperationException {
-    // TestNG also announces a test that it skips itself, and catches no exception then.
-    if (!TestNgNode.isOfTest(result)
-        || !Objects.equals(callAs(result, RESULT, "getStatus"), TestNgNode.STARTED)) {
-      return false;
-    }
     Object method = Objects.requireNonNull(callAs(result, RESULT, "getMethod"));
-    return refused
-        || features.controls.trySkip(
-            callAs(method, TestNgNode.METHOD, "getRealClass"), TestNgNode.javaMethodOf(method));
+    return features.controls.trySkip(
+        callAs(method, TestNgNode.METHOD, "getRealClass"), TestNgNode.javaMethodOf(method));
   }
 
   /** Finishes the running method, and returns its result, which a finding may have changed. */
-  private Object judge(ThreadState t, Object result) throws ReflectiveOperationException {
+  public Object judge(ThreadState t, Object result) throws ReflectiveOperationException {
     TestNode running =
         (features.onPlatform || features.extension.isRepeating())
             ? null
@@ -140,44 +111,5 @@ public final class TestNgAdapter implements FrameworkAdapter {
       type.getMethod("setStatus", int.class).invoke(result, TestNgNode.FAILURE);
     }
     return result;
-  }
-
-  /** Returns the result of a test that the explorer has taken, or else null. */
-  private @Nullable Object repeat(Event event) throws Throwable {
-    if (!features.isBetweenSchedules() || repetition != null || TestNgInvocation.isDryRun()) {
-      return null;
-    }
-    ControlledTests tests = features.controlled();
-    TestNgInvocation call = TestNgInvocation.of(event.arguments());
-    FoundTest test =
-        new TestNgNode(call).find(tests.ids(), call.testClass(), call.methodName(), call.values());
-    tests.onReached(test);
-    Admission admission = tests.admit(test.id());
-    refused = admission == Admission.SKIP;
-    if (admission != Admission.TAKE) {
-      return null;
-    }
-    TestNgRepetition runs = new TestNgRepetition(event.receiver(), event.arguments());
-    Throwable thrown = null;
-    repetition = runs;
-    tests.repeating = true;
-    try {
-      tests.run(test.id(), runs::runOnce);
-    } catch (Throwable failure) {
-      thrown = failure;
-    }
-    repetition = null;
-    tests.repeating = false;
-    return runs.finish(thrown, result -> unobserved(t -> judge(t, result)));
-  }
-
-  private Object listenerFor(Object listener, Class<?> type) {
-    TestNgRepetition runs = repetition;
-    if (features.controlled().isWorker()) {
-      return listener.getClass().getName().startsWith("org.testng.")
-          ? listener
-          : TestFeatures.muted(type);
-    }
-    return runs == null ? listener : runs.listenerFor(listener, type);
   }
 }

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.frameworks.testng;
 
 import static dev.redflag.agent.tests.Reflective.callAs;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.agent.tests.Marks;
@@ -25,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record TestNgNode(Object source) implements TestNode {
   // The statuses of a result.
-  static final int SUCCESS = 1;
-  static final int FAILURE = 2;
-  static final int SKIP = 3;
+  public static final int SUCCESS = 1;
+  public static final int FAILURE = 2;
+  public static final int SKIP = 3;
   static final int STARTED = 16;
   static final String RESULT = "org.testng.ITestResult";
   static final String METHOD = "org.testng.ITestNGMethod";
   private static final String TEST = "org.testng.annotations.Test";
 
   /** Returns the name of the method of a TestNG result, or null if it has none yet. */
-  static @Nullable String nameOf(Object result) throws ReflectiveOperationException {
+  public static @Nullable String nameOf(Object result) throws ReflectiveOperationException {
     Object method = callAs(result, RESULT, "getMethod");
     if (method == null || !(callAs(method, METHOD, "getRealClass") instanceof Class<?> c)) {
       return null;
@@ -43,12 +44,12 @@ public record TestNgNode(Object source) implements TestNode {
   }
 
   /** Returns the Java method of an {@code ITestNGMethod}, or null if it is a constructor. */
-  static @Nullable Method javaMethodOf(Object method) throws ReflectiveOperationException {
+  public static @Nullable Method javaMethodOf(Object method) throws ReflectiveOperationException {
     Object member = Objects.requireNonNull(callAs(method, METHOD, "getConstructorOrMethod"));
     return (Method) member.getClass().getMethod("getMethod").invoke(member);
   }
 
-  static boolean hasPassed(Object result) throws ReflectiveOperationException {
+  public static boolean hasPassed(Object result) throws ReflectiveOperationException {
     return Boolean.TRUE.equals(callAs(result, RESULT, "isSuccess")) || threwAsExpected(result);
   }
 
@@ -65,7 +66,7 @@ public record TestNgNode(Object source) implements TestNode {
   }
 
   /** Returns the exceptions of which a TestNG method must throw one. */
-  static List<Class<?>> expectedExceptions(Method method) {
+  public static List<Class<?>> expectedExceptions(Method method) {
     Annotation test = TestAnnotations.nearest(Set.of(TEST), method.getDeclaringClass(), method);
     return test == null
         ? List.of()
@@ -95,7 +96,7 @@ public record TestNgNode(Object source) implements TestNode {
     String label = Labels.of("", shown);
     String key =
         arguments == null ? position : label + "." + ids.numberOf(name + ' ' + label, position);
-    TestId id = new TestId(TestNgLauncher.NAME, type.getName(), name, key, position);
+    TestId id = new TestId(Framework.TESTNG.name(), type.getName(), name, key, position);
     return new FoundTest(id, this, type, shown.isEmpty() ? null : shown, Marks.byName(type, id));
   }
 

@@ -1,14 +1,13 @@
-package dev.redflag.agent.mode.frameworks.junit4;
+package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.mode.explore.tests.TestLauncher;
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.agent.tests.TestLauncher;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a class with JUnit 4, which also runs the tests of JUnit 3. */
-public final class Junit4Launcher implements TestLauncher {
-  public static final String NAME = "JUNIT4";
+final class Junit4Launcher implements TestLauncher {
 
   private @Nullable Object result;
 
@@ -26,7 +25,7 @@ public final class Junit4Launcher implements TestLauncher {
   }
 
   /** Returns the first failure in a result of JUnit 4, or in a summary of the JUnit Platform. */
-  public static @Nullable Throwable firstOf(@Nullable Object summary) {
+  static @Nullable Throwable firstOf(@Nullable Object summary) {
     List<?> failures =
         summary == null ? List.of() : (List<?>) Reflective.get(summary, "getFailures");
     return failures.isEmpty() ? null : (Throwable) Reflective.call(failures.get(0), "getException");

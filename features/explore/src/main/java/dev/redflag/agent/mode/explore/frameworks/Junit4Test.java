@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.frameworks.junit4;
+package dev.redflag.agent.mode.explore.frameworks;
 
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;

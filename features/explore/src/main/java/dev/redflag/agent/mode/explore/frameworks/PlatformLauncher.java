@@ -1,17 +1,15 @@
-package dev.redflag.agent.mode.frameworks.platform;
+package dev.redflag.agent.mode.explore.frameworks;
 
-import dev.redflag.agent.mode.frameworks.junit4.Junit4Launcher;
+import dev.redflag.agent.mode.explore.tests.TestLauncher;
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.agent.tests.TestLauncher;
 import java.lang.reflect.Array;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a class with Jupiter. */
-public final class PlatformLauncher implements TestLauncher {
-  public static final String NAME = "JUPITER";
-  public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+final class PlatformLauncher implements TestLauncher {
+  static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
   private static final String PLATFORM = "org.junit.platform.";
 
   private @Nullable Object listener;

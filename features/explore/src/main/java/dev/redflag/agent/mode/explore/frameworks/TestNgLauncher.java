@@ -1,7 +1,7 @@
-package dev.redflag.agent.mode.frameworks.testng;
+package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.mode.explore.tests.TestLauncher;
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.agent.tests.TestLauncher;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -12,8 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a class with TestNG. */
-public final class TestNgLauncher implements TestLauncher {
-  public static final String NAME = "TESTNG";
+final class TestNgLauncher implements TestLauncher {
 
   private @Nullable Object listener;
 

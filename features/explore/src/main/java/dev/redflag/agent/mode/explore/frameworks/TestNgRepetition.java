@@ -1,5 +1,7 @@
-package dev.redflag.agent.mode.frameworks.testng;
+package dev.redflag.agent.mode.explore.frameworks;
 
+import dev.redflag.agent.mode.frameworks.testng.TestNgInvocation;
+import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -34,6 +34,11 @@ public abstract class ControlledTests implements TestExtension {
     return repeating && !isWorker();
   }
 
+  @Override
+  public final boolean isBetweenRuns() {
+    return Schedules.isInSetUp();
+  }
+
   /** Reports that a framework is about to run classes, with their set-up. */
   public void onTestsBegin() {}
 

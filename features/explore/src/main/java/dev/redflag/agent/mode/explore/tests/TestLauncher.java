@@ -1,4 +1,4 @@
-package dev.redflag.agent.tests;
+package dev.redflag.agent.mode.explore.tests;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

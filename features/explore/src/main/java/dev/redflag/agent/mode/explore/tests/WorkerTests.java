@@ -11,7 +11,6 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestId;
-import dev.redflag.agent.tests.TestLauncher;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.race.Races;

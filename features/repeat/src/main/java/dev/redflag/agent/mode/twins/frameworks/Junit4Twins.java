@@ -1,6 +1,8 @@
-package dev.redflag.agent.mode.frameworks.junit4;
+package dev.redflag.agent.mode.twins.frameworks;
 
-import dev.redflag.agent.mode.frameworks.adapter.TestInstances;
+import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
+import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
 import dev.redflag.agent.mode.twins.TwinSelection;
 import dev.redflag.agent.mode.twins.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Hidden;
@@ -17,7 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of JUnit 3 and 4. */
-final class Junit4Twins {
+final class Junit4Twins implements TwinAdapter.Part {
   private static final String INVOKE_METHOD = "org.junit.internal.runners.statements.InvokeMethod";
 
   /**
@@ -27,17 +29,67 @@ final class Junit4Twins {
 
   private final TwinSelection selection;
   private final Rounds rounds;
+  private final TestFeatures features;
 
   /** The second twin's statement, for the test that the current thread prepares. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<@Nullable SecondInstance> secondStatements = new ThreadLocal<>();
 
-  Junit4Twins(TwinSelection selection) {
+  Junit4Twins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
+    this.features = features;
   }
 
-  void onPrepare(Object runner, Object method) {
+  @Override
+  public @Nullable Object intercept(FrameworkAdapter.Event event, boolean observes, boolean acts)
+      throws Throwable {
+    Object receiver = event.receiver();
+    switch (event.point()) {
+      case JUNIT4_PREPARE -> {
+        if (observes) {
+          onPrepare(receiver, event.value());
+        }
+      }
+      case JUNIT4_PREPARED -> {
+        return acts ? statementOf(receiver, event.argument(0), event.value()) : event.passed();
+      }
+      case JUNIT4_SET_UP -> {
+        if (rounds.isInSecondTwin()) {
+          try {
+            return features.callOriginal(event, "evaluate");
+          } finally {
+            rounds.startTearDown();
+          }
+        }
+      }
+      case JUNIT4_INVOKE -> {
+        return event.returnIf(tryInvoke(receiver));
+      }
+      case JUNIT3_RUN -> {
+        return event.returnIf(acts && tryRunJunit3(receiver));
+      }
+      case JUNIT3_INVOKE -> {
+        if (!rounds.tryStartBody(() -> Reflective.callDeclared(receiver, "runTest"))) {
+          throw new IllegalStateException("another thread has run the test method for this twin");
+        }
+      }
+      case JUNIT3_TEAR_DOWN -> rounds.startTearDown();
+      case JUNIT4_FAILURE -> {
+        return event.returnIf(
+            acts && !features.onPlatform && tryExcuse(receiver, event.argument(0)));
+      }
+      case JUNIT4_FINISHED -> {
+        if (observes && !features.onPlatform) {
+          onFinish(event.value());
+        }
+      }
+      default -> {}
+    }
+    return event.passed();
+  }
+
+  private void onPrepare(Object runner, Object method) {
     SecondInstance second = secondStatementOf(runner, method);
     secondStatements.set(second);
     selection.prepare(
@@ -62,7 +114,7 @@ final class Junit4Twins {
    * Returns the statement that runs a test. The agent cannot extend JUnit's class, so that of twins
    * is an {@code InvokeMethod} whose target is their script.
    */
-  Object statementOf(Object runner, Object method, Object statement)
+  private Object statementOf(Object runner, Object method, Object statement)
       throws ReflectiveOperationException {
     Class<?> type = classOf(runner);
     SecondInstance second =
@@ -101,7 +153,7 @@ final class Junit4Twins {
   }
 
   /** Evaluates an {@code InvokeMethod}, and returns false if it has nothing to do with twins. */
-  boolean tryInvoke(Object statement) throws Throwable {
+  private boolean tryInvoke(Object statement) throws Throwable {
     Object target = fieldOf(statement, "target", "fTarget");
     if (target instanceof Twin.Script twins) {
       twins.run();
@@ -120,7 +172,7 @@ final class Junit4Twins {
   }
 
   /** Runs a JUnit 3 test as twins, and returns false if JUnit must run it itself. */
-  boolean tryRunJunit3(Object test) throws Throwable {
+  private boolean tryRunJunit3(Object test) throws Throwable {
     String methodName = String.valueOf(Reflective.field(test, "fName"));
     String name = test.getClass().getName() + '#' + methodName;
     Mode mode =
@@ -156,7 +208,7 @@ final class Junit4Twins {
   /**
    * Reports a {@code Failure} of JUnit 4 as a skip, and returns false if it must stay a failure.
    */
-  boolean tryExcuse(Object notifier, Object report) throws ReflectiveOperationException {
+  private boolean tryExcuse(Object notifier, Object report) throws ReflectiveOperationException {
     Throwable failure = (Throwable) Reflective.get(report, "getException");
     if (!selection.excuses(failure)) {
       return false;
@@ -182,7 +234,7 @@ final class Junit4Twins {
   }
 
   /** Counts a test that has ended, unless this adapter has seen it. */
-  void onFinish(Object description) {
+  private void onFinish(Object description) {
     selection.finish(Junit4Node.nameOf(description), "its runner is not supported");
   }
 }

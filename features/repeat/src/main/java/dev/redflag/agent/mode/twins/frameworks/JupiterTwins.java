@@ -1,5 +1,10 @@
-package dev.redflag.agent.mode.frameworks.platform;
+package dev.redflag.agent.mode.twins.frameworks;
 
+import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
+import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.frameworks.platform.JupiterIds;
+import dev.redflag.agent.mode.frameworks.platform.JupiterTests;
+import dev.redflag.agent.mode.frameworks.platform.PlatformNode;
 import dev.redflag.agent.mode.twins.TwinSelection;
 import dev.redflag.agent.mode.twins.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Rounds;
@@ -12,20 +17,48 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of JUnit 5 and 6. The first twin has the context that the engine has prepared. */
-final class JupiterTwins {
+final class JupiterTwins implements TwinAdapter.Part {
   private final TwinSelection selection;
   private final Rounds rounds;
+  private final TestFeatures features;
 
   /** The second twin's context, for the test that the current thread has prepared. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<@Nullable SecondInstance> secondContexts = new ThreadLocal<>();
 
-  JupiterTwins(TwinSelection selection) {
+  JupiterTwins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
+    this.features = features;
   }
 
-  void onPrepare(Object descriptor, Object parentContext) {
+  @Override
+  public @Nullable Object intercept(FrameworkAdapter.Event event, boolean observes, boolean acts)
+      throws Throwable {
+    switch (event.point()) {
+      case PLATFORM_FINISHED -> {
+        return acts ? excuse(event.argument(0), event.value()) : event.value();
+      }
+      case JUPITER_PREPARE -> {
+        if (observes) {
+          onPrepare(event.receiver(), event.value());
+        }
+      }
+      case JUPITER_EXECUTE -> {
+        boolean hasRun = acts && tryRun(event.receiver(), event.argument(0), event.arguments()[1]);
+        return hasRun ? event.argument(0) : event.value();
+      }
+      case JUPITER_INVOKE -> {
+        return event.returnIf(
+            !rounds.tryStartBody(() -> features.callOriginal(event, "invokeTestMethod")));
+      }
+      case JUPITER_TEAR_DOWN -> rounds.startTearDown();
+      default -> {}
+    }
+    return event.passed();
+  }
+
+  private void onPrepare(Object descriptor, Object parentContext) {
     Class<?> type = (Class<?>) Reflective.get(descriptor, "getTestClass");
     Method method = (Method) Reflective.get(descriptor, "getTestMethod");
     SecondInstance second =
@@ -37,7 +70,8 @@ final class JupiterTwins {
   }
 
   /** Runs a test as twins, and returns false if the engine must run it itself. */
-  boolean tryRun(Object descriptor, Object context, @Nullable Object executor) throws Throwable {
+  private boolean tryRun(Object descriptor, Object context, @Nullable Object executor)
+      throws Throwable {
     SecondInstance second = secondContexts.get();
     secondContexts.remove();
     if (!Reflective.get(descriptor, "isTest").equals(true)) {
@@ -95,7 +129,7 @@ final class JupiterTwins {
   }
 
   /** Returns the result that the JUnit Platform is to report for a node. */
-  Object excuse(Object descriptor, Object result) throws ReflectiveOperationException {
+  private Object excuse(Object descriptor, Object result) throws ReflectiveOperationException {
     String name = PlatformNode.nameOf(descriptor);
     Object reported = result;
     if (name != null

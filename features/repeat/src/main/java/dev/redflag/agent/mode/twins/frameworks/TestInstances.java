@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.frameworks.adapter;
+package dev.redflag.agent.mode.twins.frameworks;
 
 import dev.redflag.runtime.memory.Memory;
 import java.lang.reflect.Constructor;
@@ -11,10 +11,10 @@ import java.util.List;
  * Creates the second twin's test instance for the frameworks that cannot. It is a new object if its
  * constructor can be called, and otherwise a shallow copy of the first.
  */
-public final class TestInstances {
+final class TestInstances {
   private TestInstances() {}
 
-  public static Object ofJunit3(Object first, String name) throws ReflectiveOperationException {
+  static Object ofJunit3(Object first, String name) throws ReflectiveOperationException {
     Constructor<?> usual = null;
     for (Constructor<?> constructor : first.getClass().getDeclaredConstructors()) {
       if (constructor.getParameterCount() > 0
@@ -32,7 +32,7 @@ public final class TestInstances {
    * Returns a new instance if the class has only a constructor without parameters, and otherwise a
    * copy.
    */
-  public static Object ofTestNg(Object first) throws ReflectiveOperationException {
+  static Object ofTestNg(Object first) throws ReflectiveOperationException {
     Constructor<?>[] constructors = first.getClass().getDeclaredConstructors();
     return (constructors.length == 1 && constructors[0].getParameterCount() == 0)
         ? create(first, constructors[0])
@@ -46,7 +46,7 @@ public final class TestInstances {
     return copyFields(first, constructor.newInstance(arguments), false);
   }
 
-  public static Object copyOf(Object first) throws ReflectiveOperationException {
+  static Object copyOf(Object first) throws ReflectiveOperationException {
     return copyFields(first, Memory.U.allocateInstance(first.getClass()), true);
   }
 

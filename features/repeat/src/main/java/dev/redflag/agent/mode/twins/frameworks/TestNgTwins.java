@@ -1,6 +1,10 @@
-package dev.redflag.agent.mode.frameworks.testng;
+package dev.redflag.agent.mode.twins.frameworks;
 
-import dev.redflag.agent.mode.frameworks.adapter.TestInstances;
+import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
+import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.frameworks.testng.TestNgAdapter;
+import dev.redflag.agent.mode.frameworks.testng.TestNgInvocation;
+import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
 import dev.redflag.agent.mode.twins.TwinSelection;
 import dev.redflag.agent.mode.twins.TwinSelection.Mode;
 import dev.redflag.agent.mode.twins.round.Hidden;
@@ -10,6 +14,7 @@ import dev.redflag.agent.mode.twins.round.TwinFailures;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.instrument.tests.InterceptionPoint;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -27,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of TestNG. */
-final class TestNgTwins {
+final class TestNgTwins implements TwinAdapter.Part {
   /*
    * TestNG selects the configuration methods and their arguments itself, and calls them one by one.
    * Those calls are collected instead. The twins run the set-up when TestNG calls the test method,
@@ -51,6 +56,7 @@ final class TestNgTwins {
 
   private final TwinSelection selection;
   private final Rounds rounds;
+  private final TestFeatures features;
 
   /** A timeout runs a method in a new thread, which inherits the test. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
@@ -60,16 +66,43 @@ final class TestNgTwins {
   private final Map<Object, Object> secondInstances =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  TestNgTwins(TwinSelection selection) {
+  TestNgTwins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
+    this.features = features;
+  }
+
+  @Override
+  public @Nullable Object intercept(FrameworkAdapter.Event event, boolean observes, boolean acts)
+      throws Throwable {
+    if (observes
+        && event.point() == InterceptionPoint.TESTNG_LISTENERS
+        && TestNgAdapter.isAfterInvocation(event)) {
+      excuse(event.value());
+    } else if (!acts) {
+      return event.passed();
+    }
+    switch (event.point()) {
+      case TESTNG_TEST -> {
+        return runTest(event.arguments(), () -> features.callOriginal(event, "invokeMethod"));
+      }
+      case TESTNG_INVOKE -> {
+        Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];
+        return invoke((Method) event.argument(0), event.arguments()[1], values);
+      }
+      case TESTNG_STATUS -> {
+        return exitStatus((Integer) event.value());
+      }
+      default -> {}
+    }
+    return event.passed();
   }
 
   /**
    * Returns the result of a test, given the arguments and the original code of TestNG's invoker.
    */
-  @Nullable Object runTest(@Nullable Object[] arguments, Supplier<@Nullable Object> original)
-      throws Throwable {
+  private @Nullable Object runTest(
+      @Nullable Object[] arguments, Supplier<@Nullable Object> original) throws Throwable {
     TestNgInvocation invocation = TestNgInvocation.of(arguments);
     Class<?> type = invocation.testClass();
     Method method = Objects.requireNonNull(TestNgNode.javaMethodOf(invocation.method()));
@@ -89,7 +122,7 @@ final class TestNgTwins {
   }
 
   /** Takes TestNG's call of a method, and returns false if TestNG must make it itself. */
-  boolean tryInvoke(Method method, @Nullable Object instance, @Nullable Object[] arguments)
+  private boolean tryInvoke(Method method, @Nullable Object instance, @Nullable Object[] arguments)
       throws Throwable {
     Test test = running.get();
     if (test == null || instance == null) {
@@ -232,7 +265,7 @@ final class TestNgTwins {
   }
 
   /** Changes the result of a TestNG test that has just been invoked. */
-  void excuse(Object result) throws ReflectiveOperationException {
+  private void excuse(Object result) throws ReflectiveOperationException {
     if (Reflective.get(Reflective.get(result, "getMethod"), "isTest").equals(true)
         && Reflective.get(result, "getStatus").equals(TestNgNode.FAILURE)
         && !TestNgNode.hasPassed(result)
@@ -251,7 +284,7 @@ final class TestNgTwins {
   }
 
   /** Returns the exit status of TestNG, which would fail a run for a skipped test. */
-  int exitStatus(int status) {
+  private int exitStatus(int status) {
     return selection.skipsFailures() ? (status & ~HAS_SKIPS) : status;
   }
 
@@ -275,8 +308,8 @@ final class TestNgTwins {
   }
 
   /** Makes TestNG's call of a method, or returns {@code PROCEED} to leave it to TestNG. */
-  @Nullable Object invoke(Method method, @Nullable Object instance, @Nullable Object[] arguments)
-      throws Throwable {
+  private @Nullable Object invoke(
+      Method method, @Nullable Object instance, @Nullable Object[] arguments) throws Throwable {
     if (tryInvoke(method, instance, arguments)) {
       return null;
     } else if (instance == null

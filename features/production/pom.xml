@@ -7,21 +7,35 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
-  <artifactId>redflag-analysis</artifactId>
-  <description>Race records in, findings out.</description>
+  <artifactId>redflag-production</artifactId>
+  <description>Drives the production detectors: DataCollider, RaceChaser and Caper.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-text</artifactId>
+      <artifactId>redflag-agent-core</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-runtime</artifactId>
+      <artifactId>redflag-testkit</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-instrument</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-util</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -34,6 +48,9 @@
           <compilerArgs combine.children="append">
             <!-- This code runs while the agent starts, when bootstrap methods are expensive. -->
             <arg>-XDstringConcat=inline</arg>
+            <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
+            <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
+            <arg>--add-exports=java.base/jdk.internal.reflect=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
       </plugin>

@@ -7,21 +7,23 @@
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
     <version>0.8.0</version>
+    <relativePath>../..</relativePath>
   </parent>
 
-  <artifactId>redflag-happens-before</artifactId>
-  <description>The JDK's ordering rules as data.</description>
+  <artifactId>redflag-explore</artifactId>
+  <description>Runs a program or its tests under many schedules.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-text</artifactId>
+      <artifactId>redflag-agent-core</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-runtime</artifactId>
+      <artifactId>redflag-testkit</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -34,6 +36,9 @@
           <compilerArgs combine.children="append">
             <!-- This code runs while the agent starts, when bootstrap methods are expensive. -->
             <arg>-XDstringConcat=inline</arg>
+            <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
+            <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
+            <arg>--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
       </plugin>
