@@ -12,6 +12,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.SeenSites;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.cli.explore.Exploring;
@@ -22,6 +23,7 @@ import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -51,6 +53,7 @@ class CompatibilityIT {
   private static final String TICKETS = "3ff25d9df9c7c5ea 5ddcac9db16bc3cd";
   private static final String BELLS = "bccbbdae5b597669 fcc9c898cce8bf40 b7a5d56faae414ee";
   private static final String LABELS = "a01a38fb1330bae9 5511799a556236c2";
+  private static final String STOCK = "b42846800056187c";
   private static final String SHELF = "b66ad25272a9da9c 707bd68acef14de6";
 
   /** Release 0.3.0 gave one id to all hangs of a program. Now each hang has its own. */
@@ -169,6 +172,17 @@ class CompatibilityIT {
         .extracting(Candidate::id)
         .containsExactlyInAnyOrderElementsOf(words(stored.candidates));
     assertDetails(stored.version, name, run);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rows.session", "rows.json"})
+  void aRaceOnRowsKeepsItsIdAndItsStatements(String name) throws IOException {
+    use("0.8.0");
+    assertThat(report(name).rowRaces())
+        .singleElement()
+        .matches(race -> race.id().equals(STOCK) && race.suppressed() && race.steps().size() == 4);
+    assertThat(Surface.keys(json(file("rows.json"))))
+        .isSubsetOf(Surface.keys(json(file("out.json"))));
   }
 
   private static List<Candidate> candidatesOf(Run run) {
@@ -397,6 +411,29 @@ class CompatibilityIT {
     Exploring user = compile("");
     expect(0, user.test("--twins --baseline known.txt", "LabelsTest"));
     assertThat(user.run().findings()).extracting(Finding::id).containsAll(words(LABELS));
+  }
+
+  @Tag("full")
+  @Test
+  void theBaselineCoversWhatRehearsalsFindToday() throws IOException {
+    use("0.8.0");
+    String libraries = FrameworkJars.of("junit6") + File.pathSeparator + FrameworkJars.of("h2");
+    String classPath = libraries;
+    for (String name : List.of("Stock", "StockTest")) {
+      Path source = Files.copy(Path.of(file(name + ".java.txt")), classes.resolve(name + ".java"));
+      Path output = Files.createDirectory(classes.resolve(name));
+      Javac.compile(Jdk.running(), List.of(source), output, "-g", "-cp", classPath);
+      classPath += File.pathSeparator + output;
+    }
+    List<String> command =
+        new ArrayList<>(words("run --rows --baseline known.txt --json out.json"));
+    command.addAll(List.of("--test-code", classes.resolve("StockTest").toString(), "--"));
+    command.addAll(List.of(Jdk.running().java().toString(), "-cp", classPath));
+    command.addAll(words("org.junit.platform.console.ConsoleLauncher execute -c StockTest"));
+    expect(
+        0,
+        new Exploring(Jdk.running(), directory, classes).redflag(command.toArray(new String[0])));
+    assertThat(written().rowRaces()).extracting(RowRace::id).containsExactly(STOCK);
   }
 
   @Tag("full")
