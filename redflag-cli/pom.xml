@@ -168,26 +168,6 @@
               </artifactSet>
               <filters>
                 <filter>
-                  <!-- The options name one, the analysis reads with the other; nothing here weaves. -->
-                  <artifact>dev.redflag:redflag-instrument</artifact>
-                  <includes>
-                    <include>dev/redflag/instrument/config/Optimization.class</include>
-                    <include>dev/redflag/instrument/config/Pruning.class</include>
-                    <include>dev/redflag/instrument/config/SteeringPoint*.class</include>
-                    <include>dev/redflag/instrument/config/ObjectsCalls*.class</include>
-                    <include>dev/redflag/instrument/config/StateMethods.class</include>
-                    <include>dev/redflag/instrument/jdk/JdkStates*.class</include>
-                    <include>dev/redflag/instrument/jdk/WatchableCalls.class</include>
-                    <include>dev/redflag/instrument/flow/*.class</include>
-                    <include>dev/redflag/instrument/effects/*.class</include>
-                    <include>dev/redflag/instrument/roles/*</include>
-                    <include>dev/redflag/instrument/classfile/*.class</include>
-                    <include>dev/redflag/instrument/config/NamePattern.class</include>
-                    <include>dev/redflag/instrument/optimize/Local*.class</include>
-                    <include>dev/redflag/instrument/config/UnsafeModes.class</include>
-                  </includes>
-                </filter>
-                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>module-info.class</exclude>
