@@ -186,7 +186,7 @@ class CompatibilityIT {
   }
 
   private static List<Candidate> candidatesOf(Run run) {
-    return run.coverage().scan() == null ? List.of() : run.coverage().scan().candidates();
+    return run.scan() == null ? List.of() : run.scan().candidates();
   }
 
   /** Checks what each release added to the reports. */

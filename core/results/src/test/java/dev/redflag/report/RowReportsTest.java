@@ -108,7 +108,7 @@ class RowReportsTest {
   void mergedRunsHaveOneRacePerMethodAndTableAndKeepTheProvedOne() {
     Run merged = Run.merge(List.of(runOf(race(PROVED.method(), "a doubt")), runOf(PROVED)), null);
     assertThat(merged.rowRaces()).containsExactly(PROVED);
-    assertThat(merged.coverage().rehearsals().methods()).hasSize(1);
+    assertThat(merged.rehearsals().methods()).hasSize(1);
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.redflag.build;
 
 import dev.redflag.agent.options.ScheduleCopies;
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Notice;
@@ -18,6 +17,7 @@ import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.RaceSummary;
+import dev.redflag.report.text.ResultText;
 import dev.redflag.report.text.RowText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.SharingText;
@@ -100,7 +100,7 @@ public final class BuildResult {
   }
 
   private boolean isBlank() {
-    return empty && run.coverage().scan() == null;
+    return empty && run.scan() == null;
   }
 
   /** Returns this result for a build that is still running. */
@@ -146,7 +146,7 @@ public final class BuildResult {
             .filter(printed::tryClaim)
             .map(FindingText::of)
             .collect(Collectors.joining())
-        + RowText.blocks(run.openRowRaces().stream().filter(printed::tryClaim).toList());
+        + ResultText.blocks(run.openRowRaces().stream().filter(printed::tryClaim).toList());
   }
 
   /** Returns the races in brief. */
@@ -166,11 +166,7 @@ public final class BuildResult {
   /** Returns the lines that a baseline needs for the findings that it does not cover yet. */
   Set<String> baselineLines() {
     return Set.copyOf(
-        Baseline.of(
-                run.findings().stream().filter(f -> !f.suppressed()).toList(), run.openFailures())
-            .lines()
-            .map(Baseline::withoutComment)
-            .toList());
+        Baseline.of(run.openResults()).lines().map(Baseline::withoutComment).toList());
   }
 
   /** Returns the remarks and the summary line. Those of a passing build are brief. */
@@ -183,7 +179,7 @@ public final class BuildResult {
         + ((passes() && !options.verbose()) ? "" : text.dependencies())
         + (passes() ? text.noticesWithout(partial) : RaceSummary.wrap(text.notices()))
         + UseReport.text(options.suppressions().uses(run), options.verbose())
-        + SharingText.line(run.coverage().sharing(), run.coverage().scan())
+        + SharingText.line(run.coverage().sharing(), run.scan())
         + RowText.line(run)
         + text.summary(Plural.of(jvms, "JVM"))
         + (failed == 0 ? "" : ", and " + Plural.of(failed, "failed schedule"))
@@ -267,19 +263,14 @@ public final class BuildResult {
     }
     check(false, false);
     Path file = options.baseline();
-    List<Finding> added = run.findings().stream().filter(f -> !f.suppressed()).toList();
     try {
-      Baseline.extend(file, added, run.openFailures());
-      Baseline.accept(file, run.openCandidates());
-      Baseline.acceptRows(file, run.openRowRaces());
+      Baseline.extend(file, run.openResults());
     } catch (IOException e) {
       throw new BuildException("Redflag cannot update the baseline '" + file + "'", e);
     }
     return "Redflag: added "
-        + Plural.of(added.size() + run.openFailures().size() + run.openRowRaces().size(), "finding")
-        + (run.coverage().scan() == null
-            ? ""
-            : " and " + Plural.of(run.openCandidates().size(), "candidate"))
+        + Plural.of(run.open() + run.openFailures().size() + run.openRowRaces().size(), "finding")
+        + (run.scan() == null ? "" : " and " + Plural.of(run.openCandidates().size(), "candidate"))
         + " to the baseline "
         + file;
   }

@@ -59,7 +59,7 @@ public final class BuildScan {
 
   /** Returns the lines for the console. */
   public String text() {
-    return ScanText.of(run.coverage().scan(), modules.get(0).verbose())
+    return ScanText.of(run.scan(), modules.get(0).verbose())
         + new RunText(run, FailurePolicy.ALL).notices();
   }
 
@@ -69,7 +69,7 @@ public final class BuildScan {
       return;
     }
     List<String> open = run.openCandidates().stream().map(Candidate::variable).toList();
-    String unchecked = ScanText.unchecked(run.coverage().scan());
+    String unchecked = ScanText.unchecked(run.scan());
     if (open.isEmpty() && unchecked != null) {
       throw new BuildException("Redflag: failOnCandidates is set, but " + unchecked + ".");
     } else if (!open.isEmpty()) {

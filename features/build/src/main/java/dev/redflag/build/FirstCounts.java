@@ -36,11 +36,6 @@ record FirstCounts(Path directory) {
             sum.classes(),
             sum.unknown(),
             first.twins());
-    return new Run(
-        all.tool(),
-        all.findings(),
-        all.coverage().withSharing(once),
-        all.notices(),
-        all.exploration());
+    return all.withCoverage(all.coverage().withSharing(once));
   }
 }

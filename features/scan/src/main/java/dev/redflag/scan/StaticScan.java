@@ -58,7 +58,7 @@ public final class StaticScan {
               request.paths(),
               new CheckedNames(request.includes(), request.excludes()),
               request.classPath().isEmpty() ? path -> null : new ClassFiles.OfLoader(libraries));
-      run = new Run(tool, List.of(), Coverage.NONE.withScan(scan(code, declared, suppressions)));
+      run = new Run(tool, List.of(), Coverage.NONE).withScan(scan(code, declared, suppressions));
     } catch (OutOfMemoryError e) {
       throw new IOException(
           "the scan ran out of memory; raise the JVM's -Xmx, or scan fewer classes at once", e);
@@ -96,8 +96,9 @@ public final class StaticScan {
     }
     CodeWalk walk = new CodeWalk(code, declared);
     List<String> limited = walk.run();
+    Suppressions known = suppressions.knowing(code::annotationsOf);
     return new Scan(checked, candidates(walk), code.skipped(), limited)
-        .map(suppressions.knowing(code::annotationsOf)::apply);
+        .map(candidate -> candidate.withSuppression(known.coveringId(candidate)));
   }
 
   /** Keeps the worst conflict of each field, and of all that lies behind the same two fields. */

@@ -60,7 +60,7 @@ class StaticScanTest {
   }
 
   private static Scan scan(ScanRequest request) throws Exception {
-    return StaticScan.run(request, Suppressions.read(List.of()), "1").coverage().scan();
+    return StaticScan.run(request, Suppressions.read(List.of()), "1").scan();
   }
 
   private static String repeat(int count, String text) {

@@ -46,7 +46,7 @@ final class BaselineCommand extends Subcommand {
     Run run = input.read(files);
     try {
       Files.createDirectories(out.toAbsolutePath().getParent());
-      Files.writeString(out, Baseline.of(run));
+      Files.writeString(out, Baseline.of(run.results()));
     } catch (IOException e) {
       throw CommandException.usage("cannot write the baseline '" + out + "'; check its path");
     }

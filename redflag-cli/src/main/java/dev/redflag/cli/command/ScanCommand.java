@@ -131,7 +131,7 @@ final class ScanCommand extends Subcommand {
     if (failOnCandidates && !run.openCandidates().isEmpty()) {
       return Options.RACE_FOUND;
     }
-    String unchecked = ScanText.unchecked(run.coverage().scan());
+    String unchecked = ScanText.unchecked(run.scan());
     if (failOnCandidates && unchecked != null) {
       throw new CommandException(ExitStatus.NOT_ATTACHED, unchecked);
     }
@@ -165,7 +165,7 @@ final class ScanCommand extends Subcommand {
       Run run = StaticScan.run(request(), known, Version.text());
       out.print(
           UseReport.text(known.uses(run).stream().filter(SuppressionUse::expired).toList(), false));
-      out.print(ScanText.of(run.coverage().scan(), verbose));
+      out.print(ScanText.of(run.scan(), verbose));
       out.print(new RunText(run, FailurePolicy.ALL).notices());
       out.flush();
       return run;

@@ -6,9 +6,8 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.report.text.FailureText;
 import dev.redflag.report.text.FindingText;
-import dev.redflag.report.text.RowText;
+import dev.redflag.report.text.ResultText;
 import dev.redflag.text.FirstNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +27,14 @@ public final class FindingExplanation {
     return null;
   }
 
-  /** Explains the finding or the failed schedule whose id begins or ends so. */
+  /** Explains the result whose id begins or ends so. */
   public static String of(Run run, String id) throws CommandException {
     if (run.findings().stream().noneMatch(f -> names(id, f.id()))) {
       String failures =
-          run.failures().stream()
-                  .filter(failure -> names(id, failure.id()))
-                  .map(FailureText::of)
-                  .collect(Collectors.joining("\n"))
-              + RowText.blocks(
-                  run.rowRaces().stream().filter(race -> names(id, race.id())).toList());
+          run.results().stream()
+              .filter(result -> names(id, result.id()))
+              .map(ResultText::of)
+              .collect(Collectors.joining("\n"));
       if (!failures.isEmpty()) {
         return failures;
       }

@@ -102,7 +102,7 @@ public final class SessionReport {
     RunText text = new RunText(run, policy);
     if (outputs.isNone()) {
       out.print(Colors.forStandardOutput(verbose ? text.everyFinding() : text.blocks()));
-      out.print(ScanText.of(run.coverage().scan(), verbose));
+      out.print(ScanText.of(run.scan(), verbose));
     }
     out.print(UseReport.text(known.uses(run), true));
     out.print(text.ending(origin));

@@ -117,7 +117,7 @@ class RowsIT {
     assertThat(report().findings())
         .extracting(Finding::variable)
         .containsOnly("office.Desk.served");
-    assertThat(report().coverage().rehearsals().unfinished())
+    assertThat(report().rehearsals().unfinished())
         .singleElement()
         .matches(test -> test.name().endsWith("#counts") && test.reason().contains("3"));
   }

@@ -12,7 +12,7 @@ import dev.redflag.instrument.config.Coverage;
 import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.session.SessionFile;
-import dev.redflag.report.text.RowText;
+import dev.redflag.report.text.ResultText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.runtime.detector.Detectors;
@@ -81,7 +81,7 @@ public final class EndReport implements Runnable {
   private synchronized void saveRehearsals() {
     saveSession();
     if (journal != null && !made) {
-      journal.save(run(false).coverage());
+      journal.save(run(false));
     }
   }
 
@@ -179,12 +179,10 @@ public final class EndReport implements Runnable {
     }
     RunText text = new RunText(run, options.reporting().policy());
     if (!launcherTells
-            && (!run.findings().isEmpty()
-                || run.exploration() != null
-                || run.coverage().rehearsals() != null)
+            && (!run.findings().isEmpty() || run.exploration() != null || run.rehearsals() != null)
         || options.verbose()) {
       StandardError.write(
-          (launcherTells ? "" : RowText.blocks(run.openRowRaces()))
+          (launcherTells ? "" : ResultText.blocks(run.openRowRaces()))
               + (text.groupsFindings() ? text.list() : "")
               + text.ending(MainClass.name()));
     } else if (!launcherTells) {
@@ -211,12 +209,12 @@ public final class EndReport implements Runnable {
     Sharing sharing = whole ? CoverageReport.sharing().withRaces(all) : null;
     return explorations.addTo(
         new Run(
-            tool(),
-            all,
-            CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null)
-                .withSharing(sharing)
-                .withRehearsals(rehearsals.summary()),
-            RunHealth.notices(options, coverage)));
+                tool(),
+                all,
+                CoverageReport.of(coverage, suppressions, hidden, whole ? instrumentation : null)
+                    .withSharing(sharing),
+                RunHealth.notices(options, coverage))
+            .withRehearsals(rehearsals.summary()));
   }
 
   private static void write(Run run, Path file) {

@@ -36,7 +36,7 @@ public final class RehearsalLog {
 
   /** Adds a race, so that it survives a kill. Returns it with its suppression. */
   public RowRace add(RowRace found) {
-    RowRace race = suppressions.apply(found);
+    RowRace race = found.withSuppression(suppressions.coveringId(found));
     synchronized (this) {
       races.add(race);
     }

@@ -1,7 +1,6 @@
 package dev.redflag.agent.output;
 
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.binary.SessionWriter;
@@ -45,9 +44,9 @@ public final class SessionJournal {
   }
 
   /** Adds the coverage so far, which the final one replaces. */
-  synchronized void save(Coverage coverage) {
+  synchronized void save(Run run) {
     if (!ended) {
-      writer.coverage(coverage);
+      writer.coverage(run);
       writer.flush();
     }
   }
@@ -61,7 +60,7 @@ public final class SessionJournal {
     for (Finding f : run.findings()) {
       writer.count(f.id(), f.count());
     }
-    writer.coverage(run.coverage());
+    writer.coverage(run);
     run.notices().forEach(writer::notice);
     writer.exploration(run);
     Throwable failure = writer.finish();

@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.session.TestJvmMark;
 import dev.redflag.report.text.FindingText;
+import dev.redflag.report.text.ResultText;
 import dev.redflag.report.text.RowText;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.OwnPackages;
@@ -155,7 +156,7 @@ public final class TestFailures {
       rowRaces = onRows.remove(test);
     }
     if (rowRaces != null) { // The summary of the run has the test's other races.
-      String unprinted = RowText.blocks(rowRaces.stream().filter(printed::tryClaim).toList());
+      String unprinted = ResultText.blocks(rowRaces.stream().filter(printed::tryClaim).toList());
       AssertionError error =
           new RaceFailure(
               ("Race on rows in " + RowText.title(rowRaces.get(0)) + "\n" + unprinted)

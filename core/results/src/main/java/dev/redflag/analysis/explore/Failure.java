@@ -1,5 +1,9 @@
 package dev.redflag.analysis.explore;
 
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.NameKind;
+import dev.redflag.analysis.finding.Result;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -40,7 +44,8 @@ public record Failure(
     List<String> notes,
     boolean suspected,
     Names names,
-    @Nullable Margin margin) {
+    @Nullable Margin margin)
+    implements Result {
   /**
    * How late one thread must be for a failure.
    *
@@ -89,34 +94,6 @@ public record Failure(
     }
   }
 
-  /**
-   * One step of the story of a failure.
-   *
-   * @param number its position among all steps of the story, from 1
-   * @param action what the thread does, as a phrase that follows its name
-   * @param location the innermost project frame if there is one, or another frame; may be empty
-   * @param critical whether the failure depends on the switch to this step
-   * @param librarySteps the number of steps inside libraries that are folded into this one
-   * @param libraryLines the first and the last of those steps, in words
-   * @param value what the step has read or returned, if it is a primitive, a string or an enum
-   * @param omitted the steps that are left out before this one, in words
-   */
-  public record Step(
-      int number,
-      String thread,
-      String action,
-      String location,
-      boolean critical,
-      int librarySteps,
-      List<String> libraryLines,
-      @Nullable String value,
-      List<String> omitted) {
-    public Step {
-      libraryLines = List.copyOf(libraryLines);
-      omitted = List.copyOf(omitted);
-    }
-  }
-
   public Failure {
     details = List.copyOf(details);
     steps = List.copyOf(steps);
@@ -128,6 +105,21 @@ public record Failure(
   /** Returns the id that a baseline needs for this failure. */
   public String baselineId() {
     return names.sharedId() == null ? id : names.sharedId();
+  }
+
+  /** Returns the test or the main class that failed. */
+  public @Nullable String subject() {
+    return test == null ? names.program() : test;
+  }
+
+  /**
+   * Returns the ids by which a suppression can name this failure of a test or a program. Baselines
+   * of release 0.3.0 have one id for all hangs of that subject.
+   */
+  public List<String> idsIn(String subject) {
+    return kind == Kind.HANG
+        ? List.of(id, baselineId(), FindingId.hash(subject, "hang", ""))
+        : List.of(id, baselineId());
   }
 
   /** Returns this failure with other names. */
@@ -156,10 +148,6 @@ public record Failure(
     return withNames(new Names(names.program(), displayName, names.sharedId()));
   }
 
-  public boolean suppressed() {
-    return suppression != null;
-  }
-
   /** Returns true if this failure needs a stall that is too long to fail the run. */
   public boolean isOnlyLate() {
     return margin != null && suspected;
@@ -170,7 +158,7 @@ public record Failure(
     return !suppressed() && !suspected;
   }
 
-  /** Returns this failure with another suppression. */
+  @Override
   public Failure withSuppression(@Nullable String other) {
     return new Failure(
         id,
@@ -233,5 +221,50 @@ public record Failure(
         true,
         names,
         margin);
+  }
+
+  @Override
+  public Family family() {
+    return Family.FAILURE;
+  }
+
+  @Override
+  public Finding.Confidence confidence() {
+    return suspected ? Finding.Confidence.SUSPECTED : Finding.Confidence.PROVED;
+  }
+
+  @Override
+  public Weight weight() {
+    return suspected ? Weight.NEVER_FAILS : Weight.FAILS;
+  }
+
+  @Override
+  public List<Lane> lanes() {
+    return Lane.ofInterleaving(steps);
+  }
+
+  @Override
+  public @Nullable String fix() {
+    return null;
+  }
+
+  @Override
+  public List<String> tests() {
+    return test == null ? List.of() : List.of(test);
+  }
+
+  @Override
+  public List<String> namesOf(NameKind kind) {
+    return kind == NameKind.FINDING ? idsIn(String.valueOf(subject())) : List.of();
+  }
+
+  /** An id says nothing to a reader, so a comment names the test and the message. */
+  @Override
+  public List<BaselineLine> baselineLines() {
+    String subject = subject();
+    String comment = (subject == null ? "" : ExploredTest.methodOf(subject) + ": ") + message;
+    return suspected
+        ? List.of()
+        : List.of(new BaselineLine(NameKind.FINDING, baselineId(), comment));
   }
 }

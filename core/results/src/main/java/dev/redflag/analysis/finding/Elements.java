@@ -1,10 +1,6 @@
-package dev.redflag.analysis.suppress;
+package dev.redflag.analysis.finding;
 
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Kind;
-import dev.redflag.analysis.finding.FindingAccess;
-import dev.redflag.analysis.finding.NormalizedNames;
-import dev.redflag.analysis.scan.Candidate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +9,7 @@ import java.util.List;
  * methods of both accesses; for an array element or a JDK object, which no field names, the class
  * that both accesses are in.
  */
-final class Elements {
+public final class Elements {
   private static final String LAMBDA = "lambda$";
 
   private Elements() {}
@@ -25,20 +21,12 @@ final class Elements {
     String ofEarlier = method(finding.earlier());
     if (finding.kind() == Kind.FIELD || finding.kind() == Kind.STATIC) {
       elements.add(finding.variable());
-      elements.add(Suppression.declaringClass(finding));
+      elements.add(FindingNames.declaringClass(finding));
     } else if (className(ofCurrent).equals(className(ofEarlier))) {
       elements.add(className(ofCurrent));
     }
     elements.add(ofCurrent);
     elements.add(ofEarlier);
-    return elements;
-  }
-
-  /** Returns the elements whose annotations cover a candidate. */
-  static List<String> of(Candidate candidate) {
-    List<String> elements = new ArrayList<>(candidate.sharedThrough());
-    elements.add(candidate.className());
-    candidate.accesses().forEach(access -> elements.add(method(access.stack().get(0))));
     return elements;
   }
 
@@ -51,14 +39,15 @@ final class Elements {
     return access.stack().isEmpty() ? "" : method(access.stack().get(0));
   }
 
-  private static String method(String frame) {
+  /** Returns the element whose annotations cover an access at a stack frame. */
+  public static String method(String frame) {
     String qualified = frame.substring(0, frame.indexOf('('));
     int dot = qualified.lastIndexOf('.');
     return method(qualified.substring(0, Math.max(dot, 0)), qualified.substring(dot + 1));
   }
 
   /** Returns the element whose annotations cover the accesses in a method. */
-  static String method(String className, String method) {
+  public static String method(String className, String method) {
     String name = NormalizedNames.method(method);
     if (name.startsWith(LAMBDA)) {
       name = name.substring(LAMBDA.length());

@@ -64,6 +64,14 @@ public record Evidence(
       return "Thread \"" + thread + "\" " + action + subject;
     }
 
+    boolean isDecisive() {
+      return role == EvidenceRecord.Role.WANTS || role == EvidenceRecord.Role.ACT;
+    }
+
+    Result.Lane lane() {
+      return Result.Lane.ofStack(heading(), stack.isEmpty() ? "" : stack.get(0), stack);
+    }
+
     /** Returns the innermost frame. */
     public String place() {
       return stack.isEmpty() ? "an unknown location" : stack.get(0);

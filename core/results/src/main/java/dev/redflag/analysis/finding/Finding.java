@@ -1,5 +1,6 @@
 package dev.redflag.analysis.finding;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -40,7 +41,8 @@ public record Finding(
     boolean caught,
     FindingAccess current,
     FindingAccess earlier,
-    FindingContext context) {
+    FindingContext context)
+    implements Result {
 
   /** The {@link #suppression} of what a baseline covers. */
   public static final String BASELINE = "baseline";
@@ -94,11 +96,6 @@ public record Finding(
     }
   }
 
-  /** Whether a suppression or a baseline covers it: it fails no build. */
-  public boolean suppressed() {
-    return suppression != null;
-  }
-
   /** Returns the end of the id, which commands accept for it. Related ids often begin alike. */
   public String shortId() {
     return id.substring(Math.max(0, id.length() - 6));
@@ -133,6 +130,7 @@ public record Finding(
     return with(raceClass, reason, newRank, count, suppression);
   }
 
+  @Override
   public Finding withSuppression(String newSuppression) {
     return with(raceClass, reason, rank, count, newSuppression);
   }
@@ -221,5 +219,67 @@ public record Finding(
   public boolean showsThreadStart(FindingAccess access) {
     return !access.startedAt().isEmpty()
         && (context.tests().isEmpty() || access.context().startedByTest());
+  }
+
+  @Override
+  public Family family() {
+    return Family.FINDING;
+  }
+
+  @Override
+  public Weight weight() {
+    if (context.evidence() != null && confidence == Confidence.SUSPECTED) {
+      return Weight.NEVER_FAILS; // It awaits its confirmation.
+    }
+    return context.doubt() == null ? Weight.FAILS : Weight.DOUBTFUL;
+  }
+
+  @Override
+  public String location() {
+    return lanes().get(0).location();
+  }
+
+  /**
+   * Returns the accesses of a race, or the steps of another finding with the decisive one first.
+   */
+  @Override
+  public List<Lane> lanes() {
+    List<Evidence.Step> steps = Evidence.of(this).steps();
+    return steps.isEmpty()
+        ? accesses().stream().map(FindingAccess::lane).toList()
+        : steps.stream()
+            .sorted(Comparator.comparing(step -> !step.isDecisive()))
+            .map(Evidence.Step::lane)
+            .toList();
+  }
+
+  @Override
+  public String fix() {
+    return Advice.of(this);
+  }
+
+  @Override
+  public List<String> tests() {
+    return context.tests();
+  }
+
+  @Override
+  public List<String> namesOf(NameKind kind) {
+    return FindingNames.of(this, kind);
+  }
+
+  @Override
+  public List<BaselineLine> baselineLines() {
+    return FindingNames.baselineLines(this);
+  }
+
+  @Override
+  public boolean isInDependency() {
+    return context.origin() == FindingContext.Origin.DEPENDENCY;
+  }
+
+  @Override
+  public boolean isInTestCode() {
+    return context.inTestCode();
   }
 }

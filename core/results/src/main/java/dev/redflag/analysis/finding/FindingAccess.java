@@ -2,6 +2,7 @@ package dev.redflag.analysis.finding;
 
 import dev.redflag.runtime.thread.CallChain;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * One of the two accesses of a finding.
@@ -94,6 +95,11 @@ public record FindingAccess(
       return context.projectFrame();
     }
     return stack.isEmpty() ? null : stack.get(0);
+  }
+
+  Result.Lane lane() {
+    return Result.Lane.ofStack(
+        kind() + " by thread " + thread, Objects.requireNonNullElse(location(), ""), stack);
   }
 
   /** Whether the call chain was longer than what is kept of one. */

@@ -1,10 +1,5 @@
-package dev.redflag.analysis.suppress;
+package dev.redflag.analysis.finding;
 
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingAccess;
-import dev.redflag.analysis.finding.Frames;
-import dev.redflag.analysis.finding.NormalizedNames;
-import dev.redflag.analysis.finding.RaceGroup;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,11 @@
 package dev.redflag.analysis.rows;
 
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Result;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +28,8 @@ public record RowRace(
     List<Step> steps,
     List<String> notes,
     @Nullable String doubt,
-    @Nullable String suppression) {
+    @Nullable String suppression)
+    implements Result {
 
   /**
    * One statement, commit or rollback.
@@ -51,6 +56,7 @@ public record RowRace(
   }
 
   /** Returns an id that depends only on the method and the table. */
+  @Override
   public String id() {
     return FindingId.hash("rows", method, table);
   }
@@ -69,12 +75,65 @@ public record RowRace(
     return doubt == null;
   }
 
-  public boolean suppressed() {
-    return suppression != null;
-  }
-
-  /** Returns this race with another suppression. */
+  @Override
   public RowRace withSuppression(@Nullable String other) {
     return new RowRace(method, table, pattern, test, difference, steps, notes, doubt, other);
+  }
+
+  @Override
+  public Family family() {
+    return Family.ROWS;
+  }
+
+  @Override
+  public Finding.Confidence confidence() {
+    return isProved() ? Finding.Confidence.PROVED : Finding.Confidence.SUSPECTED;
+  }
+
+  @Override
+  public Weight weight() {
+    return isProved() ? Weight.FAILS : Weight.DOUBTFUL;
+  }
+
+  @Override
+  public String location() {
+    return steps.get(0).location;
+  }
+
+  @Override
+  public List<Lane> lanes() {
+    List<Result.Step> numbered = new ArrayList<>();
+    for (Step step : steps) {
+      numbered.add(
+          Result.Step.plain(numbered.size() + 1, "Call " + step.call, step.sql, step.location));
+    }
+    return Lane.ofInterleaving(numbered);
+  }
+
+  @Override
+  public String fix() {
+    return pattern.fix();
+  }
+
+  @Override
+  public List<String> tests() {
+    return List.of(test);
+  }
+
+  @Override
+  public List<String> namesOf(NameKind kind) {
+    return switch (kind) {
+      case ROWS -> List.of(name(), method);
+      case METHOD -> List.of(method);
+      case CLASS -> List.of(className());
+      case FINDING -> List.of(id());
+      case ANNOTATION -> List.of(method + "()", className());
+      default -> List.of();
+    };
+  }
+
+  @Override
+  public List<BaselineLine> baselineLines() {
+    return List.of(new BaselineLine(NameKind.ROWS, name()));
   }
 }

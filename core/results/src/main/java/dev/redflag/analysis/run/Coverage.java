@@ -1,7 +1,5 @@
 package dev.redflag.analysis.run;
 
-import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.scan.Scan;
 import java.util.List;
 
 /**
@@ -14,8 +12,6 @@ import java.util.List;
  * @param fast what fast mode left unchecked; null if every JVM ran in precise mode
  * @param sharing what several threads used; null if the run did not end, or an older release made
  *     it
- * @param scan what the static scan found; null if there was none
- * @param rehearsals the results of the option rows; null if it was off
  */
 public record Coverage(
     int classes,
@@ -23,20 +19,7 @@ public record Coverage(
     List<Unmodelled> unmodelled,
     long dropped,
     FastCoverage fast,
-    Sharing sharing,
-    Scan scan,
-    Rehearsals rehearsals) {
-
-  /** The coverage of a run without a scan. */
-  public Coverage(
-      int classes,
-      List<Untouched> untouched,
-      List<Unmodelled> unmodelled,
-      long dropped,
-      FastCoverage fast,
-      Sharing sharing) {
-    this(classes, untouched, unmodelled, dropped, fast, sharing, null, null);
-  }
+    Sharing sharing) {
 
   /** The coverage of a run in precise mode. */
   public Coverage(
@@ -46,23 +29,12 @@ public record Coverage(
 
   /** Returns this coverage for a run in fast mode. */
   public Coverage withFast(FastCoverage retired) {
-    return new Coverage(
-        classes, untouched, unmodelled, dropped, retired, sharing, scan, rehearsals);
+    return new Coverage(classes, untouched, unmodelled, dropped, retired, sharing);
   }
 
   /** Returns this coverage with what several threads used. */
   public Coverage withSharing(Sharing shared) {
-    return new Coverage(classes, untouched, unmodelled, dropped, fast, shared, scan, rehearsals);
-  }
-
-  /** Returns this coverage with the result of a scan. */
-  public Coverage withScan(Scan result) {
-    return new Coverage(classes, untouched, unmodelled, dropped, fast, sharing, result, rehearsals);
-  }
-
-  /** Returns this coverage with the results of rehearsals. */
-  public Coverage withRehearsals(Rehearsals results) {
-    return new Coverage(classes, untouched, unmodelled, dropped, fast, sharing, scan, results);
+    return new Coverage(classes, untouched, unmodelled, dropped, fast, shared);
   }
 
   /** Nothing looked at, nothing lost. */

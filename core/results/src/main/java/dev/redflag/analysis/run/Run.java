@@ -4,6 +4,7 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
@@ -16,6 +17,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The outcome of one JVM's run, or of several merged.
@@ -25,41 +28,73 @@ import java.util.Set;
  * @param coverage what was looked at
  * @param notices what else the user must know about the run
  * @param exploration what schedule exploration did; null if there was none
+ * @param rehearsals the results of the option rows; null if it was off
+ * @param scan what the static scan found; null if there was none
  */
 public record Run(
     Tool tool,
     List<Finding> findings,
     Coverage coverage,
     List<Notice> notices,
-    Exploration exploration) {
+    Exploration exploration,
+    Rehearsals rehearsals,
+    Scan scan) {
   public Run {
     findings = List.copyOf(findings);
     notices = List.copyOf(notices);
   }
 
-  /** A run without exploration. */
+  /** A run without exploration, rehearsals and a scan. */
   public Run(Tool tool, List<Finding> findings, Coverage coverage, List<Notice> notices) {
-    this(tool, findings, coverage, notices, null);
+    this(tool, findings, coverage, notices, null, null, null);
   }
 
   /** Returns this run with other results of exploration, which may be null. */
   public Run withExploration(Exploration other) {
-    return new Run(tool, findings, coverage, notices, other);
+    return new Run(tool, findings, coverage, notices, other, rehearsals, scan);
   }
 
-  /** Returns this run with another result of the scan. */
-  public Run withScan(Scan scan) {
-    return new Run(tool, findings, coverage.withScan(scan), notices, exploration);
+  /** Returns this run with another result of the scan, which may be null. */
+  public Run withScan(Scan other) {
+    return new Run(tool, findings, coverage, notices, exploration, rehearsals, other);
   }
 
   /** Returns this run with other results of rehearsals, which may be null. */
   public Run withRehearsals(Rehearsals other) {
-    return new Run(tool, findings, coverage.withRehearsals(other), notices, exploration);
+    return new Run(tool, findings, coverage, notices, exploration, other, scan);
+  }
+
+  public Run withCoverage(Coverage other) {
+    return new Run(tool, findings, other, notices, exploration, rehearsals, scan);
+  }
+
+  /** Returns the results of all families, in the order of a report. */
+  public List<Result> results() {
+    return Stream.of(failures(), rowRaces(), findings, candidates())
+        .<Result>flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns the results that no suppression covers. */
+  public List<Result> openResults() {
+    return results().stream().filter(result -> !result.suppressed()).toList();
+  }
+
+  /** Returns this run with the suppression that a function gives each result, which may be null. */
+  public Run withSuppressions(Function<Result, String> rule) {
+    return new Run(
+        tool,
+        Findings.merge(findings.stream().map(f -> f.withSuppression(rule.apply(f))).toList()),
+        coverage,
+        notices,
+        exploration == null ? null : exploration.mapFailures(f -> f.withSuppression(rule.apply(f))),
+        rehearsals == null ? null : rehearsals.map(r -> r.withSuppression(rule.apply(r))),
+        scan == null ? null : scan.map(c -> c.withSuppression(rule.apply(c))));
   }
 
   /** Returns all races on database rows. */
   public List<RowRace> rowRaces() {
-    return coverage.rehearsals() == null ? List.of() : coverage.rehearsals().races();
+    return rehearsals == null ? List.of() : rehearsals.races();
   }
 
   /** Returns the races on database rows that no suppression covers. */
@@ -67,14 +102,19 @@ public record Run(
     return rowRaces().stream().filter(race -> !race.suppressed()).toList();
   }
 
+  /** Returns all candidates of the scan. */
+  public List<Candidate> candidates() {
+    return scan == null ? List.of() : scan.candidates();
+  }
+
   /** Returns the candidates of the scan that no suppression covers. */
   public List<Candidate> openCandidates() {
-    return coverage.scan() == null ? List.of() : coverage.scan().open();
+    return scan == null ? List.of() : scan.open();
   }
 
   /** Returns true if this is the result of a scan, and no program was checked. */
   public boolean isScanOnly() {
-    return coverage.scan() != null && coverage.classes() == 0 && findings.isEmpty();
+    return scan != null && coverage.classes() == 0 && findings.isEmpty();
   }
 
   /** Returns all failed schedules. */
@@ -94,14 +134,14 @@ public record Run(
 
   /** Returns this run with other findings, ranked again. */
   public Run withFindings(List<Finding> others) {
-    return new Run(tool, Findings.merge(others), coverage, notices, exploration);
+    return new Run(tool, Findings.merge(others), coverage, notices, exploration, rehearsals, scan);
   }
 
   /** Returns this run with one more notice. */
   public Run withNotice(Notice.Kind kind, String text) {
     List<Notice> more = new ArrayList<>(notices);
     more.add(new Notice(kind, text));
-    return new Run(tool, findings, coverage, more, exploration);
+    return new Run(tool, findings, coverage, more, exploration, rehearsals, scan);
   }
 
   /** The number of findings that no suppression covers. */
@@ -137,8 +177,8 @@ public record Run(
       dropped += run.coverage.dropped();
       fast = FastCoverage.merge(fast, run.coverage.fast());
       sharing = Sharing.merge(sharing, run.coverage.sharing());
-      scan = Scan.merge(scan, run.coverage.scan());
-      rehearsals = Rehearsals.merge(rehearsals, run.coverage.rehearsals());
+      scan = Scan.merge(scan, run.scan);
+      rehearsals = Rehearsals.merge(rehearsals, run.rehearsals);
       untouched.addAll(run.coverage.untouched());
       for (Unmodelled u : run.coverage.unmodelled()) {
         unmodelled.merge(new Unmodelled(u.method(), u.site(), 0), u.calls(), Long::sum);
@@ -150,18 +190,12 @@ public record Run(
     return new Run(
         runs.isEmpty() ? ofNone : runs.get(0).tool,
         merged,
-        new Coverage(
-            classes,
-            List.copyOf(untouched),
-            calls,
-            dropped,
-            fast,
-            sharing,
-            scan == null
-                ? null
-                : scan.withProofs(merged, rehearsals == null ? List.of() : rehearsals.races()),
-            rehearsals),
+        new Coverage(classes, List.copyOf(untouched), calls, dropped, fast, sharing),
         Notice.merge(runs.stream().map(Run::notices).toList()),
-        exploration);
+        exploration,
+        rehearsals,
+        scan == null
+            ? null
+            : scan.withProofs(merged, rehearsals == null ? List.of() : rehearsals.races()));
   }
 }

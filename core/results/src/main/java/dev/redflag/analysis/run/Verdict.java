@@ -1,6 +1,7 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Result;
 import org.jspecify.annotations.NullMarked;
 
 /** The result of a run. Only {@link #CLEAN} passes. */
@@ -23,9 +24,7 @@ public enum Verdict {
 
   /** Judges a run. */
   public static Verdict of(Run run, FailurePolicy policy) {
-    if (run.findings().stream().anyMatch(policy::fails)
-        || !run.openFailures().isEmpty()
-        || run.rowRaces().stream().anyMatch(policy::fails)) {
+    if (run.results().stream().anyMatch(policy::fails)) {
       return RACE;
     }
     if (has(run, Notice.Kind.INCOMPLETE)) {
@@ -45,20 +44,15 @@ public enum Verdict {
 
   /** Returns the reason for this verdict on a run, with the kind of the first failing finding. */
   public String reason(Run run, FailurePolicy policy) {
-    if (this == RACE && !run.openFailures().isEmpty()) {
-      return "a schedule failed";
-    } else if (this == RACE && run.rowRaces().stream().anyMatch(policy::fails)) {
-      return "a race on database rows was found";
+    Result first = run.results().stream().filter(policy::fails).findFirst().orElse(null);
+    if (this != RACE || first == null) {
+      return reason;
+    } else if (first instanceof Finding finding) {
+      String article = finding.kind() == Finding.Kind.ATOMICITY ? "an " : "a ";
+      return article + finding.kind().noun() + " was found";
     }
-    return run.findings().stream()
-        .filter(policy::fails)
-        .findFirst()
-        .filter(f -> this == RACE)
-        .map(
-            f ->
-                (f.kind() == Finding.Kind.ATOMICITY ? "an " : "a ")
-                    + f.kind().noun()
-                    + " was found")
-        .orElse(reason);
+    return first.family() == Result.Family.FAILURE
+        ? "a schedule failed"
+        : "a race on database rows was found";
   }
 }

@@ -1,14 +1,18 @@
 package dev.redflag.analysis.scan;
 
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Elements;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +40,8 @@ public record Candidate(
     Use write,
     Use other,
     @Nullable String suppression,
-    @Nullable String provedBy) {
+    @Nullable String provedBy)
+    implements Result {
 
   /**
    * One access.
@@ -68,6 +73,15 @@ public record Candidate(
       return Frames.method(stack.get(0));
     }
 
+    /** Returns the kind of this access and its locks. */
+    private String describe() {
+      return (isWrite ? "Write" : "Read")
+          + (operation == null ? "" : " by " + operation)
+          + (startedAt == null ? "" : " in a task started at " + startedAt)
+          + ", holding "
+          + (locks.isEmpty() ? "no lock" : String.join(" and ", locks));
+    }
+
     /** Returns the qualified name of the method that a user calls. */
     public String entry() {
       return Frames.method(stack.get(stack.size() - 1));
@@ -79,6 +93,7 @@ public record Candidate(
   }
 
   /** Returns an id that depends only on the variable, and that no finding has. */
+  @Override
   public String id() {
     return FindingId.hash("candidate", variable, "");
   }
@@ -88,19 +103,9 @@ public record Candidate(
     return List.of(write, other);
   }
 
-  /** Returns both accesses, or only the write if it conflicts with itself. */
-  public List<Use> distinctAccesses() {
-    return write.equals(other) ? List.of(write) : accesses();
-  }
-
   /** Returns the class that declares the variable. */
   public String className() {
     return variable.substring(0, Math.max(0, variable.lastIndexOf('.')));
-  }
-
-  /** Returns true if a suppression, an annotation or the baseline covers it. */
-  public boolean suppressed() {
-    return suppression != null;
   }
 
   /** Returns this candidate with another suppression and proof. */
@@ -173,5 +178,78 @@ public record Candidate(
         ? holder.equals(variable)
         : (finding.variable().equals(object)
             && finding.accesses().stream().anyMatch(access -> access.stack().containsAll(frames)));
+  }
+
+  @Override
+  public Family family() {
+    return Family.CANDIDATE;
+  }
+
+  @Override
+  public Finding.Confidence confidence() {
+    return Finding.Confidence.POSSIBLE;
+  }
+
+  @Override
+  public Weight weight() {
+    return Weight.NEVER_FAILS;
+  }
+
+  @Override
+  public String location() {
+    return other.stack.get(0);
+  }
+
+  /** Returns both accesses, or only the write if it conflicts with itself. */
+  @Override
+  public List<Lane> lanes() {
+    String runners = write.table == null ? "threads" : "requests";
+    String alone = write.equals(other) ? ". Two " + runners + " can run this line at once" : "";
+    return accesses().stream()
+        .distinct()
+        .map(access -> Lane.ofStack(access.describe() + alone, access.stack.get(0), access.stack))
+        .toList();
+  }
+
+  @Override
+  public List<String> tests() {
+    return List.of();
+  }
+
+  @Override
+  public Candidate withSuppression(@Nullable String id) {
+    return withStatus(id, provedBy);
+  }
+
+  /** A line also covers a candidate if it would cover the race that the candidate predicts. */
+  @Override
+  public List<String> namesOf(NameKind kind) {
+    return switch (kind) {
+      case CANDIDATE, FIELD -> List.of(variable);
+      case OBJECT ->
+          withHolders(object == null ? Stream.of() : Stream.of(object + '@' + write.method()));
+      case CLASS -> List.of(className());
+      case METHOD -> List.of(write.method(), other.method());
+      case RACE ->
+          List.of(
+              String.join(" ", variable, write.method(), other.method()),
+              String.join(" ", variable, other.method(), write.method()));
+      case FINDING -> List.of(id());
+      case ANNOTATION ->
+          withHolders(
+              Stream.of(
+                  className(), Elements.method(write.stack.get(0)), Elements.method(location())));
+      default -> List.of();
+    };
+  }
+
+  private List<String> withHolders(Stream<String> names) {
+    return Stream.concat(sharedThrough.stream(), names).toList();
+  }
+
+  /** The line accepts the candidate, but no race on its variable. */
+  @Override
+  public List<BaselineLine> baselineLines() {
+    return List.of(new BaselineLine(NameKind.CANDIDATE, variable));
   }
 }

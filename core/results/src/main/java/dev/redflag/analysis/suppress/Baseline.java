@@ -1,17 +1,7 @@
 package dev.redflag.analysis.suppress;
 
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.file.WholeFile;
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingContext.Origin;
-import dev.redflag.analysis.finding.NormalizedNames;
-import dev.redflag.analysis.finding.ScheduleFindings;
-import dev.redflag.analysis.rows.RowRace;
-import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
-import dev.redflag.analysis.scan.Scan;
-import dev.redflag.analysis.suppress.Suppression.Kind;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
 import java.io.IOException;
@@ -20,10 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,67 +32,35 @@ public final class Baseline {
 
   private Baseline() {}
 
-  /** Returns the text of a baseline that covers these findings. */
-  public static String of(Collection<Finding> findings) {
-    return of(findings, List.of());
+  /** Returns the text of a baseline that covers these results. */
+  public static String of(Collection<? extends Result> results) {
+    return extend(HEADER, results);
   }
 
-  /** Returns the text of a baseline that covers these findings and failed schedules. */
-  public static String of(Collection<Finding> findings, Collection<Failure> failures) {
-    return HEADER + String.join("", lines(findings, failures));
-  }
-
-  /** Returns the text of a baseline that covers everything in a run. */
-  public static String of(Run run) {
-    Scan scan = run.coverage().scan();
-    Set<String> lines = lines(scan == null ? List.of() : scan.candidates());
-    lines.addAll(rowLines(run.rowRaces()));
-    return withLines(of(run.findings(), run.failures()), lines);
-  }
-
-  /** Returns the text of an existing baseline, with the lines that these findings need besides. */
-  public static String extend(String existing, Collection<Finding> findings) {
-    return withLines(existing, lines(findings, List.of()));
-  }
-
-  private static String withLines(String existing, Set<String> lines) {
+  /** Returns the text of an existing baseline, with the lines that these results need besides. */
+  public static String extend(String existing, Collection<? extends Result> results) {
     Set<String> present =
         existing.lines().map(Baseline::withoutComment).collect(Collectors.toSet());
-    lines.removeIf(line -> present.contains(withoutComment(line)));
+    Map<String, String> added = new TreeMap<>();
+    for (Result result : results) {
+      for (Result.BaselineLine line : result.baselineLines()) {
+        added.putIfAbsent(withoutComment(textOf(line)), textOf(line));
+      }
+    }
+    added.keySet().removeAll(present);
     return existing
         + ((existing.isEmpty() || existing.endsWith("\n")) ? "" : "\n")
-        + String.join("", lines);
+        + String.join("", added.values());
   }
 
   /**
-   * Adds the lines that these findings need to a baseline, or creates it. The existing bytes stay,
+   * Adds the lines that these results need to a baseline, or creates it. The existing bytes stay,
    * and the new lines use the file's encoding and line ending.
    */
-  public static void extend(Path file, Collection<Finding> findings, Collection<Failure> failures)
-      throws IOException {
-    append(file, lines(findings, failures));
-  }
-
-  /** Adds lines to a baseline that accept these candidates, but no race on their variables. */
-  public static void accept(Path file, List<Candidate> candidates) throws IOException {
-    append(file, lines(candidates));
-  }
-
-  /** Adds lines to a baseline that accept these races on rows. */
-  public static void acceptRows(Path file, List<RowRace> races) throws IOException {
-    append(file, rowLines(races));
-  }
-
-  private static Set<String> rowLines(List<RowRace> races) {
-    return races.stream()
-        .map(race -> line(Kind.ROWS, race.name()))
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static void append(Path file, Set<String> lines) throws IOException {
+  public static void extend(Path file, Collection<? extends Result> results) throws IOException {
     if (!Files.exists(file)) {
       Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-      WholeFile.write(file, out -> out.write(withLines(HEADER, lines)));
+      WholeFile.write(file, out -> out.write(of(results)));
       return;
     }
     byte[] bytes = Files.readAllBytes(file);
@@ -112,40 +69,11 @@ public final class Baseline {
       charset = in.charset();
     }
     String existing = new String(bytes, charset);
-    String added = withLines(existing, lines).substring(existing.length());
+    String added = extend(existing, results).substring(existing.length());
     byte[] more =
         (existing.contains("\r\n") ? added.replace("\n", "\r\n") : added).getBytes(charset);
     Charset raw = StandardCharsets.ISO_8859_1; // maps each byte to itself
     WholeFile.write(file, raw, out -> out.write(new String(bytes, raw) + new String(more, raw)));
-  }
-
-  private static Set<String> lines(List<Candidate> candidates) {
-    return candidates.stream()
-        .map(candidate -> line(Kind.CANDIDATE, candidate.variable()))
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static Set<String> lines(Collection<Finding> findings, Collection<Failure> failures) {
-    Set<String> lines = new TreeSet<>(Comparator.comparing(Baseline::withoutComment));
-    failures.stream()
-        .filter(failure -> !failure.suspected())
-        .forEach(failure -> lines.add(lineOf(failure)));
-    for (Finding f : findings) {
-      String jar = f.context().jar();
-      if (f.context().origin() == Origin.DEPENDENCY && jar != null) {
-        lines.add(line(Kind.DEPENDENCY, jar));
-      } else if (!f.kind().isRace()) {
-        lines.add(
-            line(
-                f.kind() == Finding.Kind.DEADLOCK ? Kind.DEADLOCK : Kind.ATOMICITY,
-                ScheduleFindings.name(f)));
-      } else if (ObjectNames.apply(f)) {
-        ObjectNames.recorded(f).forEach(name -> lines.add(line(Kind.OBJECT, name)));
-      } else {
-        lines.add(line(Kind.FIELD, NormalizedNames.className(f.variable())));
-      }
-    }
-    return lines;
   }
 
   /** Returns what a line of a baseline covers. Its comment may differ between runs. */
@@ -153,19 +81,13 @@ public final class Baseline {
     return line.substring(0, SuppressionLine.commentStart(line, false)).strip();
   }
 
-  /** An id says nothing to a reader, so a comment names the test and the message. */
-  private static String lineOf(Failure failure) {
-    String subject =
-        failure.test() == null ? failure.names().program() : ExploredTest.methodOf(failure.test());
-    String comment = (subject == null ? "" : subject + ": ") + failure.message();
-    return line(Kind.FINDING, failure.baselineId()).strip()
-        + "  # "
-        + comment.replaceAll("[\\p{C}\\p{Z}]+", " ").strip()
-        + "\n";
-  }
-
   /** Characters with a meaning in the file become {@code ?}, which matches any one character. */
-  private static String line(Kind kind, String name) {
-    return kind.word() + " " + name.replaceAll("[^\\p{L}\\p{N}_$.@<>\\[\\]+-]", "?") + "\n";
+  private static String textOf(Result.BaselineLine line) {
+    String comment = line.comment().replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
+    return line.kind().word()
+        + " "
+        + line.name().replaceAll("[^\\p{L}\\p{N}_$.@<>\\[\\]+-]", "?")
+        + (comment.isEmpty() ? "" : "  # " + comment)
+        + "\n";
   }
 }

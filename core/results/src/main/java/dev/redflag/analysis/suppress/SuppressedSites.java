@@ -1,6 +1,8 @@
 package dev.redflag.analysis.suppress;
 
+import dev.redflag.analysis.finding.Elements;
 import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.site.Site;
@@ -89,7 +91,7 @@ final class SuppressedSites implements ExcusedSites.Rules {
     int[] tags = known;
     for (int side = 0; mayAccess && names.length == 3 && side < 2; side++) {
       String own = names[1 + side];
-      if (!own.equals("*") && Glob.matches(own, SuppressionLine.withDots(place))) {
+      if (!own.equals("*") && Glob.matches(own, NameKind.withDots(place))) {
         tags = with(tags, names[2 - side].equals("*") ? ExcusedSites.ALWAYS : pair + side);
       }
     }

@@ -1,6 +1,6 @@
 package dev.redflag.analysis.suppress;
 
-import dev.redflag.analysis.suppress.Suppression.Kind;
+import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.text.Blanks;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.Line;
@@ -134,7 +134,7 @@ final class SuppressionFile {
   private void suppressions(Line line, String text) throws TextException {
     boolean unwatched = firstWord(text).equalsIgnoreCase(UNWATCHED);
     String rest = unwatched ? afterFirstWord(text) : text;
-    Kind kind = kind(firstWord(rest));
+    NameKind kind = kind(firstWord(rest));
     List<String> names =
         kind == null ? List.of() : SuppressionLine.names(kind, afterFirstWord(rest));
     if (names.isEmpty()) {
@@ -144,10 +144,10 @@ final class SuppressionFile {
       throw refused(line, text, "nomonitor can only precede Field, Method or Class");
     }
     for (String name : names) {
-      if (kind != Kind.RACE && Quotes.hasTypographic(name)) {
+      if (kind != NameKind.RACE && Quotes.hasTypographic(name)) {
         throw refused(line, text, Quotes.TYPOGRAPHIC);
       }
-      if (kind == Kind.FINDING && !name.matches(ID)) {
+      if (kind == NameKind.FINDING && !name.matches(ID)) {
         throw refused(
             line,
             text,
@@ -168,8 +168,8 @@ final class SuppressionFile {
   }
 
   /** Returns the kind with this keyword, or null. */
-  private static Kind kind(String word) {
-    for (Kind kind : Kind.values()) {
+  private static NameKind kind(String word) {
+    for (NameKind kind : NameKind.values()) {
       if (kind.word().equalsIgnoreCase(word)) {
         return kind;
       }
@@ -178,8 +178,8 @@ final class SuppressionFile {
   }
 
   /** Describes the form of a line. The kind is null if the keyword is unknown. */
-  private static String form(Kind kind, String word) {
-    if (kind == Kind.RACE) {
+  private static String form(NameKind kind, String word) {
+    if (kind == NameKind.RACE) {
       return "write Race, a variable and two methods, and quote names that contain spaces";
     }
     if (kind != null) {
@@ -189,7 +189,7 @@ final class SuppressionFile {
       return "write a setting with '=', like 'reason = an approximate count is enough'";
     }
     List<String> keywords = new ArrayList<>(List.of(UNWATCHED));
-    for (Kind known : Kind.values()) {
+    for (NameKind known : NameKind.values()) {
       keywords.add(known.word());
     }
     return "write Field, Method or Class and a name, like 'Field com.acme.Account.balance'"

@@ -1,6 +1,6 @@
 package dev.redflag.analysis.suppress;
 
-import dev.redflag.analysis.suppress.Suppression.Kind;
+import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.text.Blanks;
 import dev.redflag.text.Quotes;
 import java.util.ArrayList;
@@ -38,11 +38,11 @@ final class SuppressionLine {
    * Returns the names that follow a keyword, one for each suppression, or an empty list if the text
    * does not have the form that the keyword requires.
    */
-  static List<String> names(Kind kind, String text) {
+  static List<String> names(NameKind kind, String text) {
     List<String> names = new ArrayList<>();
     if (kind.names() > 1) {
       for (String word : Quotes.split(text, " ,")) {
-        names.add(withDots(word));
+        names.add(NameKind.withDots(word));
       }
       return names.size() == kind.names() ? List.of(String.join(" ", names)) : List.of();
     }
@@ -51,22 +51,14 @@ final class SuppressionLine {
       return List.of(); // A space separates two words, which may be a typing error in one name.
     }
     for (String part : parts) {
-      String name = withDots(part);
-      if (kind == Kind.METHOD && name.endsWith("()")) {
+      String name = NameKind.withDots(part);
+      if (kind == NameKind.METHOD && name.endsWith("()")) {
         name = name.substring(0, name.length() - 2);
-      } else if (kind == Kind.ANNOTATION && name.startsWith("@")) {
+      } else if (kind == NameKind.ANNOTATION && name.startsWith("@")) {
         name = name.substring(1);
       }
       names.add(name);
     }
     return names;
-  }
-
-  /** Accepts {@code Class#member} and {@code Class::member} for {@code Class.member}. */
-  static String withDots(String name) {
-    // A trace calls an unknown field Class.#3, and a method name with spaces may contain anything.
-    return name.contains(".#") || name.contains(" ")
-        ? name
-        : name.replace('#', '.').replace("::", ".");
   }
 }

@@ -1,16 +1,10 @@
 package dev.redflag.analysis.suppress;
 
-import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingId;
-import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowRace;
-import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.finding.NameKind;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
-import dev.redflag.analysis.scan.Scan;
-import dev.redflag.analysis.suppress.Suppression.Kind;
 import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;
@@ -66,7 +60,7 @@ public final class Suppressions {
 
   private static Suppression annotated(String name) {
     Stanza stanza = new Stanza("@" + name, "the code marks the race as intentional", null, null);
-    return new Suppression(Kind.ANNOTATION, name, false, stanza);
+    return new Suppression(NameKind.ANNOTATION, name, false, stanza);
   }
 
   private Suppressions(Collection<Suppression> lines, boolean shipped, Annotations annotations) {
@@ -169,7 +163,7 @@ public final class Suppressions {
   public List<String> unwatchedMethods() {
     List<String> methods = new ArrayList<>();
     for (Suppression line : unwatched) {
-      if (line.kind() == Kind.METHOD) {
+      if (line.kind() == NameKind.METHOD) {
         methods.add(line.name());
       }
     }
@@ -192,41 +186,33 @@ public final class Suppressions {
 
   /** The finding, marked as suppressed where a line covers it: by the first that does. */
   public Finding apply(Finding finding) {
-    for (Suppression line : inForce()) {
-      if (line.covers(finding) || isAnnotated(line, finding)) {
-        return finding.withSuppression(line.stanza().id());
-      }
-    }
-    // A stored finding may have been suppressed before the expiry date.
-    return expiredIds().contains(finding.suppression()) ? finding.withSuppression(null) : finding;
+    return finding.withSuppression(coveringId(finding));
   }
 
-  /** Returns a candidate, marked as suppressed if a line or an annotation covers it. */
-  public Candidate apply(Candidate candidate) {
-    for (Suppression line : inForce()) {
-      if (line.covers(candidate)
-          || (line.kind() == Kind.ANNOTATION
-              && Elements.of(candidate).stream()
-                  .anyMatch(e -> annotations.of(e).contains(line.name())))) {
-        return candidate.withStatus(line.stanza().id(), candidate.provedBy());
-      }
-    }
-    return expiredIds().contains(candidate.suppression())
-        ? candidate.withStatus(null, candidate.provedBy())
-        : candidate;
+  /** Returns a run whose results are marked with what covers them. */
+  public Run applyTo(Run run) {
+    return run.withSuppressions(this::coveringId);
   }
 
-  /** Returns a race on rows, marked as suppressed if a line or an annotation covers it. */
-  public RowRace apply(RowRace race) {
+  /** Returns the id of the first suppression that covers a result, or null if it is open. */
+  public String coveringId(Result result) {
     for (Suppression line : inForce()) {
-      if (line.covers(race)
-          || (line.kind() == Kind.ANNOTATION
-              && (annotations.of(race.method() + "()").contains(line.name())
-                  || annotations.of(race.className()).contains(line.name())))) {
-        return race.withSuppression(line.stanza().id());
+      if (line.covers(result) || isAnnotated(line, result)) {
+        return line.stanza().id();
       }
     }
-    return expiredIds().contains(race.suppression()) ? race.withSuppression(null) : race;
+    // A stored result may have been suppressed before the expiry date.
+    return expiredIds().contains(result.suppression()) ? null : result.suppression();
+  }
+
+  /** Returns the id of the suppression that covers a failure of a test or a program, or null. */
+  public String coveringId(Failure failure, String subject) {
+    for (Suppression line : lines) {
+      if (line.kind() == NameKind.FINDING && failure.idsIn(subject).contains(line.name())) {
+        return line.stanza().id();
+      }
+    }
+    return null;
   }
 
   /** Returns the ids of the sections that have expired. */
@@ -238,63 +224,10 @@ public final class Suppressions {
     return ids;
   }
 
-  /** Returns the id of the suppression that names a failed schedule by its id, or null. */
-  public String coveringId(String failureId) {
-    for (Suppression line : lines) {
-      if (line.kind() == Kind.FINDING && line.name().equals(failureId)) {
-        return line.stanza().id();
-      }
-    }
-    return null;
-  }
-
-  /** Returns a run whose findings and failed schedules are marked with what covers them. */
-  public Run applyTo(Run run) {
-    Scan scan = run.coverage().scan();
-    Run scanned = scan == null ? run : run.withScan(scan.map(this::apply));
-    Rehearsals rehearsals = run.coverage().rehearsals();
-    scanned = rehearsals == null ? scanned : scanned.withRehearsals(rehearsals.map(this::apply));
-    return applyToFailures(scanned.withFindings(run.findings().stream().map(this::apply).toList()));
-  }
-
-  /** Returns a run whose failed schedules are marked as suppressed if a line names them. */
-  public Run applyToFailures(Run run) {
-    Exploration exploration = run.exploration();
-    if (exploration == null) {
-      return run;
-    }
-    return run.withExploration(
-        exploration.mapFailures(
-            f -> f.suppressed() ? f : f.withSuppression(coveringId(f, subjectOf(f)))));
-  }
-
-  private static String subjectOf(Failure failure) {
-    return String.valueOf(failure.test() == null ? failure.names().program() : failure.test());
-  }
-
-  /**
-   * Returns the id of the suppression that covers a failure of a test or a program, or null.
-   * Baselines of release 0.3.0 have one id for all hangs of that subject.
-   */
-  public String coveringId(Failure failure, String subject) {
-    for (String failureId : idsOf(failure, subject)) {
-      String id = coveringId(failureId);
-      if (id != null) {
-        return id;
-      }
-    }
-    return null;
-  }
-
-  private static List<String> idsOf(Failure failure, String subject) {
-    return failure.kind() == Failure.Kind.HANG
-        ? List.of(failure.id(), failure.baselineId(), FindingId.hash(subject, "hang", ""))
-        : List.of(failure.id(), failure.baselineId());
-  }
-
-  private boolean isAnnotated(Suppression line, Finding finding) {
-    return line.kind() == Kind.ANNOTATION
-        && Elements.of(finding).stream().anyMatch(e -> annotations.of(e).contains(line.name()));
+  private boolean isAnnotated(Suppression line, Result result) {
+    return line.kind() == NameKind.ANNOTATION
+        && result.namesOf(line.kind()).stream()
+            .anyMatch(element -> annotations.of(element).contains(line.name()));
   }
 
   /** The simple names of the annotations that cover races. */
@@ -302,7 +235,7 @@ public final class Suppressions {
     List<String> names = new ArrayList<>();
     for (List<Suppression> part : List.of(lines, ANNOTATED)) {
       for (Suppression line : part) {
-        if (line.kind() == Kind.ANNOTATION) {
+        if (line.kind() == NameKind.ANNOTATION) {
           names.add(line.name());
         }
       }
@@ -336,39 +269,24 @@ public final class Suppressions {
    * What became of each line of the user's files and of the baseline; of those that Redflag brings
    * the ones that cover a finding.
    */
-  public List<SuppressionUse> uses(Collection<Finding> findings) {
-    return uses(findings, List.of());
+  public List<SuppressionUse> uses(Collection<? extends Result> results) {
+    return uses(results, false, false);
   }
 
-  /** Returns how many findings and failed schedules each line covers. */
-  public List<SuppressionUse> uses(Collection<Finding> findings, Collection<Failure> failures) {
-    return uses(findings, failures, Coverage.NONE);
-  }
-
-  /** Returns how many findings, failed schedules and candidates of a run each line covers. */
+  /** Returns how many results of a run each line covers. */
   public List<SuppressionUse> uses(Run run) {
-    return uses(run.findings(), run.failures(), run.coverage());
+    return uses(run.results(), run.scan() != null, run.rehearsals() != null);
   }
 
   private List<SuppressionUse> uses(
-      Collection<Finding> findings, Collection<Failure> failures, Coverage coverage) {
-    Scan scan = coverage.scan();
+      Collection<? extends Result> results, boolean hasScanned, boolean hasRehearsed) {
     List<SuppressionUse> uses = new ArrayList<>();
-    for (Suppression line : findings.isEmpty() ? lines : inForce()) {
-      int matched = (int) findings.stream().filter(line::covers).count();
-      for (Failure failure : line.kind() == Kind.FINDING ? failures : List.<Failure>of()) {
-        matched += idsOf(failure, subjectOf(failure)).contains(line.name()) ? 1 : 0;
+    for (Suppression line : results.isEmpty() ? lines : inForce()) {
+      if ((line.kind() == NameKind.CANDIDATE && !hasScanned)
+          || (line.kind() == NameKind.ROWS && !hasRehearsed)) {
+        continue; // This run cannot show whether the line is needed.
       }
-      if (scan != null) {
-        matched += (int) scan.candidates().stream().filter(line::covers).count();
-      } else if (line.kind() == Kind.CANDIDATE) {
-        continue; // Only a scan shows whether the line is needed.
-      }
-      if (coverage.rehearsals() != null) {
-        matched += (int) coverage.rehearsals().races().stream().filter(line::covers).count();
-      } else if (line.kind() == Kind.ROWS) {
-        continue; // Only rehearsals show whether the line is needed.
-      }
+      int matched = (int) results.stream().filter(line::covers).count();
       if (!line.unwatched() && (matched > 0 || !isBrought(line))) {
         uses.add(new SuppressionUse(line, matched, false));
       }

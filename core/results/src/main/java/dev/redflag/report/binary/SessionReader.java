@@ -10,6 +10,7 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
@@ -17,6 +18,7 @@ import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.json.ExplorationJson;
 import dev.redflag.report.json.RowsJson;
 import dev.redflag.report.json.ScanJson;
@@ -46,6 +48,8 @@ public final class SessionReader {
   private Coverage coverage = Coverage.NONE;
   private final List<Notice> notices = new ArrayList<>();
   private Exploration exploration;
+  private Rehearsals rehearsals;
+  private Scan scan;
   private BlockReader in;
 
   /** The context of the next finding, or null. */
@@ -106,7 +110,15 @@ public final class SessionReader {
     } catch (Exception e) {
       throw new IOException(e);
     }
-    Run run = new Run(tool, Findings.merge(findings.values()), coverage, notices, exploration);
+    Run run =
+        new Run(
+            tool,
+            Findings.merge(findings.values()),
+            coverage,
+            notices,
+            exploration,
+            rehearsals,
+            scan);
     return new Outcome(
         run, damage == null ? null : damage.getMessage(), damage != null && damage.isCutOff());
   }
@@ -152,12 +164,9 @@ public final class SessionReader {
             coverage =
                 coverage.withSharing(json(SharingJson::ofText, "the record of sharing is damaged"));
         case SessionFormat.SCAN ->
-            coverage =
-                coverage.withScan(json(ScanJson::ofText, "the record of the scan is damaged"));
+            scan = json(ScanJson::ofText, "the record of the scan is damaged");
         case SessionFormat.REHEARSALS ->
-            coverage =
-                coverage.withRehearsals(
-                    json(RowsJson::ofText, "the record of the rehearsals is damaged"));
+            rehearsals = json(RowsJson::ofText, "the record of the rehearsals is damaged");
         case SessionFormat.EXPLORATION ->
             exploration = json(ExplorationJson::ofText, "the results of exploration are damaged");
         case SessionFormat.NOTICE ->

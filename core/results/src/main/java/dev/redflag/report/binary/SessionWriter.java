@@ -45,7 +45,7 @@ public final class SessionWriter {
       for (Finding f : run.findings()) {
         writer.add(f);
       }
-      writer.coverage(run.coverage());
+      writer.coverage(run);
       run.notices().forEach(writer::notice);
       writer.exploration(run);
       Throwable failure = writer.finish();
@@ -84,8 +84,9 @@ public final class SessionWriter {
     out.number(number).longNumber(count);
   }
 
-  /** Adds what was looked at. */
-  public void coverage(Coverage coverage) {
+  /** Adds what was looked at, and the records that follow it. */
+  public void coverage(Run run) {
+    Coverage coverage = run.coverage();
     out.begin(SessionFormat.COVERAGE).number(coverage.classes());
     out.number(coverage.untouched().size());
     for (Untouched u : coverage.untouched()) {
@@ -103,11 +104,11 @@ public final class SessionWriter {
     if (coverage.sharing() != null) {
       json(SessionFormat.SHARING, SharingJson.toText(coverage.sharing()));
     }
-    if (coverage.scan() != null) {
-      json(SessionFormat.SCAN, ScanJson.toText(coverage.scan()));
+    if (run.scan() != null) {
+      json(SessionFormat.SCAN, ScanJson.toText(run.scan()));
     }
-    if (coverage.rehearsals() != null) {
-      json(SessionFormat.REHEARSALS, RowsJson.toText(coverage.rehearsals()));
+    if (run.rehearsals() != null) {
+      json(SessionFormat.REHEARSALS, RowsJson.toText(run.rehearsals()));
     }
   }
 

@@ -125,7 +125,7 @@ public final class HtmlReport {
       html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
     }
     if (page == 0) {
-      RowSection.writeAll(run.coverage().rehearsals(), sources, html);
+      RowSection.writeAll(run.rehearsals(), sources, html);
     }
     boolean schedulesFirst = page == 0 && failed > 0;
     if (schedulesFirst) {
@@ -156,7 +156,7 @@ public final class HtmlReport {
       ExploredTestsTable.write(run.exploration().tests(), html);
     }
     if (page == 0) {
-      new SharingSection(sources, html).write(run.coverage().sharing(), run.coverage().scan());
+      new SharingSection(sources, html).write(run.coverage().sharing(), run.scan());
     }
     html.markup("</main>\n").end(!groups.isEmpty() || !run.failures().isEmpty());
   }

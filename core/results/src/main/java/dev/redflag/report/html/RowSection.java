@@ -22,7 +22,7 @@ final class RowSection {
     html.markup("<h2 id=\"rows\">Database rows</h2>\n");
     html.element("p", "Redflag " + RowText.summary(rehearsals));
     for (RowRace race : rehearsals.races()) {
-      write(race, sources, html);
+      new ResultSection(sources, html).write(race);
     }
     Table.writeFolded(
         html,
@@ -31,21 +31,6 @@ final class RowSection {
         rehearsals.methods().stream().map(List::of).toList());
     writeEntries(html, "Methods that were not rehearsed", "Method", rehearsals.notRehearsed());
     writeEntries(html, "Tests that failed after a rehearsal", "Test", rehearsals.unfinished());
-  }
-
-  private static void write(RowRace race, SourceRoots sources, Html html) throws IOException {
-    html.markup("<details class=\"failure\" id=\"" + race.id());
-    html.markup((race.isProved() && !race.suppressed()) ? "\" open>\n" : "\">\n");
-    String kind = race.isProved() ? "Race in " : "Suspected race in ";
-    html.element(
-        "summary", (race.suppressed() ? "Suppressed race in " : kind) + RowText.title(race));
-    html.markup("<div class=\"body\">\n");
-    FailureSection.writeLanes(RowText.stepsOf(race), sources, html);
-    for (String sentence : RowText.explanation(race)) {
-      html.element("p", sentence);
-    }
-    html.element("p", "Finding " + race.id() + ", in " + race.test() + ".");
-    html.markup("</div></details>\n");
   }
 
   private static void writeEntries(

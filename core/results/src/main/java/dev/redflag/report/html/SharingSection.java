@@ -2,10 +2,12 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
+import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.ScanText;
 import dev.redflag.report.text.SharingText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +41,12 @@ final class SharingSection {
     List<ProjectClass> untested = new ArrayList<>(sharing == null ? List.of() : sharing.untested());
     if (scan != null) {
       html.element("h3", "What was not tested");
-      new CandidateList(sources, html).write(scan);
+      for (String remark : ScanText.remarks(scan, HtmlReport.A_PAGE)) {
+        html.element("p", "Scan: " + remark);
+      }
+      for (Candidate candidate : scan.candidates()) {
+        new ResultSection(sources, html).write(candidate);
+      }
       untested.removeIf(
           type ->
               scan.open().stream()

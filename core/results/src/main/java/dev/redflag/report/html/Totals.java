@@ -39,7 +39,7 @@ final class Totals {
           others == 1 ? "finding does not fail the run" : "findings do not fail the run",
           false);
     }
-    if (run.coverage().rehearsals() != null) {
+    if (run.rehearsals() != null) {
       long rows = run.openRowRaces().stream().filter(RowRace::isProved).count();
       tile(
           html,
@@ -67,7 +67,7 @@ final class Totals {
           late == 1 ? "test depends on time" : "tests depend on time",
           false);
     }
-    if (run.coverage().scan() != null) {
+    if (run.scan() != null) {
       tile(
           html,
           "sharing",

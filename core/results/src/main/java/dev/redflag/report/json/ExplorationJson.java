@@ -15,6 +15,7 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -116,7 +117,7 @@ public final class ExplorationJson {
     }
     write(out.name("notes"), failure.notes());
     out.name("steps").beginArray();
-    for (Failure.Step step : failure.steps()) {
+    for (Result.Step step : failure.steps()) {
       out.beginObject().name("number").value(step.number()).name("thread").value(step.thread());
       out.name("action").value(step.action()).name("location").value(step.location());
       out.name("critical").value(step.critical()).name("librarySteps").value(step.librarySteps());
@@ -189,10 +190,10 @@ public final class ExplorationJson {
   }
 
   private static Failure failure(JsonObject o, @Nullable String onlyProgram) {
-    List<Failure.Step> steps = new ArrayList<>();
+    List<Result.Step> steps = new ArrayList<>();
     for (JsonObject step : objects(o, "steps")) {
       steps.add(
-          new Failure.Step(
+          new Result.Step(
               required(step, "number").getAsInt(),
               required(step, "thread").getAsString(),
               required(step, "action").getAsString(),

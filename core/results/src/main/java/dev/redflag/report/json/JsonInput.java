@@ -61,12 +61,11 @@ public final class JsonInput {
     return new Run(
         new Tool(text(tool, "version"), text(tool, "detector"), text(tool, "jdk")),
         findings,
-        coverage(root.getAsJsonObject("coverage"))
-            .withSharing(SharingJson.read(root))
-            .withScan(ScanJson.read(root))
-            .withRehearsals(RowsJson.read(root)),
+        coverage(root.getAsJsonObject("coverage")).withSharing(SharingJson.read(root)),
         ContextJson.notices(root),
-        ExplorationJson.read(root));
+        ExplorationJson.read(root),
+        RowsJson.read(root),
+        ScanJson.read(root));
   }
 
   private static Finding finding(JsonObject o) {

@@ -66,8 +66,8 @@ public final class JsonReport {
     ExplorationJson.write(out, run.exploration());
     coverage(out.name("coverage"), run.coverage());
     SharingJson.write(out, run.coverage().sharing());
-    ScanJson.write(out, run.coverage().scan());
-    RowsJson.write(out, run.coverage().rehearsals());
+    ScanJson.write(out, run.scan());
+    RowsJson.write(out, run.rehearsals());
     ContextJson.write(out, run.notices());
     out.endObject();
     out.flush();

@@ -1,14 +1,12 @@
 package dev.redflag.report.junit;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
-import dev.redflag.report.text.FailureText;
-import dev.redflag.report.text.FindingText;
-import dev.redflag.report.text.RowText;
+import dev.redflag.report.text.Description;
+import dev.redflag.report.text.ResultText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -38,9 +36,8 @@ public final class JunitReport {
   /** Writes a run. */
   public static void write(Run run, FailurePolicy policy, Writer out) throws IOException {
     JunitReport report = new JunitReport();
-    run.failures().forEach(report::addFailure);
-    run.rowRaces().forEach(race -> report.addRowRace(race, policy.fails(race)));
-    report.addFindings(run.findings(), policy);
+    report.addAll(
+        run.results().stream().filter(r -> r.family() != Result.Family.CANDIDATE).toList(), policy);
     Verdict verdict = Verdict.of(run, policy);
     if (verdict == Verdict.INCOMPLETE || verdict == Verdict.NOTHING_CHECKED) {
       report.errors++;
@@ -60,37 +57,12 @@ public final class JunitReport {
     out.flush();
   }
 
-  private void addFailure(Failure f) {
-    failures += f.fails() ? 1 : 0;
-    skipped += f.fails() ? 0 : 1;
-    String attributes = "type=\"" + f.kind().key() + "\" message=\"" + escaped(f.message()) + "\"";
-    add(
-        f.test() == null ? "redflag" : f.test(),
-        "failed schedule " + f.id(),
-        !f.fails()
-            ? "<skipped message=\"" + (f.suppressed() ? "suppressed" : "suspected") + "\"/>"
-            : "<failure " + attributes + ">" + escaped(FailureText.of(f)) + "</failure>");
-  }
-
-  private void addRowRace(RowRace race, boolean fails) {
-    failures += fails ? 1 : 0;
-    skipped += fails ? 0 : 1;
-    String attributes =
-        "type=\"" + race.pattern().key() + "\" message=\"" + escaped(race.difference()) + "\"";
-    add(
-        race.method(),
-        "race on rows " + race.id(),
-        fails
-            ? "<failure " + attributes + ">" + escaped(RowText.of(race)) + "</failure>"
-            : "<skipped message=\"" + (race.suppressed() ? "suppressed" : "suspected") + "\"/>");
-  }
-
-  private void addFindings(List<Finding> findings, FailurePolicy policy) {
+  private void addAll(List<Result> findings, FailurePolicy policy) {
     int written = 0;
     while (written < findings.size() && bytes < MAX_BYTES) {
-      addFinding(findings.get(written++), policy);
+      addResult(findings.get(written++), policy);
     }
-    List<Finding> rest = findings.subList(written, findings.size());
+    List<Result> rest = findings.subList(written, findings.size());
     if (!rest.isEmpty()) {
       String message = "message=\"They do not fit into this file; the JSON report has all.\"";
       boolean fails = rest.stream().anyMatch(policy::fails);
@@ -103,38 +75,34 @@ public final class JunitReport {
     }
   }
 
-  private void addFinding(Finding f, FailurePolicy policy) {
-    List<String> byTests = f.context().tests();
-    String inTest = byTests.isEmpty() ? "" : " in " + byTests.get(0);
+  private void addResult(Result result, FailurePolicy policy) {
+    Description description = Description.of(result);
     String body;
-    if (policy.fails(f)) {
+    if (policy.fails(result)) {
       failures++;
-      String message =
-          f.kind().title() + inTest + ", " + f.raceClass().key() + ": " + f.raceClass().sentence();
       body =
-          "<failure type=\""
-              + f.raceClass().key()
-              + "\" message=\""
-              + escaped(message)
-              + "\">"
-              + escaped(FindingText.of(f))
-              + "</failure>";
+          "<failure type=\"%s\" message=\"%s\">%s</failure>"
+              .formatted(
+                  description.pattern(),
+                  escaped(description.sentence()),
+                  escaped(ResultText.of(result)));
     } else {
       skipped++;
-      body =
-          "<skipped message=\""
-              + escaped(f.suppressed() ? "suppressed" : whyPassing(f, policy) + inTest)
-              + "\"/>";
+      body = "<skipped message=\"" + escaped(whyPassing(result, policy)) + "\"/>";
     }
-    add(f.variable(), f.kind().noun() + " " + f.id(), body);
+    add(description.subject(), description.noun() + " " + result.id(), body);
   }
 
-  private static String whyPassing(Finding f, FailurePolicy policy) {
-    return policy.shows(f)
-        ? "suspected race"
-        : (f.kind().isRace() ? "race" : f.kind().noun())
-            + " inside the dependency "
-            + f.context().jar();
+  private static String whyPassing(Result result, FailurePolicy policy) {
+    if (result.suppressed() || !(result instanceof Finding f)) {
+      return result.suppressed() ? "suppressed" : "suspected";
+    }
+    String inTest = f.tests().isEmpty() ? "" : " in " + f.tests().get(0);
+    String noun = f.kind().isRace() ? "race" : f.kind().noun();
+    return (policy.shows(f)
+            ? "suspected race"
+            : noun + " inside the dependency " + f.context().jar())
+        + inTest;
   }
 
   private void add(String className, String name, String body) {

@@ -4,9 +4,8 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
@@ -69,12 +68,6 @@ public final class SarifReport {
     out.name("description").beginObject().name("text").value("the root of the repository");
     out.endObject().endObject().endObject();
     out.name("results").beginArray();
-    for (Failure failure : run.openFailures()) {
-      out.jsonValue(indented(SarifFailure.of(failure, sources)));
-    }
-    for (RowRace race : run.openRowRaces()) {
-      out.jsonValue(indented(SarifRowRace.of(race, sources)));
-    }
     for (String result : results) {
       out.jsonValue(result);
     }
@@ -85,26 +78,27 @@ public final class SarifReport {
     to.flush();
   }
 
+  /**
+   * A proved candidate is left out, because its finding has a result. So is a suspected failure.
+   */
+  private static List<Result> listed(Run run) {
+    return run.openResults().stream()
+        .filter(result -> !(result instanceof Candidate candidate && candidate.provedBy() != null))
+        .filter(result -> !(result instanceof Failure failure && failure.suspected()))
+        .toList();
+  }
+
   private static List<String> results(Run run, SourceRoots sources) {
     List<String> results = new ArrayList<>();
     long bytes = 0;
-    for (Finding finding : run.findings()) {
-      if (!finding.suppressed()) {
-        JsonObject tree = SarifResult.of(finding, sources);
-        String result = results.size() < INDENTED_RESULTS ? indented(tree) : tree.toString();
-        bytes += result.getBytes(StandardCharsets.UTF_8).length;
-        if (results.size() == MAX_RESULTS || bytes > MAX_RESULT_BYTES) {
-          break;
-        }
-        results.add(result);
-      }
-    }
-    for (Candidate candidate : SarifCandidate.listed(run)) {
-      String result = SarifCandidate.of(candidate, sources).toString();
+    for (Result listed : listed(run)) {
+      JsonObject tree = SarifResult.of(listed, sources);
+      String result = results.size() < INDENTED_RESULTS ? indented(tree) : tree.toString();
       bytes += result.getBytes(StandardCharsets.UTF_8).length;
-      if (results.size() < MAX_RESULTS && bytes <= MAX_RESULT_BYTES) {
-        results.add(result);
+      if (results.size() == MAX_RESULTS || bytes > MAX_RESULT_BYTES) {
+        break;
       }
+      results.add(result);
     }
     return results;
   }
@@ -118,7 +112,7 @@ public final class SarifReport {
   private static void invocation(JsonWriter out, Run run, int written) throws IOException {
     List<Notice> notices =
         new ArrayList<>(run.notices().subList(0, Math.min(run.notices().size(), MAX_NOTICES)));
-    int all = run.open() + SarifCandidate.listed(run).size();
+    int all = listed(run).size();
     if (written < all) {
       String text =
           String.format(
@@ -162,14 +156,15 @@ public final class SarifReport {
       out.name("level").value(pattern.benign() ? "note" : "error").endObject();
       out.endObject();
     }
-    if (!run.openFailures().isEmpty()) {
-      out.jsonValue(SarifFailure.rule().toString());
-    }
-    if (run.coverage().scan() != null) {
-      out.jsonValue(SarifCandidate.rule().toString());
-    }
-    if (run.coverage().rehearsals() != null) {
-      out.jsonValue(SarifRowRace.rule().toString());
+    for (Result.Family family : listed(run).stream().map(Result::family).distinct().toList()) {
+      if (family != Result.Family.FINDING) {
+        SarifRule rule = SarifRule.of(family);
+        out.beginObject().name("id").value(rule.id());
+        text(out, "shortDescription", rule.title());
+        text(out, "fullDescription", rule.description());
+        text(out, "help", rule.help());
+        out.endObject();
+      }
     }
     out.endArray().endObject().endObject();
   }

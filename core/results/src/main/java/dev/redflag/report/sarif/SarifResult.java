@@ -2,32 +2,26 @@ package dev.redflag.report.sarif;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dev.redflag.analysis.finding.Advice;
-import dev.redflag.analysis.finding.Evidence;
-import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
-import dev.redflag.analysis.finding.FindingAccess;
-import dev.redflag.analysis.finding.FindingContext;
-import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.Problem;
-import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.Repository;
 import dev.redflag.report.source.SourceRoots;
-import dev.redflag.runtime.race.EvidenceRecord.Role;
+import dev.redflag.report.text.Description;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One finding as a SARIF result. Every location has a physical location, because code scanning
- * rejects the whole file otherwise.
+ * One result in SARIF, with one flow per lane. Every location has a physical location, because code
+ * scanning rejects the whole file otherwise.
  *
  * <p>A project's race is located at the innermost frame whose source is known. A dependency's race
  * is located where the build declares the dependency, because the code that calls it is correct. If
@@ -36,157 +30,122 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class SarifResult {
   private static final int MAX_STEPS = 100;
-  private static final int MAX_TESTS = 5;
   private static final int MAX_TEXT = 4_000;
   private static final int CONTEXT_LINES = 3;
 
-  private final Finding finding;
+  private final Result result;
   private final SourceRoots sources;
 
-  private SarifResult(Finding finding, SourceRoots sources) {
-    this.finding = finding;
+  private SarifResult(Result result, SourceRoots sources) {
+    this.result = result;
     this.sources = sources;
   }
 
-  static JsonObject of(Finding finding, SourceRoots sources) {
-    return new SarifResult(finding, sources).result();
+  static JsonObject of(Result result, SourceRoots sources) {
+    return new SarifResult(result, sources).tree();
   }
 
-  /** Returns the rule for results that have no race pattern. */
-  static JsonObject rule(String id, String title, String description, String help) {
-    JsonObject rule = new JsonObject();
-    rule.addProperty("id", id);
-    rule.add("shortDescription", message(title));
-    rule.add("fullDescription", message(description));
-    rule.add("help", message(help));
-    return rule;
-  }
-
-  private JsonObject result() {
-    JsonObject result = new JsonObject();
-    result.addProperty("ruleId", SarifReport.ruleId(finding.raceClass()));
-    result.addProperty("ruleIndex", List.of(RaceClass.values()).indexOf(finding.raceClass()));
-    result.addProperty("level", level());
-    result.add("message", message(text()));
+  private JsonObject tree() {
+    JsonObject tree = new JsonObject();
     JsonObject fingerprints = new JsonObject();
-    fingerprints.addProperty("redflagFinding/v1", finding.id());
-    fingerprints.addProperty("redflagRace/v1", Problem.fingerprint(finding));
-    fingerprints.addProperty("redflagProblem/v1", Problem.of(finding));
-    result.add("partialFingerprints", fingerprints);
-    List<FindingAccess> parts = parts();
-    result.add("locations", array(locationOf(parts.get(0))));
-    JsonArray related = new JsonArray();
-    parts.stream().skip(1).map(this::locationOf).distinct().forEach(related::add);
-    result.add("relatedLocations", related);
-    JsonArray flows = new JsonArray();
-    parts.forEach(access -> flows.add(flowOf(access)));
-    JsonObject codeFlow = new JsonObject();
-    codeFlow.add("threadFlows", flows);
-    result.add("codeFlows", array(codeFlow));
-    result.addProperty(
-        "occurrenceCount", Math.min(Integer.MAX_VALUE, Math.max(1, finding.count())));
-    result.add("properties", properties());
-    return result;
-  }
-
-  /**
-   * Returns the accesses of a race, or the steps of another finding with the decisive one first.
-   */
-  private List<FindingAccess> parts() {
-    List<Evidence.Step> steps = Evidence.of(finding).steps();
-    if (steps.isEmpty()) {
-      return finding.accesses();
+    if (result instanceof Finding finding) {
+      tree.addProperty("ruleId", SarifReport.ruleId(finding.raceClass()));
+      tree.addProperty("ruleIndex", finding.raceClass().ordinal());
+      fingerprints.addProperty("redflagFinding/v1", finding.id());
+      fingerprints.addProperty("redflagRace/v1", Problem.fingerprint(finding));
+      fingerprints.addProperty("redflagProblem/v1", Problem.of(finding));
+    } else {
+      SarifRule rule = SarifRule.of(result.family());
+      tree.addProperty("ruleId", rule.id());
+      fingerprints.addProperty(rule.fingerprint(), result.id());
     }
-    return steps.stream()
-        .sorted(Comparator.comparing(step -> step.role() != Role.WANTS && step.role() != Role.ACT))
-        .map(
-            step ->
-                new FindingAccess(
-                    true,
-                    step.thread(),
-                    List.of(),
-                    false,
-                    step.stack(),
-                    true,
-                    List.of(),
-                    step.heading()))
-        .toList();
-  }
-
-  private String label(FindingAccess access) {
-    return Evidence.of(finding).steps().isEmpty()
-        ? access.kind() + " by thread " + access.thread()
-        : access.operation();
+    tree.addProperty("level", level());
+    Description description = Description.of(result);
+    List<String> sentences = new ArrayList<>(List.of(description.title() + "."));
+    sentences.addAll(description.facts());
+    sentences.addAll(description.sentences());
+    tree.add("message", message(String.join(" ", sentences)));
+    tree.add("partialFingerprints", fingerprints);
+    addLocations(tree, description);
+    addFlows(tree);
+    if (result instanceof Finding finding) {
+      tree.addProperty(
+          "occurrenceCount", Math.min(Integer.MAX_VALUE, Math.max(1, finding.count())));
+      tree.add("properties", propertiesOf(finding));
+    }
+    return tree;
   }
 
   private String level() {
-    if (finding.raceClass().benign() || isInDependency()) {
+    if (result.family() == Result.Family.CANDIDATE
+        || result.isInDependency()
+        || (result instanceof Finding finding && finding.raceClass().benign())) {
       return "note";
     }
-    return (finding.confidence() == Confidence.PROVED
-            || finding.confidence() == Confidence.PREDICTED)
+    return (result.confidence() == Confidence.PROVED || result.confidence() == Confidence.PREDICTED)
         ? "error"
         : "warning";
   }
 
-  private boolean isInDependency() {
-    return finding.context().origin() == Origin.DEPENDENCY;
-  }
-
-  private String text() {
-    FindingContext context = finding.context();
-    StringBuilder text =
-        new StringBuilder(finding.kind().title() + " on ").append(finding.variable());
-    if (context.holder() != null) {
-      text.append(", held in ").append(context.holder());
-    }
-    if (isInDependency()) {
-      text.append(", inside the dependency ").append(context.jar());
-    }
-    text.append(". ").append(Explanation.of(finding));
-    Evidence.of(finding).witness().forEach(step -> text.append(' ').append(step));
-    List<String> tests = context.tests();
-    if (!tests.isEmpty()) {
-      text.append(tests.size() == 1 ? " Test: " : " Tests: ");
-      text.append(String.join(", ", tests.subList(0, Math.min(tests.size(), MAX_TESTS))));
-      text.append(tests.size() > MAX_TESTS ? " and more." : ".");
-    }
-    return text.append(" Fix: ").append(Advice.of(finding)).append('.').toString();
-  }
-
-  private JsonObject properties() {
+  private static JsonObject propertiesOf(Finding finding) {
     JsonObject properties = new JsonObject();
     properties.addProperty("origin", finding.context().origin().key());
     if (finding.context().jar() != null) {
       properties.addProperty("jar", finding.context().jar());
     }
     JsonArray tests = new JsonArray();
-    finding.context().tests().forEach(tests::add);
+    finding.tests().forEach(tests::add);
     properties.add("tests", tests);
     return properties;
   }
 
-  private JsonObject locationOf(FindingAccess access) {
-    Frame innermost = Frame.of(access.stack().isEmpty() ? "" : access.stack().get(0));
-    if (isInDependency()) {
+  private void addLocations(JsonObject tree, Description description) {
+    List<Result.Lane> stacks = result.interleaving().isEmpty() ? result.lanes() : List.of();
+    String place = result.location();
+    Result.Lane main =
+        stacks.stream()
+            .filter(lane -> lane.location().equals(place))
+            .findFirst()
+            .orElseGet(() -> Result.Lane.ofStack(description.sentence(), place, List.of(place)));
+    tree.add("locations", array(locationOf(main)));
+    JsonArray related = new JsonArray();
+    if (result.family() == Result.Family.CANDIDATE) {
+      JsonObject write = locationOf(stacks.get(0));
+      write.addProperty("id", 1); // GitHub shows only linked locations.
+      related.add(write);
+      JsonObject message = tree.getAsJsonObject("message");
+      message.addProperty(
+          "text", message.get("text").getAsString() + " It conflicts with [this write](1).");
+    } else {
+      stacks.stream().skip(1).map(this::locationOf).distinct().forEach(related::add);
+    }
+    tree.add("relatedLocations", related);
+  }
+
+  private JsonObject locationOf(Result.Lane lane) {
+    List<String> stack = lane.stack();
+    Frame innermost = Frame.of(stack.isEmpty() ? "" : stack.get(0));
+    if (result instanceof Finding finding && finding.isInDependency()) {
       String jar = finding.context().jar();
       Repository.Line declared = jar == null ? null : sources.declarationOf(jar);
       if (declared != null) {
-        return location(access, innermost, physical(declared.path(), declared.number(), null));
+        return location(lane.name(), innermost, physical(declared.path(), declared.number(), null));
       }
     } else {
-      for (String line : access.stack()) {
+      for (String line : stack) {
         Frame frame = Frame.of(line);
         String path = sources.path(frame);
         if (path != null) {
           return location(
-              access, frame, physical(path, frame.line(), sources.excerpt(frame, CONTEXT_LINES)));
+              lane.name(),
+              frame,
+              physical(path, frame.line(), sources.excerpt(frame, CONTEXT_LINES)));
         }
       }
     }
     Frame frame =
-        (isInDependency() || access.stack().isEmpty()) ? innermost : Frame.of(access.location());
-    return location(access, frame, physical(guessedPath(frame), frame.line(), null));
+        (result.isInDependency() || stack.isEmpty()) ? innermost : Frame.of(lane.location());
+    return location(lane.name(), frame, physical(guessedPath(frame), frame.line(), null));
   }
 
   /** Returns a path for a frame whose source file was not found. */
@@ -202,21 +161,39 @@ final class SarifResult {
         + ".java";
   }
 
-  /** A flow runs from the outermost call to the access. Frames without a source are left out. */
-  private JsonObject flowOf(FindingAccess access) {
+  private void addFlows(JsonObject tree) {
+    JsonArray flows = new JsonArray();
+    result.lanes().forEach(lane -> flows.add(flowOf(lane)));
+    if (!flows.isEmpty()) {
+      JsonObject codeFlow = new JsonObject();
+      codeFlow.add("threadFlows", flows);
+      tree.add("codeFlows", array(codeFlow));
+    }
+  }
+
+  /** The frames of a stack trace that have no source are left out. */
+  private JsonObject flowOf(Result.Lane lane) {
     JsonArray steps = new JsonArray();
-    for (int i = Math.min(access.stack().size(), MAX_STEPS) - 1; i >= 0; i--) {
-      Frame frame = Frame.of(access.stack().get(i));
+    int outermost = lane.steps().size() - MAX_STEPS;
+    for (int i = 0; i < lane.steps().size(); i++) {
+      Result.Step step = lane.steps().get(i);
+      Frame frame = Frame.of(step.location());
       String path = sources.isEmpty() && !frame.isOfJdk() ? frame.path() : sources.path(frame);
-      if (path != null) {
-        steps.add(step(location(access, frame, physical(path, frame.line(), null))));
+      if (step.number() > 0 && !step.location().isEmpty()) {
+        JsonObject physical =
+            physical(path == null ? guessedPath(frame) : path, frame.line(), null);
+        JsonObject ordered = step(location(step.action(), frame, physical));
+        ordered.addProperty("executionOrder", step.number());
+        steps.add(ordered);
+      } else if (path != null && i >= outermost) {
+        steps.add(step(location(step.action(), frame, physical(path, frame.line(), null))));
       }
     }
     if (steps.isEmpty()) {
-      steps.add(step(locationOf(access)));
+      steps.add(step(locationOf(lane)));
     }
     JsonObject flow = new JsonObject();
-    flow.add("message", message(label(access)));
+    flow.add("message", message(lane.name()));
     flow.add("locations", steps);
     return flow;
   }
@@ -227,7 +204,7 @@ final class SarifResult {
     return step;
   }
 
-  private JsonObject location(FindingAccess access, Frame frame, JsonObject physical) {
+  private static JsonObject location(String label, Frame frame, JsonObject physical) {
     JsonObject location = new JsonObject();
     location.add("physicalLocation", physical);
     if (frame.method() != null) {
@@ -236,18 +213,7 @@ final class SarifResult {
       logical.addProperty("kind", "function");
       location.add("logicalLocations", array(logical));
     }
-    location.add("message", message(label(access) + ": " + frame.text()));
-    return location;
-  }
-
-  /** Returns the location of a stack frame, with a message. */
-  static JsonObject location(String frameText, String text, SourceRoots sources) {
-    Frame frame = Frame.of(frameText);
-    String path = sources.path(frame);
-    JsonObject location = new JsonObject();
-    location.add(
-        "physicalLocation", physical(path == null ? guessedPath(frame) : path, frame.line(), null));
-    location.add("message", message(text));
+    location.add("message", message(label + ": " + frame.text()));
     return location;
   }
 
@@ -291,7 +257,7 @@ final class SarifResult {
     return object;
   }
 
-  static JsonArray array(JsonObject element) {
+  private static JsonArray array(JsonObject element) {
     JsonArray array = new JsonArray();
     array.add(element);
     return array;

@@ -3,7 +3,6 @@ package dev.redflag.report.text;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.explore.Failure.Step;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Run;
@@ -11,6 +10,7 @@ import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +51,9 @@ public final class FailureText {
     for (Failure failure : exploration.failures()) {
       String brief = "Redflag: failure " + failure.id() + " in " + testOf(failure);
       if (failure.fails() && failure.test() != null) {
-        out.append(join(List.of(brief, replay(failure, commands))));
+        out.append(ResultText.join(List.of(brief, replay(failure, commands))));
       } else if (!failure.suppressed() && !onlyListed.contains(failure)) {
-        out.append(of(failure, commands)).append('\n');
+        out.append(ResultText.of(describe(failure, commands))).append('\n');
       }
     }
     String tests = ofTests(exploration.tests());
@@ -89,7 +89,7 @@ public final class FailureText {
     return lines.isEmpty()
         ? ""
         : "Redflag: tests that depend on time, and fail if one thread is this late:\n"
-            + join(lines);
+            + ResultText.join(lines);
   }
 
   /** Returns the clause that states a margin. It follows the name of what fails. */
@@ -149,17 +149,12 @@ public final class FailureText {
 
   /** Returns the message of a test that fails under a schedule. */
   public static String ofTest(Failure failure) {
-    return Printable.of("Under one schedule, " + failure.message()) + "\n" + of(failure);
-  }
-
-  /** Returns the steps, the failure and the way to replay it. */
-  public static String of(Failure failure) {
-    return of(failure, FailureText::replayCommand);
+    return Printable.of("Under one schedule, " + failure.message()) + "\n" + ResultText.of(failure);
   }
 
   /** Returns the lines that a build prints as soon as a test's failure is confirmed. */
   public static String announcement(Failure failure) {
-    return join(
+    return ResultText.join(
         List.of(
             "Redflag: under one schedule of " + testOf(failure) + ",",
             "  " + failure.message(),
@@ -176,57 +171,42 @@ public final class FailureText {
     return displayName == null ? test : test + " (" + displayName + ")";
   }
 
-  private static String of(Failure failure, Function<Failure, String> commands) {
-    List<String> lines = new ArrayList<>();
-    lines.add(failure.suspected() ? "NOTE: SUSPECTED FAILURE" : "WARNING: FAILED SCHEDULE");
-    if (failure.test() != null) {
-      lines.add("Test: " + testOf(failure));
-    }
-    lines.add("");
-    addSteps(failure.steps(), lines);
-    lines.add((failure.steps().isEmpty() ? "At once, " : "Then ") + failure.message());
+  static Description describe(Failure failure, Function<Failure, String> commands) {
+    List<String> details = new ArrayList<>();
     if (failure.kind() == Failure.Kind.EXIT && !failure.location().isEmpty()) {
-      lines.add("    at " + failure.location());
+      details.add("    at " + failure.location());
     }
     failure
         .details()
-        .forEach(line -> lines.add(failure.kind() == Failure.Kind.HANG ? "  " + line : line));
-    lines.addAll(failure.notes());
+        .forEach(line -> details.add(failure.kind() == Failure.Kind.HANG ? "  " + line : line));
+    List<String> output = new ArrayList<>();
     if (!failure.output().isEmpty()) {
-      lines.addAll(List.of("", "The last output in this schedule:"));
-      failure.output().forEach(line -> lines.add("    " + line.replace("\t", "  ")));
+      output.addAll(List.of("", "The last output in this schedule:"));
+      failure.output().forEach(line -> output.add("    " + line.replace("\t", "  ")));
     }
-    lines.addAll(List.of("", "Failure " + failure.id() + ", " + failure.kind().key() + "."));
+    List<String> closing = new ArrayList<>();
+    closing.addAll(List.of("", "Failure " + failure.id() + ", " + failure.kind().key() + "."));
     if (failure.names().sharedId() != null) {
-      lines.add(
+      closing.add(
           "To accept it in all variants of the test, suppress: Finding " + failure.baselineId());
     }
-    lines.add(replay(failure, commands));
-    return join(lines);
-  }
-
-  private static void addSteps(List<Step> steps, List<String> lines) {
-    Step previous = null;
-    for (Step step : steps) {
-      if (previous == null || step.critical() || !step.thread().equals(previous.thread())) {
-        lines.add(
-            "Thread \"" + step.thread() + "\"" + (step.critical() ? "  <-- " + CRITICAL : ""));
-      } else if (step.number() > previous.number() + 1) {
-        lines.add("       ...");
-      }
-      String number = Integer.toString(step.number());
-      String folded = step.librarySteps() < 2 ? "" : " (" + step.librarySteps() + " library steps)";
-      lines.add(
-          " ".repeat(Math.max(1, 5 - number.length()))
-              + number
-              + ". "
-              + stepOf(step.location(), step.action(), step.value())
-              + folded);
-      previous = step;
-    }
-    if (!steps.isEmpty()) {
-      lines.add("");
-    }
+    closing.add(replay(failure, commands));
+    String outcome = (failure.steps().isEmpty() ? "At once, " : "Then ") + failure.message();
+    return new Description(
+        failure,
+        failure.suspected() ? "NOTE: SUSPECTED FAILURE" : "WARNING: FAILED SCHEDULE",
+        "failed schedule",
+        Objects.requireNonNullElse(failure.test(), "redflag"),
+        "Failure " + failure.id() + (failure.test() == null ? "" : " in " + testOf(failure)),
+        failure.kind().key(),
+        failure.message(),
+        failure.test() == null ? List.of() : List.of("Test: " + testOf(failure)),
+        List.of(
+            Description.Paragraph.of(List.of(outcome)),
+            new Description.Paragraph(details, true),
+            Description.Paragraph.of(failure.notes()),
+            new Description.Paragraph(output, true),
+            Description.Paragraph.of(closing)));
   }
 
   /** Returns the words of one step. Its location may be empty. */
@@ -259,17 +239,11 @@ public final class FailureText {
   }
 
   /** Returns the way to replay a failure if the command that found it is not known. */
-  private static String replayCommand(Failure failure) {
+  static String replayCommand(Failure failure) {
     String file = String.valueOf(failure.schedule());
     String path = file.contains(" ") ? '"' + file + '"' : file;
     return failure.test() == null
         ? "redflag explore --replay " + path + " -- COMMAND"
         : "-Dredflag.replay=" + path;
-  }
-
-  private static String join(List<String> lines) {
-    StringBuilder out = new StringBuilder();
-    lines.forEach(line -> out.append(Printable.of(line)).append('\n'));
-    return out.toString();
   }
 }

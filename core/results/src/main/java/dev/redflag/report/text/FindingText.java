@@ -10,9 +10,11 @@ import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
 import dev.redflag.text.Plural;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -32,9 +34,43 @@ public final class FindingText {
   private final Finding finding;
   private final boolean fold;
 
+  private static final int DESCRIBED_TESTS = 5;
+
   private FindingText(Finding finding, boolean fold) {
     this.finding = finding;
     this.fold = fold;
+  }
+
+  static Description describe(Finding finding) {
+    FindingContext context = finding.context();
+    String title =
+        finding.kind().title()
+            + " on "
+            + finding.variable()
+            + (context.holder() == null ? "" : ", held in " + context.holder())
+            + (finding.isInDependency() ? ", inside the dependency " + context.jar() : "");
+    List<String> sentences = new ArrayList<>(List.of(Explanation.of(finding)));
+    sentences.addAll(Evidence.of(finding).witness());
+    List<String> tests = context.tests();
+    if (!tests.isEmpty()) {
+      sentences.add(
+          (tests.size() == 1 ? "Test: " : "Tests: ")
+              + String.join(", ", tests.subList(0, Math.min(tests.size(), DESCRIBED_TESTS)))
+              + (tests.size() > DESCRIBED_TESTS ? " and more." : "."));
+    }
+    sentences.add("Fix: " + finding.fix() + ".");
+    RaceClass pattern = finding.raceClass();
+    String inTest = tests.isEmpty() ? "" : " in " + tests.get(0);
+    return new Description(
+        finding,
+        title,
+        finding.kind().noun(),
+        finding.variable(),
+        title,
+        pattern.key(),
+        finding.kind().title() + inTest + ", " + pattern.key() + ": " + pattern.sentence(),
+        List.of(),
+        List.of(Description.Paragraph.of(sentences)));
   }
 
   /** Returns a finding with its framework frames folded. */

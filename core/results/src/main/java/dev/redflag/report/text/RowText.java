@@ -1,6 +1,5 @@
 package dev.redflag.report.text;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowRace;
@@ -23,62 +22,24 @@ public final class RowText {
     return Printable.of(race.method() + " on the table " + race.table());
   }
 
-  /** Returns a race in full. */
-  public static String of(RowRace race) {
-    List<String> lines = new ArrayList<>();
-    lines.add(race.isProved() ? "WARNING: RACE ON ROWS" : "WARNING: SUSPECTED RACE ON ROWS");
-    lines.add("Method: " + race.method());
-    lines.add("Table: " + race.table());
-    lines.add("Test: " + race.test());
-    int call = 0;
-    int number = 0;
-    for (RowRace.Step step : race.steps()) {
-      if (step.call() != call) {
-        lines.addAll(call == 0 ? List.of("", "Call 1") : List.of("Call " + step.call()));
-        call = step.call();
-      }
-      lines.add("    " + ++number + ". " + FailureText.stepOf(step.location(), step.sql(), null));
-    }
-    lines.add("");
-    lines.addAll(explanation(race));
-    lines.add("Finding: " + race.id());
-    return lines.stream().map(line -> Printable.of(line) + "\n").collect(Collectors.joining());
-  }
-
-  /** Returns the sentences that follow the statements of a race, without line breaks. */
-  public static List<String> explanation(RowRace race) {
+  static Description describe(RowRace race) {
     List<String> lines = new ArrayList<>(List.of(race.difference()));
     lines.add("Pattern: " + race.pattern().key() + ", " + race.pattern().sentence() + ".");
     if (race.doubt() != null) {
       lines.add("Only suspected, because " + race.doubt() + ".");
     }
     lines.addAll(race.notes());
-    lines.add("Fix: " + race.pattern().fix() + ".");
-    return lines;
-  }
-
-  /** Returns the statements of a race as the steps of two threads. */
-  public static List<Failure.Step> stepsOf(RowRace race) {
-    List<Failure.Step> steps = new ArrayList<>();
-    for (RowRace.Step step : race.steps()) {
-      steps.add(
-          new Failure.Step(
-              steps.size() + 1,
-              "Call " + step.call(),
-              step.sql(),
-              step.location(),
-              false,
-              0,
-              List.of(),
-              null,
-              List.of()));
-    }
-    return steps;
-  }
-
-  /** Returns each race in full, followed by an empty line. */
-  public static String blocks(List<RowRace> races) {
-    return races.stream().map(race -> of(race) + "\n").collect(Collectors.joining());
+    lines.addAll(List.of("Fix: " + race.fix() + ".", "Finding: " + race.id()));
+    return new Description(
+        race,
+        race.isProved() ? "WARNING: RACE ON ROWS" : "WARNING: SUSPECTED RACE ON ROWS",
+        "race on rows",
+        race.method(),
+        "Race in " + title(race),
+        race.pattern().key(),
+        race.difference(),
+        List.of("Method: " + race.method(), "Table: " + race.table(), "Test: " + race.test()),
+        List.of(Description.Paragraph.of(lines)));
   }
 
   /** Returns the number of the races, and one line for each. */
@@ -120,7 +81,7 @@ public final class RowText {
 
   /** Returns the console's line about the rehearsals of a run, if it had the option. */
   public static String line(Run run) {
-    Rehearsals rehearsals = run.coverage().rehearsals();
+    Rehearsals rehearsals = run.rehearsals();
     return rehearsals == null ? "" : "Redflag: " + summary(rehearsals) + "\n";
   }
 }

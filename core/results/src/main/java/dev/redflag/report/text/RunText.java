@@ -65,14 +65,14 @@ public record RunText(Run run, FailurePolicy policy) {
   public String blocks() {
     StringBuilder out = new StringBuilder();
     StackClusters.unfolded(shown()).forEach(group -> out.append(FindingText.of(group)));
-    return out + RowText.blocks(run.openRowRaces());
+    return out + ResultText.blocks(run.openRowRaces());
   }
 
   /** Returns one block for each finding, with all frames. */
   public String everyFinding() {
     StringBuilder out = new StringBuilder();
     run.findings().stream().filter(policy::shows).forEach(f -> out.append(FindingText.unfolded(f)));
-    return out + RowText.blocks(run.openRowRaces());
+    return out + ResultText.blocks(run.openRowRaces());
   }
 
   /** Returns true if the blocks do not show every finding, because some are grouped. */
@@ -267,7 +267,7 @@ public record RunText(Run run, FailurePolicy policy) {
         + (passes() ? "" : dependencies())
         + unmodelledCalls()
         + notices()
-        + SharingText.line(run.coverage().sharing(), run.coverage().scan())
+        + SharingText.line(run.coverage().sharing(), run.scan())
         + RowText.line(run);
   }
 

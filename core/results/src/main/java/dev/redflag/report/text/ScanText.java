@@ -1,6 +1,5 @@
 package dev.redflag.report.text;
 
-import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.text.FirstNames;
@@ -8,7 +7,6 @@ import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,27 +27,39 @@ public final class ScanText {
     if (scan == null) {
       return "";
     }
-    List<String> lines = new ArrayList<>();
+    StringBuilder out = new StringBuilder();
     List<Candidate> open = scan.open();
     int most = all ? Integer.MAX_VALUE : SHOWN;
     for (int i = 0; i < Math.min(most, open.size()); i++) {
       Candidate candidate = open.get(i);
-      lines.add("Candidate " + (i + 1) + ": " + title(candidate));
-      if (candidate.sharedThrough().size() > 1) {
-        lines.add("  Shared through: " + String.join(" -> ", candidate.sharedThrough()));
-      }
-      lines.add("  Why: " + candidate.reason() + ".");
-      for (Candidate.Use access : candidate.distinctAccesses()) {
-        lines.add("  " + heading(candidate, access) + ":");
-        access.stack().forEach(frame -> lines.add("      at " + frame));
-      }
-      lines.addAll(List.of("  Fix: " + candidate.fix() + ".", "  " + status(candidate), ""));
+      String heading = "Candidate " + (i + 1) + ": " + title(candidate);
+      out.append(ResultText.of(heading, describe(candidate))).append('\n');
     }
+    List<String> lines = new ArrayList<>();
     remarks(scan, most).forEach(remark -> lines.add("Redflag: " + remark));
     if (open.size() > most) {
       lines.add("Redflag: these are the first ten. The reports and the option verbose have all.");
     }
-    return lines.stream().map(line -> Printable.of(line) + "\n").collect(Collectors.joining());
+    return out + ResultText.join(lines);
+  }
+
+  static Description describe(Candidate candidate) {
+    List<String> facts = new ArrayList<>();
+    if (candidate.sharedThrough().size() > 1) {
+      facts.add("Shared through: " + String.join(" -> ", candidate.sharedThrough()));
+    }
+    facts.add("Why: " + candidate.reason() + ".");
+    return new Description(
+        candidate,
+        "Candidate: " + title(candidate),
+        "candidate",
+        candidate.variable(),
+        "Candidate " + title(candidate),
+        candidate.pattern().key(),
+        candidate.reason(),
+        facts,
+        List.of(
+            Description.Paragraph.of(List.of("Fix: " + candidate.fix() + ".", status(candidate)))));
   }
 
   /** Returns sentences that name what was left out, up to a number, and then the totals. */
@@ -101,24 +111,6 @@ public final class ScanText {
         + " ("
         + Objects.requireNonNullElse(candidate.object(), "field")
         + ")";
-  }
-
-  /** Returns the heading of one of the {@link Candidate#distinctAccesses distinct accesses}. */
-  public static String heading(Candidate candidate, Candidate.Use access) {
-    if (candidate.distinctAccesses().size() > 1) {
-      return describe(access);
-    }
-    String runners = access.table() == null ? "threads" : "requests";
-    return describe(access) + ". Two " + runners + " can run this line at once";
-  }
-
-  /** Returns the kind of an access and its locks. */
-  public static String describe(Candidate.Use access) {
-    return (access.isWrite() ? "Write" : "Read")
-        + (access.operation() == null ? "" : " by " + access.operation())
-        + (access.startedAt() == null ? "" : " in a task started at " + access.startedAt())
-        + ", holding "
-        + (access.locks().isEmpty() ? "no lock" : String.join(" and ", access.locks()));
   }
 
   /** Returns a sentence with the finding that proved a candidate, or with the next step. */

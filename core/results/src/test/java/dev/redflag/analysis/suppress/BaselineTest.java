@@ -87,7 +87,7 @@ class BaselineTest {
   void aFileIsExtendedInItsEncoding(String encoding, @TempDir Path directory) throws IOException {
     String existing = "# caf\u00e9\r\nField a.Old.x";
     Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
-    Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")), List.of());
+    Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")));
     assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
   }
 
@@ -95,8 +95,8 @@ class BaselineTest {
   void aFailureGetsOneLineThatNamesItsTestAndMessage() throws Exception {
     Path file = directory.resolve("baseline.txt");
     Failure first = failure("it throws \"one\nField a.B.*");
-    Baseline.extend(file, List.of(), List.of(first, failure("it throws two")));
-    Baseline.extend(file, List.of(), List.of(failure("it throws three")));
+    Baseline.extend(file, List.of(first, failure("it throws two")));
+    Baseline.extend(file, List.of(failure("it throws three")));
     assertThat(Files.readAllLines(file))
         .filteredOn(line -> !line.startsWith("#"))
         .containsExactly(
@@ -109,14 +109,10 @@ class BaselineTest {
   void theLineOfAFailureIsInUseOnlyIfTheRunHasThatFailure() throws Exception {
     Path file = directory.resolve("baseline.txt");
     List<Failure> failures = List.of(failure("it throws"));
-    Baseline.extend(file, List.of(), failures);
+    Baseline.extend(file, failures);
     Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
-    assertThat(read.uses(List.of(), failures))
-        .extracting(SuppressionUse::matched)
-        .containsExactly(1);
-    assertThat(read.uses(List.of(), List.of()))
-        .extracting(SuppressionUse::matched)
-        .containsExactly(0);
+    assertThat(read.uses(failures)).extracting(SuppressionUse::matched).containsExactly(1);
+    assertThat(read.uses(List.of())).extracting(SuppressionUse::matched).containsExactly(0);
   }
 
   private static Failure failure(String message) {

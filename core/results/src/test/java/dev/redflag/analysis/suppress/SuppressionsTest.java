@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.redflag.analysis.Samples;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
+import dev.redflag.analysis.finding.NameKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,7 +222,7 @@ class SuppressionsTest {
   @Test
   void anOldBaselineHoldsWhenLinesShiftAndForNoOtherRace() throws Exception {
     Path file = folder.resolve("baseline.txt");
-    Files.writeString(file, "Race " + Suppression.raceName(finding()) + "\n");
+    Files.writeString(file, "Race " + finding().namesOf(NameKind.RACE).get(0) + "\n");
     Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));
     assertThat(read.apply(finding()).known()).isTrue();
     assertThat(read.apply(finding()).suppressed()).isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.analysis.Samples;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingNames;
 import dev.redflag.analysis.finding.Findings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ class TypedSuppressionsTest {
     Path file = directory.resolve("baseline.txt");
     Files.writeString(
         file,
-        Suppression.raceNames(raceIn(method)).stream()
+        FindingNames.raceNames(raceIn(method)).stream()
             .map(name -> name.contains("\"") ? "'" + name + "'" : "\"" + name + "\"")
             .collect(Collectors.joining(" ", "Race ", "\n")));
     Suppressions read = Suppressions.read(new Suppressions.Sources(List.of(), file, false));

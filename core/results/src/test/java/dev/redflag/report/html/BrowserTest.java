@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.report.Samples;
 import dev.redflag.report.source.SourceRoots;
@@ -110,9 +111,9 @@ class BrowserTest {
     Files.createDirectories(sources.resolve("a"));
     Files.writeString(
         sources.resolve("a/Coupons.java"), "if (used.contains(code)) {\n  used.add(code);\n");
-    List<Failure.Step> steps =
+    List<Result.Step> steps =
         List.of(
-            new Failure.Step(
+            new Result.Step(
                 1,
                 "one",
                 "calls Cache.contains",
@@ -122,7 +123,7 @@ class BrowserTest {
                 List.of("Cache.get:3 reads Cache.table", "Cache.get:4 enters a monitor"),
                 null,
                 List.of()),
-            new Failure.Step(
+            new Result.Step(
                 2,
                 "two",
                 "calls Cache.add",

@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.explore.story;
 
 import dev.redflag.agent.mode.explore.story.Episodes.Episode;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.explore.memory.Access;
 import dev.redflag.runtime.mode.explore.model.Operation;
@@ -63,7 +63,7 @@ public final class Story {
    *
    * @param decisiveSteps the indices of the steps whose switches the failure depends on
    */
-  public static List<Failure.Step> of(Outcome outcome, List<Integer> decisiveSteps) {
+  public static List<Result.Step> of(Outcome outcome, List<Integer> decisiveSteps) {
     Story story = new Story(outcome.trace());
     decisiveSteps.forEach(story::mark);
     story.select(outcome.ending());
@@ -196,8 +196,8 @@ public final class Story {
     return point.subject.substring(0, point.subject.length() - point.method.length());
   }
 
-  private List<Failure.Step> describe(ThreadNames names) {
-    List<Failure.Step> steps = new ArrayList<>();
+  private List<Result.Step> describe(ThreadNames names) {
+    List<Result.Step> steps = new ArrayList<>();
     for (int i = shown.nextSetBit(0), gap = 0; i >= 0; gap = i + 1, i = shown.nextSetBit(gap)) {
       Episode episode = episodes.get(i);
       List<Step> inner =
@@ -209,7 +209,7 @@ public final class Story {
                           && !other.point().subject.equals(other.call().subject))
               .toList();
       steps.add(
-          new Failure.Step(
+          new Result.Step(
               i + 1,
               names.of(episode.thread()),
               action(episode.step()),

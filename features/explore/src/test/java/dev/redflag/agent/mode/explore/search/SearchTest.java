@@ -11,7 +11,7 @@ import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -65,7 +65,7 @@ class SearchTest {
         new ScriptedSubject("xxrwx", "xxrwx").search(limits(300, true, 0), directory).suspect();
     assertThat(suspect).matches(found -> found.repeats() && found.intact() && found.passes() >= 2);
     assertThat(suspect.schedules().get(0).failure().steps())
-        .filteredOn(Failure.Step::critical)
+        .filteredOn(Result.Step::critical)
         .hasSize(1);
   }
 
