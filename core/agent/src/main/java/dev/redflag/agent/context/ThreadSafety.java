@@ -1,10 +1,10 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.roles.RoleFact;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -22,14 +22,6 @@ enum ThreadSafety {
   INTENDED,
   /** Nothing in the class suggests that it was written for several threads. */
   NO_SIGN;
-
-  private static final Set<String> SYNCHRONIZING =
-      Set.of("java/lang/ThreadLocal", "java/lang/invoke/VarHandle", "sun/misc/Unsafe");
-  private static final Set<String> NOT_SYNCHRONIZING =
-      Set.of(
-          "java/util/concurrent/TimeUnit",
-          "java/util/concurrent/ThreadLocalRandom",
-          "java/util/concurrent/Callable");
 
   static ThreadSafety of(ClassNode code) {
     List<String> annotations = new ArrayList<>();
@@ -81,7 +73,8 @@ enum ThreadSafety {
   }
 
   private static boolean synchronizes(String type) {
-    return SYNCHRONIZING.contains(type)
-        || (type.startsWith("java/util/concurrent/") && !NOT_SYNCHRONIZING.contains(type));
+    return JdkFact.SUGGESTS_THREADS.holdsFor(type)
+        || (type.startsWith("java/util/concurrent/")
+            && !JdkFact.SUGGESTS_NO_THREADS.holdsFor(type));
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.classfile;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.config.ObjectsCalls;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
@@ -36,19 +37,6 @@ import org.objectweb.asm.tree.analysis.SourceValue;
 final class ComparedFields {
   /** The longest method that is looked into. */
   private static final int MAX_INSTRUCTIONS = 400;
-
-  private static final Set<String> VALUES =
-      Set.of(
-          "java/lang/String",
-          "java/lang/Integer",
-          "java/lang/Long",
-          "java/lang/Short",
-          "java/lang/Byte",
-          "java/lang/Character",
-          "java/lang/Boolean",
-          "java/lang/Float",
-          "java/lang/Double",
-          "java/lang/Math");
 
   private final ClassShape shape;
 
@@ -259,11 +247,12 @@ final class ComparedFields {
 
   /** A method of a number or string that is given no other object. */
   private static boolean isOfValues(MethodInsnNode call) {
-    if (!VALUES.contains(call.owner)) {
+    if (!JdkFact.COMPARED_BY_VALUE.holdsFor(call.owner)) {
       return false;
     }
     for (Type argument : Type.getArgumentTypes(call.desc)) {
-      if (argument.getSort() >= Type.ARRAY && !VALUES.contains(argument.getInternalName())) {
+      if (argument.getSort() >= Type.ARRAY
+          && !JdkFact.COMPARED_BY_VALUE.holdsFor(argument.getInternalName())) {
         return false;
       }
     }
@@ -283,7 +272,7 @@ final class ComparedFields {
       boolean boxed =
           source instanceof MethodInsnNode call
               && call.name.equals("valueOf")
-              && VALUES.contains(call.owner);
+              && JdkFact.COMPARED_BY_VALUE.holdsFor(call.owner);
       if (source.getOpcode() != Opcodes.GETFIELD && !boxed) {
         return false;
       }

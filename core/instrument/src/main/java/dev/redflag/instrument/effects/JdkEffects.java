@@ -1,5 +1,6 @@
 package dev.redflag.instrument.effects;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.StateArgument;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
@@ -31,21 +31,6 @@ public final class JdkEffects {
           "java/text/NumberFormat", "java/text/DecimalFormat",
           "java/util/GregorianCalendar", "java/util/Calendar",
           "java/util/EnumSet", "java/util/RegularEnumSet");
-
-  /** The table has no row for these, because a run checks their implementations' own fields. */
-  private static final Set<String> XML_PROCESSORS =
-      Set.of(
-          "javax/xml/parsers/DocumentBuilder",
-          "javax/xml/parsers/SAXParser",
-          "javax/xml/transform/Transformer",
-          "javax/xml/validation/Validator",
-          "javax/xml/xpath/XPath",
-          "javax/xml/xpath/XPathExpression",
-          "org/xml/sax/XMLReader",
-          "javax/xml/bind/Marshaller",
-          "javax/xml/bind/Unmarshaller",
-          "jakarta/xml/bind/Marshaller",
-          "jakarta/xml/bind/Unmarshaller");
 
   private static final Map<String, StateClass> ROWS = new HashMap<>();
   private static final Map<String, List<StateArgument>> ARGUMENTS = new HashMap<>();
@@ -70,7 +55,7 @@ public final class JdkEffects {
 
   /** Returns true if the table lists a class as not thread-safe. */
   public static boolean isUnsafe(String type) {
-    return rowOf(type) != null || XML_PROCESSORS.contains(type);
+    return rowOf(type) != null || JdkFact.XML_PROCESSOR.holdsFor(type);
   }
 
   /** Returns true for a collection or map of the table. */
@@ -81,7 +66,7 @@ public final class JdkEffects {
 
   /** Returns what a call does to its receiver, which is of the given class. */
   public static Effect onReceiver(String type, CodeSymbol call) {
-    if (XML_PROCESSORS.contains(type)) {
+    if (JdkFact.XML_PROCESSOR.holdsFor(type)) {
       return call.name().matches("(get|is|new).*") ? Effect.READ : Effect.WRITE;
     }
     StateClass row = rowOf(type);

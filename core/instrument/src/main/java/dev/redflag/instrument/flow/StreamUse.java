@@ -1,5 +1,6 @@
 package dev.redflag.instrument.flow;
 
+import dev.redflag.happensbefore.JdkFact;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -14,44 +15,6 @@ import org.objectweb.asm.tree.MethodNode;
  * elements is read when it is made, and how many are read afterwards hangs on that.
  */
 public final class StreamUse {
-  /** Methods that pass every element on that asks for it. */
-  private static final Set<String> STAGES =
-      Set.of(
-          "filter",
-          "map",
-          "mapToObj",
-          "mapToInt",
-          "mapToLong",
-          "mapToDouble",
-          "asLongStream",
-          "asDoubleStream",
-          "boxed",
-          "distinct",
-          "sorted",
-          "peek",
-          "parallel",
-          "sequential",
-          "unordered",
-          "onClose");
-
-  /** Methods that go through all elements. */
-  private static final Set<String> ENDS =
-      Set.of(
-          "forEach",
-          "forEachOrdered",
-          "toArray",
-          "toList",
-          "reduce",
-          "collect",
-          "min",
-          "max",
-          "sum",
-          "average",
-          "summaryStatistics");
-
-  /** Methods that begin to go through a stream, and may leave elements out. */
-  private static final Set<String> SHORT_ENDS =
-      Set.of("findFirst", "findAny", "anyMatch", "allMatch", "noneMatch", "count", "iterator");
 
   /** What the program does with a stream in the expression that makes it. */
   private enum Use {
@@ -101,12 +64,16 @@ public final class StreamUse {
 
   /** Whether a call goes through all elements of a stream that was made elsewhere. */
   public boolean ends(MethodInsnNode insn) {
-    return isOfStream(insn) && ENDS.contains(insn.name) && !streamsTold.contains(insn);
+    return isOfStream(insn)
+        && JdkFact.STREAM_END.holdsFor(insn.name)
+        && !streamsTold.contains(insn);
   }
 
   /** Whether a call goes through some elements of a stream that was made elsewhere. */
   public boolean endsShort(MethodInsnNode insn) {
-    return isOfStream(insn) && SHORT_ENDS.contains(insn.name) && !streamsTold.contains(insn);
+    return isOfStream(insn)
+        && JdkFact.STREAM_SHORT_END.holdsFor(insn.name)
+        && !streamsTold.contains(insn);
   }
 
   /**
@@ -116,7 +83,8 @@ public final class StreamUse {
    * @param name the method's name
    */
   public static boolean isEnd(String owner, String name) {
-    return isOfStream(owner) && (ENDS.contains(name) || SHORT_ENDS.contains(name));
+    return isOfStream(owner)
+        && (JdkFact.STREAM_END.holdsFor(name) || JdkFact.STREAM_SHORT_END.holdsFor(name));
   }
 
   /** What the instructions behind a call do with the stream that it makes. */
@@ -126,12 +94,12 @@ public final class StreamUse {
       int opcode = insn.getOpcode();
 
       if (insn instanceof MethodInsnNode call && isOfStream(call)) {
-        boolean all = ENDS.contains(call.name);
-        if (all || SHORT_ENDS.contains(call.name)) {
+        boolean all = JdkFact.STREAM_END.holdsFor(call.name);
+        if (all || JdkFact.STREAM_SHORT_END.holdsFor(call.name)) {
           streamsTold.add(insn);
           return all && each ? Use.EACH : Use.SOME;
         }
-        each &= STAGES.contains(call.name);
+        each &= JdkFact.STREAM_STAGE.holdsFor(call.name);
       } else if (opcode == Opcodes.ARETURN) {
         return method.name.startsWith("lambda$") ? Use.SOME : Use.KEPT;
       } else if (opcode == Opcodes.POP

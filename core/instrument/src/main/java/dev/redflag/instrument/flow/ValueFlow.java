@@ -1,5 +1,6 @@
 package dev.redflag.instrument.flow;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.flow.FlowValue.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,17 +29,6 @@ import org.objectweb.asm.tree.VarInsnNode;
  * local variables. A pop from a stack that is not known gives a value that is not known.
  */
 final class ValueFlow {
-  private static final Set<String> BOXES =
-      Set.of(
-          "java/lang/Integer",
-          "java/lang/Long",
-          "java/lang/Short",
-          "java/lang/Byte",
-          "java/lang/Character",
-          "java/lang/Boolean",
-          "java/lang/Float",
-          "java/lang/Double",
-          "java/lang/Number");
 
   private static final Set<String> CLOCKS =
       Set.of("nanoTime", "currentTimeMillis", "millis", "now", "uptimeMillis");
@@ -362,7 +352,7 @@ final class ValueFlow {
 
   private void call(MethodInsnNode insn, int op) {
 
-    boolean box = BOXES.contains(insn.owner);
+    boolean box = JdkFact.BOX.holdsFor(insn.owner);
     if (box && op == Opcodes.INVOKESTATIC && insn.name.equals("valueOf") && isOfOne(insn.desc)) {
       push(pop().resized(false));
       return;

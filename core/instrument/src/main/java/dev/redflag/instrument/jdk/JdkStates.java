@@ -1,5 +1,6 @@
 package dev.redflag.instrument.jdk;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.StateArgument;
@@ -24,27 +25,6 @@ import org.objectweb.asm.Type;
  * known only when the call is made. Safe for use by several threads once made.
  */
 public final class JdkStates implements StateMethods {
-  /**
-   * JDK classes that calls of such names are made on most, and that have no such state. {@code
-   * Object} is named also where the receiver is of an interface type, of whose methods {@code
-   * toString} is none: of its methods that one counts.
-   */
-  private static final Set<String> STATELESS =
-      Set.of(
-          "java/lang/String",
-          "java/lang/Object",
-          "java/lang/Class",
-          "java/lang/Integer",
-          "java/lang/Long",
-          "java/lang/System",
-          "java/lang/Math",
-          "java/lang/Thread",
-          "java/util/Optional",
-          "java/util/Objects",
-          "java/util/stream/Stream",
-          "java/lang/StringBuffer",
-          "java/util/Vector",
-          "java/util/Hashtable");
 
   private final Set<String> names = new HashSet<>();
 
@@ -263,7 +243,7 @@ public final class JdkStates implements StateMethods {
   }
 
   private static boolean mayHaveState(String owner) {
-    return !STATELESS.contains(owner)
+    return !JdkFact.NEVER_CHECKED.holdsFor(owner)
         && owner.charAt(0) != '['
         && !owner.startsWith("java/util/concurrent/")
         && !owner.startsWith("java/util/function/");

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.jdk;
 
-import java.util.List;
+import dev.redflag.happensbefore.JdkFact;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -8,14 +8,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /** The calls whose receiver may be a non-thread-safe JDK object, judged by their names alone. */
 @NullMarked
 public final class WatchableCalls {
-  private static final List<String> STATELESS =
-      List.of(
-          "java/util/Optional",
-          "java/util/Random",
-          "java/util/Locale",
-          "java/util/UUID",
-          "java/util/Comparator",
-          "java/util/Map$Entry");
 
   private WatchableCalls() {}
 
@@ -29,6 +21,6 @@ public final class WatchableCalls {
     return onObject
         && (owner.startsWith("java/util/") || owner.startsWith("java/text/"))
         && owner.lastIndexOf('/') == "java/util".length()
-        && STATELESS.stream().noneMatch(owner::startsWith);
+        && !JdkFact.UNWATCHED.holdsFor(owner);
   }
 }

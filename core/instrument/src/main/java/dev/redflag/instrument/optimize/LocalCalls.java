@@ -1,6 +1,6 @@
 package dev.redflag.instrument.optimize;
 
-import java.util.Set;
+import dev.redflag.happensbefore.JdkFact;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -11,67 +11,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * object nor leads to it, or is followed in its place.
  */
 public final class LocalCalls {
-  /** Classes whose objects are followed, where they are made by this very name. */
-  private static final Set<String> CLASSES =
-      Set.of(
-          "java/lang/StringBuilder",
-          "java/util/ArrayDeque",
-          "java/util/ArrayList",
-          "java/util/BitSet",
-          "java/util/HashMap",
-          "java/util/HashSet",
-          "java/util/IdentityHashMap",
-          "java/util/LinkedHashMap",
-          "java/util/LinkedHashSet",
-          "java/util/LinkedList",
-          "java/util/PriorityQueue",
-          "java/util/TreeMap",
-          "java/util/TreeSet");
-
-  /** Methods of these classes, of their iterators, and of their sets of keys and values. */
-  private static final Set<String> METHODS =
-      Set.of(
-          ("add addAll addFirst addLast append appendCodePoint capacity cardinality charAt clear"
-                  + " codePointAt compute computeIfAbsent computeIfPresent contains containsAll"
-                  + " containsKey containsValue delete deleteCharAt element ensureCapacity"
-                  + " firstKey flip forEach get getFirst getLast getOrDefault hasNext indexOf insert"
-                  + " isEmpty iterator keySet lastIndexOf lastKey length merge next nextClearBit"
-                  + " nextSetBit offer offerFirst offerLast peek peekFirst peekLast poll pollFirst"
-                  + " pollLast pop push put putAll putIfAbsent remove removeAll removeFirst removeIf"
-                  + " removeLast replace reverse set setCharAt setLength size substring"
-                  + " toArray toString trimToSize values")
-              .split(" "));
-
-  /** Types as which an {@code ArrayDeque} may be asked to add all of a collection. */
-  private static final Set<String> OF_DEQUES =
-      Set.of(
-          "java/util/ArrayDeque",
-          "java/util/Deque",
-          "java/util/Queue",
-          "java/util/Collection",
-          "java/util/AbstractCollection");
-
-  /** Methods that read an array which is their last argument, and hand it to nofacts. */
-  private static final Set<String> READERS =
-      Set.of(
-          "java/lang/String.<init>",
-          "java/lang/String.format",
-          "java/lang/String.formatted",
-          "java/lang/String.join",
-          "java/lang/String.valueOf",
-          "java/util/Arrays.hashCode",
-          "java/util/Arrays.toString",
-          "java/util/List.of",
-          "java/util/Objects.hash",
-          "java/util/Set.of");
 
   private LocalCalls() {}
 
-  /** Whether an instruction calls one of {@link #READERS} with such an array. */
+  /** Whether an instruction calls one of {@link JdkFact#READS_ARRAY} with such an array. */
   public static boolean onlyReadsArray(AbstractInsnNode insn) {
     if (!(insn instanceof MethodInsnNode call)
         || call.desc.indexOf('[') < 0
-        || !READERS.contains(call.owner + "." + call.name)) {
+        || !JdkFact.READS_ARRAY.holdsFor(call.owner + "." + call.name)) {
       return false;
     }
     Type[] arguments = Type.getArgumentTypes(call.desc);
@@ -85,26 +32,16 @@ public final class LocalCalls {
         && (call.name.equals("toCharArray") || call.name.equals("split"));
   }
 
-  /** The internal names of the classes whose objects are followed. */
-  static Set<String> classes() {
-    return CLASSES;
-  }
-
-  /** The names of the methods that keep nothing of their receiver. */
-  static Set<String> methods() {
-    return METHODS;
-  }
-
   /** Whether objects of a class are followed. */
   static boolean isFollowed(String internalName) {
-    return CLASSES.contains(internalName);
+    return JdkFact.FOLLOWED.holdsFor(internalName);
   }
 
   /** Whether a call of that name and receiver keeps none of its receiver, if that is followed. */
   static boolean keepsNothing(MethodInsnNode call) {
-    return METHODS.contains(call.name)
+    return JdkFact.KEEPS_NO_RECEIVER.holdsFor(call.name)
         && (call.owner.startsWith("java/util/") || call.owner.startsWith("java/lang/"))
-        && !(call.name.equals("addAll") && OF_DEQUES.contains(call.owner));
+        && !(call.name.equals("addAll") && JdkFact.MAY_BE_DEQUE.holdsFor(call.owner));
   }
 
   /**

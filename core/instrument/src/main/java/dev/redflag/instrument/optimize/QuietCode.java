@@ -1,12 +1,12 @@
 package dev.redflag.instrument.optimize;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.classfile.FieldKind;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
@@ -26,17 +26,6 @@ import org.objectweb.asm.tree.TypeInsnNode;
 final class QuietCode {
   /** The longest method that is looked into. */
   private static final int MAX_CALLED = 200;
-
-  /** Classes of the JDK whose static methods of numbers alone compute. */
-  private static final List<String> ARITHMETIC =
-      List.of(
-          "java/lang/Math",
-          "java/lang/StrictMath",
-          "java/lang/Integer",
-          "java/lang/Long",
-          "java/lang/Double",
-          "java/lang/Float",
-          "java/lang/Character");
 
   private final ClassContext context;
   private final RecordedMethod.Reader reader;
@@ -97,7 +86,7 @@ final class QuietCode {
 
   private boolean isArithmetic(MethodInsnNode call) {
     return ClassShape.isJdk(call.owner)
-        && ARITHMETIC.contains(call.owner)
+        && JdkFact.ARITHMETIC.holdsFor(call.owner)
         && call.desc.indexOf('L') < 0
         && call.desc.indexOf('[') < 0;
   }

@@ -1,8 +1,8 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.runtime.detector.Unobserved;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
@@ -57,42 +57,6 @@ public final class JdkVisibility {
               + "|java/util/concurrent/(CountDownLatch\\.(await|countDown)|ThreadLocalRandom\\.current)"
               + "|java/util/concurrent/locks/LockSupport\\.parkNanos");
 
-  private static final Set<String> LOCK_METHODS =
-      Set.of(
-          "lock",
-          "lockInterruptibly",
-          "tryLock",
-          "unlock",
-          "readLock",
-          "writeLock",
-          "newCondition",
-          "await",
-          "awaitNanos",
-          "awaitUninterruptibly",
-          "signal",
-          "signalAll");
-
-  private static final Set<String> INSPECTING =
-      Set.of(
-          "getState",
-          "getStackTrace",
-          "getAllStackTraces",
-          "getThreadInfo",
-          "isLocked",
-          "isWriteLocked",
-          "isReadLocked",
-          "getReadLockCount",
-          "hasQueuedThread",
-          "hasQueuedThreads",
-          "getQueueLength",
-          "hasWaiters",
-          "getWaitQueueLength",
-          "tryReadLock",
-          "tryWriteLock",
-          "validate");
-
-  private static final Set<String> PRINTING = Set.of("print", "println", "printf", "flush");
-
   private JdkVisibility() {}
 
   /** Returns whether all calls on objects of a JDK class are trusted. */
@@ -115,16 +79,16 @@ public final class JdkVisibility {
    */
   static int of(String owner, String name, String descriptor, boolean virtual) {
     if (METHODS.matcher(owner + "." + name).matches()
-        || (owner.startsWith("java/util/concurrent/locks/") && LOCK_METHODS.contains(name))
+        || (owner.startsWith("java/util/concurrent/locks/") && JdkFact.LOCKING.holdsFor(name))
         || (PLAIN_OWNERS.matcher(owner).matches()
             && hasPlainArguments(descriptor)
             && (!virtual || owner.equals("java/lang/String")))) {
       return Unobserved.NOTHING;
     }
-    if (INSPECTING.contains(name)) {
+    if (JdkFact.INSPECTS_THREADS.holdsFor(name)) {
       return Unobserved.INSPECTS_THREADS;
     }
-    if (owner.equals("java/io/PrintStream") && PRINTING.contains(name)) {
+    if (owner.equals("java/io/PrintStream") && JdkFact.PRINTING.holdsFor(name)) {
       return Unobserved.WRITES;
     }
     return virtual ? BY_RECEIVER : Unobserved.COMMUNICATES;
@@ -135,7 +99,7 @@ public final class JdkVisibility {
    * threads.
    */
   static boolean mayInspect(String name, String descriptor) {
-    return INSPECTING.contains(name)
+    return JdkFact.INSPECTS_THREADS.holdsFor(name)
         && (descriptor.endsWith("Thread$State;")
             || name.contains("Queue")
             || name.endsWith("Locked"));

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.weave;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
@@ -34,17 +35,6 @@ final class StampWeaver {
    */
   private static final Set<String> GIVING =
       Set.of("tryOptimisticRead", "tryConvertToOptimisticRead");
-
-  /** Methods that are handed a stamp, and validate nothing. */
-  private static final Set<String> NOT_LOOKING =
-      Set.of(
-          "unlock",
-          "unlockRead",
-          "unlockWrite",
-          "isLockStamp",
-          "isReadLockStamp",
-          "isWriteLockStamp",
-          "isOptimisticReadStamp");
 
   private record Edge(int from, int to) {}
 
@@ -110,7 +100,8 @@ final class StampWeaver {
   /** Whether an instruction drops, prints or merely tests the stamp on top of the stack. */
   private static boolean ignores(AbstractInsnNode next) {
     if (next instanceof MethodInsnNode call) {
-      return call.owner.equals("java/io/PrintStream") || NOT_LOOKING.contains(call.name);
+      return call.owner.equals("java/io/PrintStream")
+          || JdkFact.VALIDATES_NO_STAMP.holdsFor(call.name);
     }
     if (next instanceof InvokeDynamicInsnNode dynamic) {
       return dynamic.bsm.getOwner().equals("java/lang/invoke/StringConcatFactory");
@@ -203,7 +194,7 @@ final class StampWeaver {
   }
 
   private static boolean mayValidate(MethodInsnNode call) {
-    return !NOT_LOOKING.contains(call.name)
+    return !JdkFact.VALIDATES_NO_STAMP.holdsFor(call.name)
         && (!call.owner.startsWith("java/") || call.owner.startsWith("java/util/"));
   }
 

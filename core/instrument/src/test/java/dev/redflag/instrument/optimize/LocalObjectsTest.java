@@ -2,6 +2,7 @@ package dev.redflag.instrument.optimize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.happensbefore.JdkFact;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -78,10 +79,10 @@ class LocalObjectsTest {
   @Test
   void methodsReturnNothingThatLeadsToTheObject() throws Exception {
     Set<String> odd = new HashSet<>();
-    for (String name : LocalCalls.classes()) {
+    for (String name : JdkFact.FOLLOWED.subjects()) {
       for (Method method : Class.forName(name.replace('/', '.')).getMethods()) {
         Class<?> type = method.getReturnType();
-        if (LocalCalls.methods().contains(method.getName())
+        if (JdkFact.KEEPS_NO_RECEIVER.holdsFor(method.getName())
             && !type.isPrimitive()
             && type != Object.class
             && type != Object[].class

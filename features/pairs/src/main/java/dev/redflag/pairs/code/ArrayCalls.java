@@ -1,5 +1,6 @@
 package dev.redflag.pairs.code;
 
+import dev.redflag.happensbefore.JdkFact;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,36 +16,6 @@ public final class ArrayCalls {
   public static final List<String> ALL =
       List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
 
-  /** Owners of methods that take arrays as objects. */
-  private static final Set<String> TAKE_OBJECTS =
-      Set.of(
-          "java/lang/System",
-          "java/lang/reflect/Array",
-          "java/lang/reflect/Method",
-          "java/lang/invoke/MethodHandle",
-          "java/lang/invoke/VarHandle",
-          "sun/misc/Unsafe");
-
-  /** Methods that also read the arrays that lie in those that they are handed. */
-  private static final Set<String> DEEP =
-      Set.of(
-          "java/util/Arrays.deepHashCode",
-          "java/util/Arrays.deepToString",
-          "java/util/Arrays.deepEquals",
-          "java/util/Objects.deepEquals");
-
-  /** Methods of {@code Arrays} that write to no argument. */
-  private static final Set<String> READING =
-      Set.of(
-          "asList",
-          "binarySearch",
-          "copyOf",
-          "copyOfRange",
-          "equals",
-          "hashCode",
-          "mismatch",
-          "toString");
-
   private ArrayCalls() {}
 
   /** Whether a call may write, or else may read, the elements of the argument at a position. */
@@ -54,9 +25,9 @@ public final class ArrayCalls {
       return position == (write ? 2 : 0);
     }
     boolean onlyReads =
-        (call.owner().equals("java/util/Arrays") && READING.contains(call.name()))
+        (call.owner().equals("java/util/Arrays") && JdkFact.WRITES_NO_ARRAY.holdsFor(call.name()))
             || (call.owner().equals("java/lang/String") && !call.name().startsWith("get"));
-    return (type.getSort() == Type.ARRAY || TAKE_OBJECTS.contains(call.owner()))
+    return (type.getSort() == Type.ARRAY || JdkFact.TAKES_ARRAY_AS_OBJECT.holdsFor(call.owner()))
         && !(write && onlyReads);
   }
 
@@ -71,7 +42,7 @@ public final class ArrayCalls {
 
   /** Whether it only reads, whatever lies in the arrays that it is handed too. */
   public static boolean isDeep(MethodCode.Call call) {
-    return DEEP.contains(call.owner() + '.' + call.name());
+    return JdkFact.READS_NESTED_ARRAYS.holdsFor(call.owner() + '.' + call.name());
   }
 
   /** The kinds of arrays that it may access, as variables. */
@@ -90,7 +61,8 @@ public final class ArrayCalls {
     for (Type argument : Type.getArgumentTypes(call.descriptor())) {
       if (argument.getSort() == Type.ARRAY) {
         arrays.add(kind(argument));
-      } else if (argument.getSort() == Type.OBJECT && TAKE_OBJECTS.contains(call.owner())) {
+      } else if (argument.getSort() == Type.OBJECT
+          && JdkFact.TAKES_ARRAY_AS_OBJECT.holdsFor(call.owner())) {
         arrays.addAll(ALL);
       }
     }

@@ -1,5 +1,6 @@
 package dev.redflag.pairs.code;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.flow.Producers;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +26,6 @@ import org.objectweb.asm.tree.analysis.SourceValue;
  * is unsound. A lock that the code has from elsewhere has no name, and is left out.
  */
 final class HeldLocks {
-  /** Classes of locks that one thread at a time has; a {@code Lock} may be the lock of readers. */
-  private static final Set<String> EXCLUSIVE =
-      Set.of(
-          "java/util/concurrent/locks/ReentrantLock",
-          "java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock");
 
   private static final String ANY = "java/util/concurrent/locks/Lock";
 
@@ -93,14 +89,14 @@ final class HeldLocks {
 
   private static boolean isLock(AbstractInsnNode insn) {
     return insn instanceof MethodInsnNode call
-        && EXCLUSIVE.contains(call.owner)
+        && JdkFact.EXCLUSIVE_LOCK.holdsFor(call.owner)
         && call.name.equals("lock")
         && call.desc.equals("()V");
   }
 
   private static boolean isUnlock(AbstractInsnNode insn) {
     return insn instanceof MethodInsnNode call
-        && (EXCLUSIVE.contains(call.owner) || call.owner.equals(ANY))
+        && (JdkFact.EXCLUSIVE_LOCK.holdsFor(call.owner) || call.owner.equals(ANY))
         && call.name.equals("unlock")
         && call.desc.equals("()V");
   }

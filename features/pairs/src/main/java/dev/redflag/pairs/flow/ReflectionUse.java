@@ -1,5 +1,6 @@
 package dev.redflag.pairs.flow;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.pairs.code.MethodCode;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -28,64 +29,6 @@ final class ReflectionUse {
 
   private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
 
-  /** Classes whose methods access fields without a field instruction. */
-  private static final Set<String> FIELD_ACCESSORS =
-      Set.of(
-          "java/lang/reflect/Field",
-          "java/lang/invoke/VarHandle",
-          "java/util/concurrent/atomic/AtomicReferenceFieldUpdater",
-          "java/io/ObjectInputStream",
-          "java/io/ObjectOutputStream",
-          "sun/misc/Unsafe",
-          "java/beans/Introspector");
-
-  private static final Set<String> BEAN_CLASSES =
-      Set.of(
-          "java/beans/Introspector",
-          "java/beans/PropertyDescriptor",
-          "java/beans/IndexedPropertyDescriptor",
-          "java/beans/EventHandler",
-          "java/beans/Statement",
-          "java/beans/Expression",
-          "java/beans/XMLDecoder",
-          "java/beans/XMLEncoder");
-
-  private static final Set<String> FIELD_HANDLE_FACTORIES =
-      Set.of(
-          "findGetter",
-          "findSetter",
-          "findStaticGetter",
-          "findStaticSetter",
-          "unreflectGetter",
-          "unreflectSetter");
-
-  private static final Set<String> OBJECT_CREATORS =
-      Set.of(
-          "newInstance",
-          "findConstructor",
-          "unreflectConstructor",
-          "forName",
-          "loadClass",
-          "ensureInitialized");
-
-  private static final Set<String> METHOD_FINDERS =
-      Set.of("getMethod", "getDeclaredMethod", "findVirtual", "findStatic", "findSpecial", "bind");
-
-  /** Methods that can return or call any method of a class. */
-  private static final Set<String> METHOD_LISTERS =
-      Set.of("getMethods", "getDeclaredMethods", "invokeDefault", "unreflectSpecial");
-
-  private static final Set<String> FIELD_FINDERS =
-      Set.of(
-          "getField",
-          "getDeclaredField",
-          "findVarHandle",
-          "findStaticVarHandle",
-          "findGetter",
-          "findSetter",
-          "findStaticGetter",
-          "findStaticSetter");
-
   private static final Set<String> FIELD_LISTERS = Set.of("getFields", "getDeclaredFields");
 
   private static final Set<String> STREAM_READERS = Set.of("readObject", "readUnshared");
@@ -113,11 +56,11 @@ final class ReflectionUse {
 
   /** Records a call of a method outside the program. */
   void noteCall(String owner, String method) {
-    if (FIELD_ACCESSORS.contains(owner)
-        || (owner.equals(LOOKUP) && FIELD_HANDLE_FACTORIES.contains(method))) {
+    if (JdkFact.ACCESSES_FIELDS.holdsFor(owner)
+        || (owner.equals(LOOKUP) && JdkFact.CREATES_FIELD_HANDLE.holdsFor(method))) {
       graph.exposeAllFields();
     }
-    noteIf(BEAN_CLASSES.contains(owner), Feature.INTROSPECTS_BEANS);
+    noteIf(JdkFact.INTROSPECTS_BEANS.holdsFor(owner), Feature.INTROSPECTS_BEANS);
     noteIf(method.equals("getRecordComponents"), Feature.LISTS_RECORD_COMPONENTS);
     noteIf(
         STREAM_READERS.contains(method) && owner.startsWith("java/io/Object"),
@@ -126,12 +69,12 @@ final class ReflectionUse {
         method.equals("toMethodHandle") || method.equals("varHandleInvoker"),
         Feature.CREATES_FIELD_HANDLES);
     if (isReflectionClass(owner)) {
-      noteIf(OBJECT_CREATORS.contains(method), Feature.CREATES_OBJECTS);
-      noteIf(METHOD_FINDERS.contains(method), Feature.FINDS_METHODS);
-      noteIf(METHOD_LISTERS.contains(method), Feature.LISTS_METHODS);
-      noteIf(FIELD_FINDERS.contains(method), Feature.FINDS_FIELDS);
+      noteIf(JdkFact.CREATES_OBJECTS.holdsFor(method), Feature.CREATES_OBJECTS);
+      noteIf(JdkFact.FINDS_METHOD.holdsFor(method), Feature.FINDS_METHODS);
+      noteIf(JdkFact.LISTS_METHODS.holdsFor(method), Feature.LISTS_METHODS);
+      noteIf(JdkFact.FINDS_FIELD.holdsFor(method), Feature.FINDS_FIELDS);
       noteIf(FIELD_LISTERS.contains(method), Feature.LISTS_FIELDS);
-      noteIf(FIELD_HANDLE_FACTORIES.contains(method), Feature.CREATES_FIELD_HANDLES);
+      noteIf(JdkFact.CREATES_FIELD_HANDLE.holdsFor(method), Feature.CREATES_FIELD_HANDLES);
     }
     if (method.equals("newProxyInstance") && !uses(Feature.CREATES_PROXIES)) {
       features.add(Feature.CREATES_PROXIES);

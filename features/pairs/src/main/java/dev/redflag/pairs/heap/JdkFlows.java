@@ -2,55 +2,23 @@ package dev.redflag.pairs.heap;
 
 import static dev.redflag.pairs.heap.ContainerTypes.OBJECT;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.heap.HeapObject.Kind;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
  * Models what JDK methods do with containers. By default every operand leaks and the result comes
- * from unanalyzed code. This class holds all exceptions to that rule, so a mistake here can hide a
- * race.
+ * from unanalyzed code. This class and its facts in {@link JdkFact} hold all exceptions to that
+ * rule, so a mistake here can hide a race.
  */
 @NullMarked
 final class JdkFlows {
   private static final String ARRAYS = "java/util/Arrays";
   private static final String COLLECTIONS = "java/util/Collections";
-
-  /**
-   * Methods of collections that return a view or an iterator. {@code entrySet} is absent because
-   * its entries are views too, and they travel through unanalyzed code.
-   */
-  private static final Set<String> VIEWS =
-      Set.of("iterator", "listIterator", "descendingIterator", "keySet", "values", "subList");
-
-  /** Methods that do not retain the collections that they are given. */
-  private static final Set<String> BULK_OPERATIONS =
-      Set.of("<init>", "addAll", "putAll", "removeAll", "retainAll", "containsAll");
-
-  private static final Set<String> ALGORITHMS =
-      Set.of("addAll", "sort", "reverse", "shuffle", "swap", "min", "max", "binarySearch");
-
-  private static final Set<String> ARRAY_ALGORITHMS =
-      Set.of("fill", "sort", "equals", "hashCode", "toString", "binarySearch", "mismatch");
-
-  /** Final classes whose methods retain no array. */
-  private static final Set<String> TEXTS =
-      Set.of("java/lang/String", "java/lang/StringBuilder", "java/lang/StringBuffer");
-
-  /** Classes besides the collections whose methods do not publish their receiver. */
-  private static final Set<String> PLAIN_RECEIVERS =
-      Set.of(
-          OBJECT,
-          "java/lang/CharSequence",
-          "java/lang/StringBuilder",
-          "java/util/BitSet",
-          "java/util/Iterator",
-          "java/util/ListIterator",
-          "java/util/StringTokenizer");
 
   private final PointsToGraph graph;
   private final ContainerTypes types;
@@ -92,11 +60,11 @@ final class JdkFlows {
   }
 
   private void addArgument(String owner, String name, Type type, Pointer argument) {
-    boolean algorithm = owner.equals(COLLECTIONS) && ALGORITHMS.contains(name);
+    boolean algorithm = owner.equals(COLLECTIONS) && JdkFact.COLLECTION_ALGORITHM.holdsFor(name);
     if (type.getSort() == Type.ARRAY
         && (algorithm
-            || TEXTS.contains(owner)
-            || (owner.equals(ARRAYS) && ARRAY_ALGORITHMS.contains(name))
+            || JdkFact.KEEPS_NO_ARRAY.holdsFor(owner)
+            || (owner.equals(ARRAYS) && JdkFact.ARRAY_ALGORITHM.holdsFor(name))
             || (isCollection(owner) && name.equals("toArray")))) {
       graph.loadElements(argument, graph.leaked);
       graph.storeElements(graph.outside(OBJECT), argument);
@@ -105,7 +73,7 @@ final class JdkFlows {
     if (owner.equals(ARRAYS) && name.equals("asList")) {
       graph.flow(argument, graph.listed);
     }
-    boolean bulk = isCollection(owner) && BULK_OPERATIONS.contains(name);
+    boolean bulk = isCollection(owner) && JdkFact.KEEPS_NO_COLLECTION.holdsFor(name);
     if (!((algorithm || bulk) && isCollection(type.getInternalName()))) {
       graph.flow(argument, graph.leaked);
     }
@@ -116,7 +84,7 @@ final class JdkFlows {
     Pointer receiver = operands.get(0);
     String returned = Type.getReturnType(call.descriptor()).getInternalName();
     boolean collection = isCollection(owner);
-    if (collection && VIEWS.contains(call.name())) {
+    if (collection && JdkFact.RETURNS_VIEW.holdsFor(call.name())) {
       graph.flow(receiver, graph.contentOf(create(Kind.VIEW, returned, result)));
     } else if (collection && call.signature().startsWith("toArray([")) {
       graph.addOutside(graph.contentOf(create(Kind.COPY, result.type, result)));
@@ -125,7 +93,7 @@ final class JdkFlows {
       graph.flow(receiver, result);
     } else {
       graph.addOutside(result);
-      if (!(collection || PLAIN_RECEIVERS.contains(owner)) || mayShowReceiver(call)) {
+      if (!(collection || JdkFact.PUBLISHES_NO_RECEIVER.holdsFor(owner)) || mayShowReceiver(call)) {
         graph.flow(receiver, graph.leaked);
       }
     }

@@ -3,12 +3,12 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -21,90 +21,6 @@ final class AccessPoints {
   /** In the order of the array opcodes. */
   static final List<String> ARRAYS =
       List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
-
-  /** The types whose instances may be shared synchronizers or collections. */
-  private static final Prefixes RECEIVERS =
-      Prefixes.of(
-          "java/util/",
-          "java/lang/Iterable",
-          "java/lang/AutoCloseable",
-          "java/lang/StringBuffer",
-          "java/lang/Thread",
-          "java/lang/Runtime",
-          "java/lang/invoke/VarHandle",
-          "java/io/Piped",
-          "sun/misc/Unsafe",
-          "jdk/internal/misc/Unsafe");
-
-  private static final Prefixes UNSHARED =
-      Prefixes.of(
-          "java/util/function/",
-          "java/util/stream/",
-          "java/util/regex/",
-          "java/util/logging/",
-          "java/util/Optional",
-          "java/util/concurrent/TimeUnit",
-          "java/util/concurrent/Executors",
-          "java/util/concurrent/ThreadLocalRandom",
-          "java/lang/ThreadLocal",
-          "java/lang/Thread$",
-          "java/lang/RuntimeException");
-
-  /** Methods that no other thread can influence or observe. */
-  private static final Set<String> LOCAL_METHODS =
-      Set.of(
-          "<init>",
-          "wait",
-          "notify",
-          "notifyAll",
-          "getClass",
-          "getName",
-          "getId",
-          "threadId",
-          "setName",
-          "setDaemon",
-          "setUncaughtExceptionHandler",
-          "getContextClassLoader",
-          "newUpdater",
-          "newCondition",
-          "readLock",
-          "writeLock");
-
-  private static final Set<String> STATIC_POINTS =
-      Set.of(
-          "java/lang/System.exit",
-          "java/lang/Thread.interrupted",
-          "java/lang/Thread.activeCount",
-          "java/lang/Thread.enumerate",
-          "java/lang/Thread.getAllStackTraces");
-
-  /** The calls that use the file system, which is shared like a variable. */
-  private static final Prefixes FILE_CALLS =
-      Prefixes.of(
-          "java/nio/file/Files.",
-          "java/nio/channels/FileChannel.",
-          "java/io/RandomAccessFile.",
-          "java/io/FileInputStream.<init>",
-          "java/io/FileOutputStream.<init>",
-          "java/io/FileReader.<init>",
-          "java/io/FileWriter.<init>",
-          "java/io/File.exists",
-          "java/io/File.isFile",
-          "java/io/File.isDirectory",
-          "java/io/File.length",
-          "java/io/File.list",
-          "java/io/File.createNewFile",
-          "java/io/File.mkdir",
-          "java/io/File.renameTo",
-          "java/io/File.delete");
-
-  private static final Prefixes RANDOM_CALLS =
-      Prefixes.of(
-          "java/util/Random.next",
-          "java/util/concurrent/ThreadLocalRandom.next",
-          "java/lang/Math.random",
-          "java/util/random/",
-          "java/util/Collections.shuffle");
 
   /**
    * Mockito runs these inside Object.equals, and so inside any JDK code, whatever locks it holds.
@@ -158,8 +74,8 @@ final class AccessPoints {
       if (code.original[i] instanceof MethodInsnNode call
           && call.getOpcode() != Opcodes.INVOKESTATIC
           && (call.owner.startsWith("java/util/concurrent/") || call.owner.equals("java/util/Map"))
-          && !UNSHARED.match(call.owner)
-          && !LOCAL_METHODS.contains(call.name)) {
+          && !JdkFact.UNSHARED.holdsFor(call.owner)
+          && !JdkFact.THREAD_LOCAL_EFFECT.holdsFor(call.name)) {
         code.below(
             call,
             Type.getArgumentTypes(call.desc),
@@ -209,12 +125,12 @@ final class AccessPoints {
 
   private void weaveCall(int index, MethodInsnNode call) {
     String qualified = call.owner + '.' + call.name;
-    if (RANDOM_CALLS.match(qualified)) {
+    if (JdkFact.RANDOM.holdsFor(qualified)) {
       code.before(call, ExploreHooks.call("drawing", "()V"));
     }
     boolean handle =
         sites.isProject() && qualified.startsWith("java/lang/invoke/MethodHandle.invoke");
-    if (handle || FILE_CALLS.match(qualified)) {
+    if (handle || JdkFact.USES_FILES.holdsFor(qualified)) {
       code.before(
           call,
           sites.newPoint(index, Operation.CALL, ExploreHooks.subjectOf(call.owner, call.name)),
@@ -222,7 +138,7 @@ final class AccessPoints {
     } else if (qualified.equals("java/lang/reflect/Method.invoke")) {
       Type[] arguments = {Type.getType(Object[].class)};
       passReceiver(index, arguments, sites.newPoint(index, Operation.CALL, "Method.invoke"));
-    } else if (!LOCAL_METHODS.contains(call.name)) {
+    } else if (!JdkFact.THREAD_LOCAL_EFFECT.holdsFor(call.name)) {
       weaveJdkCall(index, call);
     }
   }
@@ -230,8 +146,8 @@ final class AccessPoints {
   private void weaveJdkCall(int index, MethodInsnNode call) {
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
     String owner = unsafe ? call.owner : declarations.jdkOwner(call.owner, call.name, call.desc);
-    boolean unshared = UNSHARED.match(owner);
-    if ((unshared || !RECEIVERS.match(owner)) && ProgressMarks.consumes(owner, call)) {
+    boolean unshared = JdkFact.UNSHARED.holdsFor(owner);
+    if ((unshared || !JdkFact.SHAREABLE.holdsFor(owner)) && ProgressMarks.consumes(owner, call)) {
       count(index);
     } else if (ProgressMarks.appends(owner, call)) {
       mark(index, "appending");
@@ -243,10 +159,10 @@ final class AccessPoints {
     Type[] arguments = Type.getArgumentTypes(call.desc);
     if (call.getOpcode() == Opcodes.INVOKESTATIC) {
       if (owner.startsWith("java/util/concurrent/")
-          || STATIC_POINTS.contains(owner + '.' + call.name)) {
+          || JdkFact.GLOBAL_EFFECT.holdsFor(owner + '.' + call.name)) {
         insert(index, "point", Operation.CALL, subject);
       }
-    } else if (RECEIVERS.match(owner)) {
+    } else if (JdkFact.SHAREABLE.holdsFor(owner)) {
       passReceiver(index, arguments, sites.point(index, Operation.CALL, subject));
       progress.weaveSharedCall(index, call);
     } else if (call.itf && mayBeShared(call.owner)) {
@@ -261,7 +177,7 @@ final class AccessPoints {
    */
   private boolean mayBeShared(String type) {
     for (String supertype : declarations.jdkSupertypes(type)) {
-      if (RECEIVERS.match(supertype) && !UNSHARED.match(supertype)) {
+      if (JdkFact.SHAREABLE.holdsFor(supertype) && !JdkFact.UNSHARED.holdsFor(supertype)) {
         return true;
       }
     }

@@ -4,6 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 import static dev.redflag.instrument.mode.explore.MemoryAccesses.hook;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.config.UnsafeModes;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
@@ -31,38 +32,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
   private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
 
-  private static final Prefixes ATOMICS =
-      Prefixes.of(
-          "java/util/concurrent/atomic/AtomicBoolean",
-          "java/util/concurrent/atomic/AtomicInteger",
-          "java/util/concurrent/atomic/AtomicLong",
-          "java/util/concurrent/atomic/AtomicReference");
-
   private static final Prefixes JDK = Prefixes.of("java/", "javax/", "jdk/", "sun/", "com/sun/");
-
-  /** The calls that do not synchronize, or only as the detector knows, whatever their operands. */
-  private static final Prefixes KNOWN =
-      Prefixes.of(
-          "java/lang/Object.getClass",
-          "java/lang/Object.wait",
-          "java/lang/Object.notify",
-          "java/lang/System.nanoTime",
-          "java/lang/System.currentTimeMillis",
-          "java/lang/Thread.currentThread",
-          "java/lang/Thread.getName",
-          "java/lang/Thread.sleep",
-          "java/lang/Thread.yield",
-          "java/lang/Thread.onSpinWait",
-          "java/lang/Thread.start",
-          "java/lang/Thread.join",
-          "java/util/Objects.requireNonNull",
-          "java/util/concurrent/TimeUnit.",
-          "java/util/concurrent/CountDownLatch.await",
-          "java/util/concurrent/CountDownLatch.countDown",
-          "java/util/concurrent/locks/Lock.lock",
-          "java/util/concurrent/locks/Lock.unlock",
-          "java/util/concurrent/locks/ReentrantLock.lock",
-          "java/util/concurrent/locks/ReentrantLock.unlock");
 
   void weave(int index, MethodInsnNode call) {
     boolean unsafe = call.owner.endsWith("/misc/Unsafe");
@@ -87,7 +57,7 @@ record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
     } else {
       reportResult(call, call.desc);
     }
-    if (mode == 0 && !KNOWN.match(owner + '.' + call.name)) {
+    if (mode == 0 && !JdkFact.MODELLED_MEMORY_EFFECT.holdsFor(owner + '.' + call.name)) {
       boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
       boolean constructs = call.name.equals("<init>");
       boolean ofPlainClass =
@@ -144,9 +114,10 @@ record MemoryCalls(MethodCode code, Sites sites, Declarations declarations) {
     if (call.getOpcode() == Opcodes.INVOKESTATIC) {
       return 0;
     }
-    String name = ATOMICS.match(owner) ? asVarHandleMethod(call.name) : call.name;
+    String name =
+        JdkFact.ATOMIC_VARIABLE.holdsFor(owner) ? asVarHandleMethod(call.name) : call.name;
     int mode = 0;
-    if (owner.equals(VAR_HANDLE) || ATOMICS.match(owner)) {
+    if (owner.equals(VAR_HANDLE) || JdkFact.ATOMIC_VARIABLE.holdsFor(owner)) {
       mode = AccessModes.of(name);
     } else if (owner.endsWith("/misc/Unsafe") && call.desc.startsWith("(" + OBJECT + "J")) {
       mode = UnsafeModes.of(name);

@@ -2,6 +2,7 @@ package dev.redflag.instrument.mode.explore;
 
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
@@ -21,23 +22,6 @@ final class ProgressMarks {
   /** The methods whose last argument is a value that they store. */
   private static final Prefixes STORING =
       Prefixes.of("set", "lazySet", "getAndSet", "compareAnd", "weakCompareAnd");
-
-  /** The JDK types whose instances have no position or content that a loop could use up. */
-  private static final Prefixes INEXHAUSTIBLE =
-      Prefixes.of(
-          "java/lang/Object.",
-          "java/lang/String.",
-          "java/lang/Class.",
-          "java/lang/Enum.",
-          "java/lang/Boolean.",
-          "java/lang/Integer.",
-          "java/lang/Long.",
-          "java/lang/Runnable.",
-          "java/time/",
-          "java/util/function/",
-          "java/util/logging/",
-          "java/util/Optional",
-          "java/util/concurrent/TimeUnit.");
 
   /**
    * The calls that add text. A loop that only logs makes no progress, but one may fill a buffer.
@@ -108,7 +92,7 @@ final class ProgressMarks {
   static boolean consumes(String owner, MethodInsnNode call) {
     return call.getOpcode() != Opcodes.INVOKESTATIC
         && (owner.startsWith("java/") || owner.startsWith("javax/"))
-        && !INEXHAUSTIBLE.match(owner + '.' + call.name)
+        && !JdkFact.INEXHAUSTIBLE.holdsFor(owner + '.' + call.name)
         && !appends(owner, call)
         && !call.name.equals("<init>")
         && (!QUERIES.match(call.name) || owner.endsWith("Buffer"));

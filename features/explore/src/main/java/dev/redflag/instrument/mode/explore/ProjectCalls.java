@@ -3,9 +3,9 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.thread.Prefixes;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -15,28 +15,6 @@ import org.objectweb.asm.tree.VarInsnNode;
  * of every step, and the first step of each call into a library.
  */
 final class ProjectCalls {
-  /** The JDK classes whose methods neither synchronize nor call the program. */
-  private static final Prefixes PURE =
-      Prefixes.of(
-          "java/lang/String.",
-          "java/lang/StringBuilder.",
-          "java/lang/Math.",
-          "java/lang/Integer.",
-          "java/lang/Long.",
-          "java/lang/Double.",
-          "java/lang/Float.",
-          "java/lang/Boolean.",
-          "java/lang/Character.",
-          "java/lang/Byte.",
-          "java/lang/Short.",
-          "java/lang/Enum.",
-          "java/lang/Object.<init>",
-          "java/lang/Object.getClass",
-          "java/lang/Record.",
-          "java/lang/System.arraycopy",
-          "java/util/Objects.",
-          "java/util/Arrays.",
-          "[");
 
   private ProjectCalls() {}
 
@@ -48,7 +26,7 @@ final class ProjectCalls {
     int outerCall = code.scratch;
     for (int i = 0; i < code.original.length; i++) {
       if (code.original[i] instanceof MethodInsnNode call
-          && !PURE.match(call.owner + '.' + call.name)
+          && !JdkFact.PURE.holdsFor(call.owner + '.' + call.name)
           && !call.name.startsWith("$")) {
         code.before(
             call,

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.mode.escape;
 
+import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.flow.Producers;
 import dev.redflag.instrument.flow.ValueSources;
 import java.util.ArrayDeque;
@@ -27,15 +28,6 @@ import org.objectweb.asm.tree.analysis.SourceValue;
  */
 @NullMarked
 final class FreshAccesses extends Producers {
-  private static final Set<String> COLLECTIONS =
-      Set.of(
-          "java/util/ArrayList",
-          "java/util/HashMap",
-          "java/util/HashSet",
-          "java/util/LinkedHashMap",
-          "java/util/LinkedHashSet",
-          "java/util/TreeMap",
-          "java/util/TreeSet");
 
   /** Their methods that access only the receiver, and do not publish it. */
   private static final Set<String> FILLING = Set.of("add", "put");
@@ -116,7 +108,8 @@ final class FreshAccesses extends Producers {
     }
     return insn.getOpcode() == Opcodes.NEWARRAY
         || insn.getOpcode() == Opcodes.ANEWARRAY
-        || (insn.getOpcode() == Opcodes.NEW && COLLECTIONS.contains(((TypeInsnNode) insn).desc));
+        || (insn.getOpcode() == Opcodes.NEW
+            && JdkFact.FRESH_COLLECTION.holdsFor(((TypeInsnNode) insn).desc));
   }
 
   private void addEscape(AbstractInsnNode insn, SourceValue value) {

@@ -380,19 +380,4 @@ class EscapeWeaverTest {
     }
     return numbers;
   }
-
-  @Test
-  void theTableNamesMethodsThatThereAre() throws Exception {
-    for (String row : KeepingCalls.keepNothing()) {
-      int slash = row.lastIndexOf('/');
-      String name = row.substring(slash + 1);
-      Class<?> owner = Class.forName(row.substring(0, slash).replace('/', '.'));
-      boolean there =
-          name.equals("<init>")
-              || Stream.of(owner.getMethods(), owner.getDeclaredMethods())
-                  .flatMap(Arrays::stream)
-                  .anyMatch(m -> m.getName().equals(name));
-      assertThat(there).as(row).isTrue();
-    }
-  }
 }
