@@ -1,5 +1,6 @@
 package dev.redflag.runtime.handle;
 
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.NamedField;
 import dev.redflag.runtime.shadow.IdentityEntry;
@@ -260,13 +261,10 @@ public final class HandleTargets extends IdentityTable<HandleTargets.Entry> {
   }
 
   private static long offset(Object of, String field) {
-    for (Class<?> c = of.getClass(); c != null; c = c.getSuperclass()) {
-      try {
-        return Memory.U.objectFieldOffset(c, field);
-      } catch (InternalError e) {
-        // declared above
-      }
+    long offset = DeclaredFields.inheritedOffset(of.getClass(), field);
+    if (offset < 0) {
+      throw new NoSuchFieldError(of.getClass().getName() + "." + field);
     }
-    throw new NoSuchFieldError(of.getClass().getName() + "." + field);
+    return offset;
   }
 }

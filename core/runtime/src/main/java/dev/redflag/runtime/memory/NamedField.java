@@ -35,14 +35,7 @@ public final class NamedField {
 
   @DontInline
   private long find(Class<?> from) {
-    Declared uppermost = null;
-    for (Class<?> c = from; c != null; c = c.getSuperclass()) {
-      try {
-        uppermost = new Declared(c, Memory.offset(c, name), found);
-      } catch (InternalError notHere) {
-        continue;
-      }
-    }
+    Declared uppermost = uppermost(from);
     if (uppermost == null) {
       throw new NoSuchFieldError(from.getName() + "." + name);
     }
@@ -50,5 +43,13 @@ public final class NamedField {
       found = uppermost;
     }
     return uppermost.offset;
+  }
+
+  /** Searches from the top, so that a field of the JDK needs no reflection on a program's class. */
+  private Declared uppermost(Class<?> c) {
+    Declared above = c.getSuperclass() == null ? null : uppermost(c.getSuperclass());
+    return above == null && DeclaredFields.has(c, name)
+        ? new Declared(c, Memory.offset(c, name), found)
+        : above;
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.shadow;
 
+import dev.redflag.runtime.memory.InjectedFields;
 import dev.redflag.runtime.memory.Memory;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -41,10 +42,11 @@ public final class EntryFields {
 
     @Override
     protected Layout create(Object type, int hash) {
-      long offset = NONE;
-      for (Class<?> c = (Class<?>) type; c != null && offset == NONE; c = c.getSuperclass()) {
-        offset = declaredOffset(c);
+      Class<?> c = (Class<?>) type;
+      while (c != null && neverDeclaresField(c)) { // Avoids the cost of a failed lookup.
+        c = c.getSuperclass();
       }
+      long offset = c == null ? NONE : InjectedFields.inheritedOffset(c, NAME, Object.class);
       return new Layout(type, hash, offset);
     }
   }
@@ -57,7 +59,7 @@ public final class EntryFields {
 
   /** Returns true if a loaded class itself declares the field. */
   public static boolean isDeclaredBy(Class<?> c) {
-    return declaredOffset(c) != NONE;
+    return InjectedFields.offset(c, NAME, Object.class) != NONE;
   }
 
   /** Returns the offset of an object's field, or {@link #NONE}. */
@@ -75,15 +77,8 @@ public final class EntryFields {
     return layout.offset;
   }
 
-  private static long declaredOffset(Class<?> c) {
-    boolean inJavaBase = c.getModule().equals(Object.class.getModule());
-    if (c.isArray() || (inJavaBase && !c.getName().startsWith("java.util.concurrent."))) {
-      return NONE; // Avoids the cost of the exception.
-    }
-    try {
-      return Memory.U.objectFieldOffset(c, NAME);
-    } catch (InternalError noSuchField) {
-      return NONE;
-    }
+  private static boolean neverDeclaresField(Class<?> c) {
+    return c.getModule().equals(Object.class.getModule())
+        && !c.getName().startsWith("java.util.concurrent.");
   }
 }

@@ -1,5 +1,7 @@
 package dev.redflag.runtime.site;
 
+import dev.redflag.runtime.memory.DeclaredFields;
+import dev.redflag.runtime.memory.InjectedFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.TableShadow;
 import java.util.ArrayList;
@@ -92,7 +94,29 @@ public final class ClassRecords {
 
   /** Returns whether a loaded class has the injected field of that name. */
   public static boolean hasMember(Class<?> c, String member) {
-    return MemberOffsets.offset(c, member) >= 0;
+    boolean isWord =
+        member.startsWith("$redflag$w")
+            || member.startsWith("$redflag$r")
+            || member.equals(ClassUse.USER_FIELD);
+    return InjectedFields.offset(c, member, isWord ? long.class : Object.class) >= 0;
+  }
+
+  /**
+   * Returns whether a loaded class itself declares a field. For a class that was woven, this does
+   * not load the types of its fields.
+   */
+  public static boolean declares(Class<?> c, String field) {
+    ClassRecord record =
+        c.getClassLoader() == null ? null : classRecord(c.getName(), c.getClassLoader());
+    if (record == null) {
+      return DeclaredFields.has(c, field);
+    }
+    for (FieldRecord declared : record.fields) {
+      if (declared.name().equals(field)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the record of a class, if it was woven. */

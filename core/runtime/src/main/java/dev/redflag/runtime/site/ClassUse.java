@@ -1,5 +1,6 @@
 package dev.redflag.runtime.site;
 
+import dev.redflag.runtime.memory.InjectedFields;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,7 +101,7 @@ public final class ClassUse {
       return known.offset;
     }
     type = declaringClassOf(instance);
-    long offset = type == null ? -1 : MemberOffsets.offset(type, USER_FIELD);
+    long offset = type == null ? -1 : InjectedFields.offset(type, USER_FIELD, long.class);
     layout = new Layout(new WeakReference<>(type), offset);
     return offset;
   }

@@ -39,6 +39,9 @@ public final class MemberOffsets {
 
   private long objectRead = -1;
 
+  /** Whether a member was found. A class has all members of its record, or none. */
+  private boolean hasMembers;
+
   MemberOffsets(Class<?> c, ClassRecord record) {
     above = RuntimeConfig.get().layout() == ShadowLayout.OBJECT ? above(c) : null;
     firstOrdinal = above == null ? 0 : above.endOrdinal;
@@ -111,14 +114,13 @@ public final class MemberOffsets {
   }
 
   /** The offset of a woven member, or -1 where the class lacks it. */
-  static long offset(Class<?> c, String member) {
+  private long offset(Class<?> c, String member) {
     if (member == null) {
       return -1;
     }
-    try {
-      return Memory.U.objectFieldOffset(c, member);
-    } catch (InternalError e) { // woven without members
-      return -1;
+    if (!hasMembers) {
+      hasMembers = ClassRecords.hasMember(c, member);
     }
+    return hasMembers ? Memory.offset(c, member) : -1;
   }
 }

@@ -12,8 +12,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class StaticOffsets {
-  /** Whether the lookup by name has failed once. Racy: a stale value only repeats the attempt. */
-  private static boolean refused;
+  private static final boolean FOUND_BY_NAME = Runtime.version().feature() <= 25;
 
   private StaticOffsets() {}
 
@@ -23,12 +22,8 @@ public final class StaticOffsets {
    * @throws LinkageError if the field, or the type of another field of the class, is missing
    */
   public static long of(Class<?> declaring, String name) {
-    if (!refused) {
-      try {
-        return Memory.U.objectFieldOffset(declaring, name);
-      } catch (InternalError | IllegalArgumentException e) {
-        refused = true;
-      }
+    if (FOUND_BY_NAME && ClassRecords.declares(declaring, name)) {
+      return Memory.offset(declaring, name);
     }
     try {
       return Memory.U.staticFieldOffset(declaring.getDeclaredField(name));

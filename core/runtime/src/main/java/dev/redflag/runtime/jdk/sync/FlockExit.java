@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.sync;
 
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.thread.CallFrame;
@@ -19,15 +20,7 @@ record FlockExit(boolean virtual) implements Step {
   private static final String FLOCK_CONTAINER = "jdk.internal.misc.ThreadFlock$ThreadContainerImpl";
 
   /** The offset of {@code Thread.container}, or -1 on a JDK without that field. */
-  private static final long CONTAINER = containerOffset();
-
-  private static long containerOffset() {
-    try {
-      return Memory.offset(Thread.class, "container");
-    } catch (InternalError missing) {
-      return -1;
-    }
-  }
+  private static final long CONTAINER = DeclaredFields.offset(Thread.class, "container");
 
   @Override
   public void run(ThreadState t, CallFrame f) {

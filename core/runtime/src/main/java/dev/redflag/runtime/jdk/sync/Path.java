@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.sync;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.thread.CallFrame;
 
 /**
@@ -117,10 +118,8 @@ public final class Path {
       first = first.getSuperclass();
     }
     for (Class<?> c = first; c != null; c = c.getSuperclass()) {
-      try {
-        return new Found(c, Memory.U.objectFieldOffset(c, name));
-      } catch (InternalError notHere) {
-        continue;
+      if (ClassRecords.declares(c, name)) {
+        return new Found(c, Memory.offset(c, name));
       }
     }
     if (optional) {

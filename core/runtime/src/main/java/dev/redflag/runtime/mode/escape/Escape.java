@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.escape;
 
+import dev.redflag.runtime.memory.InjectedFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import jdk.internal.vm.annotation.DontInline;
@@ -155,11 +156,7 @@ public final class Escape {
 
   /** Whether a class that is loaded, and not of the JDK, has the mark as a member of its own. */
   public static boolean isMarked(Class<?> c) {
-    try {
-      return Memory.U.objectFieldOffset(c, TrackedClass.MARK) >= 0;
-    } catch (InternalError e) { // it has none
-      return false;
-    }
+    return InjectedFields.offset(c, TrackedClass.MARK, boolean.class) >= 0;
   }
 
   /** Whether everything counts as shared. */

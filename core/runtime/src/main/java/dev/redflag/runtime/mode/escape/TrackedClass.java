@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.escape;
 
+import dev.redflag.runtime.memory.InjectedFields;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -112,11 +113,7 @@ final class TrackedClass {
   }
 
   private static long place(Class<?> type) {
-    try {
-      return Memory.U.objectFieldOffset(topOf(type), MARK);
-    } catch (InternalError e) { // it was not woven
-      return -1;
-    }
+    return InjectedFields.offset(topOf(type), MARK, boolean.class);
   }
 
   private static boolean isAllWoven(Class<?> type) {

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.jdk.objects.buffers;
 
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 
 /**
@@ -19,15 +20,18 @@ record BufferLayout(long bytes, long allocated, int shift) {
 
   private static final Class<?> BUFFER = Memory.jdkClass("java.nio.Buffer");
   private static final Class<?> BYTES = Memory.jdkClass("java.nio.ByteBuffer");
-  private static final long ADDRESS = offset(BUFFER, "address");
-  private static final long ARRAY = offset(BYTES, "hb");
+  private static final long ADDRESS = DeclaredFields.inheritedOffset(BUFFER, "address");
+  private static final long ARRAY = DeclaredFields.inheritedOffset(BYTES, "hb");
 
   /** Where the first element of a {@code byte[]} lies. */
   private static final long FIRST = Memory.BYTES;
 
   /** The layout of a class of buffers; of all whose rows name their elements. */
   static BufferLayout of(Class<?> c) {
-    return new BufferLayout(offset(c, "bb"), offset(c, "att"), shift(c));
+    return new BufferLayout(
+        DeclaredFields.inheritedOffset(c, "bb"),
+        DeclaredFields.inheritedOffset(c, "att"),
+        shift(c));
   }
 
   private static int shift(Class<?> c) {
@@ -46,17 +50,6 @@ record BufferLayout(long bytes, long allocated, int shift) {
       }
     }
     return 0;
-  }
-
-  private static long offset(Class<?> c, String field) {
-    for (Class<?> k = c; k != null && k != Object.class; k = k.getSuperclass()) {
-      try {
-        return Memory.U.objectFieldOffset(k, field);
-      } catch (InternalError notHere) {
-        continue;
-      }
-    }
-    return -1;
   }
 
   /** The array behind a view of a heap buffer; null where it is of a direct one, or no view. */

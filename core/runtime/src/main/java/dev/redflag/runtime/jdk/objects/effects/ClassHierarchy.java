@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.objects.effects;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.Sites;
 import java.lang.reflect.Method;
@@ -126,10 +127,8 @@ public final class ClassHierarchy {
       c = c.getSuperclass();
     }
     for (; c != null; c = c.getSuperclass()) {
-      try {
-        return Memory.U.objectFieldOffset(c, field);
-      } catch (InternalError notHere) {
-        // A superclass may declare it.
+      if (ClassRecords.declares(c, field)) {
+        return Memory.offset(c, field);
       }
     }
     throw new IllegalStateException("no field " + field + " in " + row.name());

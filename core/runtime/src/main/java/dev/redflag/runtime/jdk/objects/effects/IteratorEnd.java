@@ -87,22 +87,26 @@ record IteratorEnd(long cursor, How how, long limit, long inner) {
             of(c, "cursor", How.INDEX_OF_ARRAY, "snapshot", -1);
         default -> null;
       };
-    } catch (ClassNotFoundException | InternalError otherJdk) {
+    } catch (ReflectiveOperationException otherJdk) {
       return null; // a field has another name: every call counts as one that goes on
     }
   }
 
-  private static IteratorEnd of(Class<?> c, String cursor, How how) {
-    return new IteratorEnd(Memory.U.objectFieldOffset(c, cursor), how, -1, -1);
+  private static IteratorEnd of(Class<?> c, String cursor, How how) throws NoSuchFieldException {
+    return new IteratorEnd(offset(c, cursor), how, -1, -1);
   }
 
-  private static IteratorEnd of(Class<?> c, String cursor, How how, String limit, long inner) {
-    return new IteratorEnd(
-        Memory.U.objectFieldOffset(c, cursor), how, Memory.U.objectFieldOffset(c, limit), inner);
+  private static IteratorEnd of(Class<?> c, String cursor, How how, String limit, long inner)
+      throws NoSuchFieldException {
+    return new IteratorEnd(offset(c, cursor), how, offset(c, limit), inner);
   }
 
-  private static long innerOf(String className, String field) throws ClassNotFoundException {
-    return Memory.U.objectFieldOffset(Class.forName(className, false, null), field);
+  private static long innerOf(String className, String field) throws ReflectiveOperationException {
+    return offset(Class.forName(className, false, null), field);
+  }
+
+  private static long offset(Class<?> c, String field) throws NoSuchFieldException {
+    return Memory.U.objectFieldOffset(c.getDeclaredField(field));
   }
 
   /** Whether {@code next}, or {@code previous}, would throw. */

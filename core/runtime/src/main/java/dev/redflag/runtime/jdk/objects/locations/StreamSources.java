@@ -1,5 +1,6 @@
 package dev.redflag.runtime.jdk.objects.locations;
 
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 
 /**
@@ -65,14 +66,7 @@ public final class StreamSources {
   }
 
   private static long offset(Class<?> c, String field) {
-    if (c == null) {
-      return -1;
-    }
-    try {
-      return Memory.U.objectFieldOffset(c, field);
-    } catch (InternalError e) {
-      return -1; // of another JDK
-    }
+    return c == null ? -1 : DeclaredFields.offset(c, field);
   }
 
   /**

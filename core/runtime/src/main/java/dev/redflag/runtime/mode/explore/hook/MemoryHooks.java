@@ -90,7 +90,7 @@ public final class MemoryHooks {
         reads.model().catchUp(t);
         reads.onFence(me, true, true);
       }
-    } catch (LinkageError | InternalError missingField) {
+    } catch (LinkageError missingField) {
       reads.stop();
     } finally {
       t.inRuntime = outer;

@@ -5,6 +5,7 @@ import dev.redflag.runtime.handle.HandleTarget;
 import dev.redflag.runtime.handle.HandleTargets;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.StaticOffsets;
 import java.lang.reflect.Array;
@@ -61,6 +62,9 @@ public final class Variables {
     Map<String, Long> known = OFFSETS.get(owner);
     Long offset = known.get(name);
     if (offset == null) {
+      if (!ClassRecords.declares(owner, name)) {
+        throw new NoSuchFieldError(name);
+      }
       offset = isStatic ? StaticOffsets.of(owner, name) : Memory.offset(owner, name);
       known.put(name, offset);
     }
