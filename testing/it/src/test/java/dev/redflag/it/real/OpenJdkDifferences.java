@@ -9,6 +9,7 @@ record OpenJdkDifferences(List<Difference> all) {
   static final String EXPLORE = "explore";
 
   private static final String TIMING = "timing";
+  private static final Set<String> KINDS_OF_RUN = Set.of(TIMING, "suspends");
   private static final Set<String> KINDS =
       Set.of(TIMING, "too long", "uncaught", "spurious wake-up", "observes", "outside control");
 
@@ -19,7 +20,7 @@ record OpenJdkDifferences(List<Difference> all) {
    * Reads the lines of the table.
    *
    * @throws IllegalArgumentException if a line is malformed, or excuses the detector for anything
-   *     but timing
+   *     but timing and {@code Thread.suspend}
    */
   static OpenJdkDifferences parse(List<String> lines) {
     return new OpenJdkDifferences(lines.stream().map(OpenJdkDifferences::lineOf).toList());
@@ -31,7 +32,7 @@ record OpenJdkDifferences(List<Difference> all) {
         columns.length == 4
             && !columns[3].isBlank()
             && (columns[1].equals(RUN)
-                ? columns[2].equals(TIMING)
+                ? KINDS_OF_RUN.contains(columns[2])
                 : (columns[1].equals(EXPLORE) && KINDS.contains(columns[2])));
     if (!valid) {
       throw new IllegalArgumentException("'" + line + "' is no accepted difference");

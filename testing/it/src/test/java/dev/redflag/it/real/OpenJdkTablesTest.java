@@ -33,7 +33,7 @@ class OpenJdkTablesTest {
   }
 
   @Test
-  void onlyTimingExcusesTheDetector() {
+  void onlyTimingAndSuspensionExcuseTheDetector() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> OpenJdkDifferences.parse(List.of("Shop\trun\tobserves\tIts stack.")));
   }
