@@ -98,6 +98,13 @@
               <skip>${maven.test.skip}</skip>
               <artifactItems>
                 <artifactItem><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><outputDirectory>${frameworks}/h2</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.20.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>opentelemetry.jar</destFileName></artifactItem>
+                <artifactItem><groupId>co.elastic.apm</groupId><artifactId>elastic-apm-agent</artifactId><version>1.55.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>elastic.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.13</version><classifier>runtime</classifier><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>jacoco.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.aspectj</groupId><artifactId>aspectjweaver</artifactId><version>1.9.24</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>aspectj.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>1.12.0</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.clojure</groupId><artifactId>spec.alpha</artifactId><version>0.5.238</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.clojure</groupId><artifactId>core.specs.alpha</artifactId><version>0.4.74</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.jodah</groupId><artifactId>typetools</artifactId><version>0.6.3</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.modelmapper</groupId><artifactId>modelmapper</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.openjdk.jol</groupId><artifactId>jol-core</artifactId><version>0.17</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>

@@ -14,6 +14,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.EndReport;
 import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.report.session.BuildToolMark;
 import java.io.IOException;
@@ -36,14 +37,16 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
         return;
       }
     }
+    Map<Option, String> texts = Map.of();
     try {
-      Map<Option, String> texts = OptionReader.read(argument, System::getProperty, System::getenv);
+      texts = OptionReader.read(argument, System::getProperty, System::getenv);
       Options options = Options.of(texts);
       BuildToolMark.Role tool = options.launch() == null ? null : buildToolRole();
       if (tool != null && !options.reporting().checkBuildTool()) {
         BuildToolMark.leave(options.launch(), tool); // Notifies the launcher.
       } else {
         ModuleAccess.open(instrumentation);
+        OtherAgents.noteEarlier(instrumentation);
         AgentMode mode = mode(options, texts);
         EndReport report = AgentRun.start(mode, options, instrumentation);
         boolean inBackground = AgentRun.reportsInBackground(mode, options);
@@ -55,8 +58,13 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
       }
     } catch (OptionException | SuppressionException e) {
       StandardError.say("detection is off: " + e.getMessage() + ".");
+      AgentRun.recordFailedStart(texts.get(Option.LAUNCH), e);
     } catch (IOException e) {
       StandardError.say("detection is off: the directory of redflag run is gone (" + e + ").");
+      AgentRun.recordFailedStart(texts.get(Option.LAUNCH), e);
+    } catch (RuntimeException | Error e) {
+      AgentRun.recordFailedStart(texts.get(Option.LAUNCH), e);
+      throw e;
     }
   }
 

@@ -50,6 +50,14 @@ class ExitStatusIT {
   }
 
   @Test
+  void aJvmWhoseAgentCannotStartStillRunsAndEndsWith70() {
+    Outcome outcome = run(List.of(), "-Dredflag.history=0", "programs.Racy");
+    assertThat(outcome.stdout()).isEqualTo("ran\n");
+    assertThat(outcome.stderr()).contains("the agent could not start in a JVM: option 'history'");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
+  }
+
+  @Test
   void aJvmThatCannotWriteItsFindingsEndsWith70() {
     Outcome outcome = run(List.of(), "programs.Odd", "blocked");
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);

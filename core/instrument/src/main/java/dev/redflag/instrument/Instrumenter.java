@@ -133,6 +133,12 @@ public final class Instrumenter {
     return new Instrumenter(this, Pruning.OFF, annotated, selection, true, cache);
   }
 
+  /** Returns an instrumenter that adds hooks only at synchronization. */
+  public Instrumenter checkingNothing() {
+    Instrumenter base = new Instrumenter(scope.excludingAll(), layout, coverage, tables, pruning);
+    return new Instrumenter(base, pruning, annotated, null, fast, cache);
+  }
+
   /** An instrumenter that leaves out nothing; for classes whose own methods order threads. */
   public Instrumenter withoutPruning() {
     return new Instrumenter(this, Pruning.OFF, annotated, selection, fast, cache);

@@ -144,6 +144,13 @@ public final class HookTransformer implements ClassFileTransformer {
     jarRules.of(domain);
     boolean hasRules = ownRules.concerns(name, bytes);
     Instrumenter chosen = hasRules ? unpruned : instrumenter;
+    if (OtherAgents.own(loader)) {
+      // The synchronization in its earlier classes is invisible, so a race would prove nothing.
+      chosen = chosen.checkingNothing();
+      HookLinks.link(loader);
+    } else if (redefined != null) {
+      HookLinks.link(loader);
+    }
     boolean dependency = isDependency.test(domain);
     NearbyClassFiles files = checksLateFinals ? new NearbyClassFiles(loader, domain) : null;
     byte[] woven =

@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * The classes that were loaded before the transformer was there: the JDK's that have rules, and
- * those that other agents brought. They are retransformed together, since each retransformation
- * stops the program's threads.
+ * those of the class path that other agents have used. They are retransformed together, since each
+ * retransformation stops the program's threads.
  */
 public final class LoadedClasses {
   /**
@@ -65,7 +65,9 @@ public final class LoadedClasses {
           || JvmHooks.CLASSES.contains(c)
           || (libraries != null && libraries.concernsLoaded(c));
     }
-    return !(c.getClassLoader() instanceof AgentLoader) && instrumentation.isModifiableClass(c);
+    return !(c.getClassLoader() instanceof AgentLoader)
+        && !OtherAgents.own(c)
+        && instrumentation.isModifiableClass(c);
   }
 
   private void retransform(List<Class<?>> classes) {

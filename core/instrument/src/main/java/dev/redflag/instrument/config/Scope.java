@@ -101,6 +101,11 @@ public final class Scope {
         NamePattern.of(""), excludes, unwatchedMethods, HiddenState.NONE, UnmodelledMethods.NONE);
   }
 
+  /** Returns this scope without any checked class. */
+  public Scope excludingAll() {
+    return new Scope(NamePattern.of(""), NamePattern.of("*"), unwatchedMethods, hidden, unmodelled);
+  }
+
   NamePattern includes() {
     return includes;
   }

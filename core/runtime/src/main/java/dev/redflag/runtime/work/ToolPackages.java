@@ -30,7 +30,20 @@ public final class ToolPackages {
           "org.easymock.",
           "org.powermock.");
 
-  /** The remaining build tools, code generators and agents. */
+  /** Other Java agents. */
+  private static final Prefixes AGENTS =
+      Prefixes.of(
+          "org.jacoco.",
+          "io.opentelemetry.javaagent.",
+          "com.newrelic.agent.",
+          "com.newrelic.bootstrap.",
+          "co.elastic.apm.agent.",
+          "datadog.trace.agent.",
+          "datadog.trace.bootstrap.",
+          "com.dynatrace.",
+          "org.aspectj.weaver.");
+
+  /** The remaining build tools and code generators, and the libraries of agents. */
   private static final Prefixes OTHERS =
       Prefixes.of(
           "org.apache.maven.",
@@ -38,15 +51,11 @@ public final class ToolPackages {
           "org.eclipse.jdt.internal.junit",
           "net.bytebuddy.",
           "org.objenesis.",
-          "org.jacoco.",
           "com.vladium.emma.",
           "net.sourceforge.cobertura.",
-          "io.opentelemetry.javaagent.",
           "com.newrelic.",
           "co.elastic.apm.",
           "datadog.",
-          "com.dynatrace.",
-          "org.aspectj.weaver.",
           // JOL derives the layout of objects from its own classes, which must get no fields.
           "org.openjdk.jol.");
 
@@ -72,7 +81,15 @@ public final class ToolPackages {
 
   /** Returns true if a class is checked only when the option {@code includes} names it. */
   public static boolean isUnchecked(String className) {
-    return TEST_LIBRARIES.match(className) || RUNNERS.match(className) || OTHERS.match(className);
+    return TEST_LIBRARIES.match(className)
+        || RUNNERS.match(className)
+        || AGENTS.match(className)
+        || OTHERS.match(className);
+  }
+
+  /** Returns true for a class of a well-known Java agent. */
+  public static boolean isAgent(String className) {
+    return AGENTS.match(className);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.transform.ClassCaches;
+import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.analysis.pairs.PairGroup;
 import dev.redflag.analysis.pairs.PairSite;
 import dev.redflag.analysis.pairs.Pairs;
@@ -178,6 +179,7 @@ public final class Caper {
       boolean program =
           !c.isArray()
               && !c.isHidden()
+              && !OtherAgents.own(c)
               && CaperTransformer.isProgram(name, c.getModule(), c.getClassLoader());
       if (jdk || program) {
         try {

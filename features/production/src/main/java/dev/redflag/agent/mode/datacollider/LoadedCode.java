@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.datacollider;
 
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.instrument.Instrumentation;
@@ -104,6 +105,7 @@ final class LoadedCode {
   private boolean isChecked(Class<?> c) {
     return !CodeOrigin.isJdk(c.getName().replace('.', '/'), c.getModule(), c.getClassLoader())
         && scope.of(c.getName()) == Scope.Verdict.WHOLE
+        && !OtherAgents.own(c)
         && instrumentation.isModifiableClass(c)
         && !c.isHidden();
   }

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.reweave;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
@@ -236,7 +237,9 @@ public final class Reweaver implements ClassFileTransformer {
     }
     List<Class<?>> classes = new ArrayList<>();
     for (Class<?> c : instrumentation.getAllLoadedClasses()) {
-      if (wanted.contains(c.getName()) && instrumentation.isModifiableClass(c)) {
+      if (wanted.contains(c.getName())
+          && !OtherAgents.own(c)
+          && instrumentation.isModifiableClass(c)) {
         classes.add(c);
       }
     }
