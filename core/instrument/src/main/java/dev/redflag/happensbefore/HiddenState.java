@@ -12,6 +12,7 @@ import java.util.Set;
  * <pre>
  * # comment
  * field NAME [of CLASS] : WHAT    fields of that name, in a class and its direct subclasses where it says so
+ * field NAME in PART : WHAT       fields of that name, in the classes whose names contain that part
  * class NAME : WHAT               accesses in the code of classes of that name
  * method NAME : WHAT              accesses in methods of that name
  * probes NAME : WHAT              stores of true to the array that a method of that name returned
@@ -47,15 +48,17 @@ public final class HiddenState {
     private final String prefix;
 
     private final String of;
+    private final String in;
     private final String what;
     private int uses; // racy: a count for people
 
-    private Rule(String kind, String name, String of, String what) {
+    private Rule(String kind, String name, String of, String in, String what) {
       this.kind = kind;
 
       this.name = name;
       this.prefix = name.endsWith("*") ? name.substring(0, name.length() - 1) : null;
       this.of = of;
+      this.in = in;
       this.what = what;
     }
 
@@ -75,7 +78,7 @@ public final class HiddenState {
 
     @Override
     public String toString() {
-      return kind + " " + name + (of == null ? "" : " of " + of);
+      return kind + " " + name + (of == null ? "" : " of " + of) + (in == null ? "" : " in " + in);
     }
   }
 
@@ -148,13 +151,20 @@ public final class HiddenState {
       int colon = s.indexOf(" : ");
       String[] words = colon < 0 ? new String[0] : s.substring(0, colon).split(" ");
       boolean of = words.length == 4 && words[2].equals("of");
-      if (words.length != 2 && !of || !KINDS.contains(words[0])) {
+      boolean in = words.length == 4 && words[2].equals("in");
+      if (words.length != 2 && !of && !in || !KINDS.contains(words[0])) {
         throw new RuleSyntaxException(
             file,
             line,
             "A line is field, class, method or probes, a name, and what it is after a colon.");
       }
-      rules.add(new Rule(words[0], words[1], of ? words[3] : null, s.substring(colon + 3)));
+      rules.add(
+          new Rule(
+              words[0],
+              words[1],
+              of ? words[3] : null,
+              in ? words[3] : null,
+              s.substring(colon + 3)));
     }
     return new HiddenState(rules);
   }
@@ -174,6 +184,7 @@ public final class HiddenState {
   public boolean hidesField(String className, String field) {
     for (Rule rule : rules) {
       if (rule.names("field", field)
+          && (rule.in == null || className.contains(rule.in))
           && (rule.of == null || rule.of.equals(className) || extend(className, rule.of))) {
         rule.uses++;
         return true;

@@ -61,6 +61,16 @@ class TwinDecisionsIT {
         .containsOnly("Office$Hash.digest");
   }
 
+  @Test
+  void theCallersOfAMethodDecideWhetherItOverlapsItself() throws IOException {
+    Result result = run("--twins", "CallersTest");
+
+    assertThat(result.problems(false))
+        .containsExactlyInAnyOrder("Rates.rates", "Rates.fees", "Rates.visits");
+    assertThat(result.problems(true))
+        .containsExactlyInAnyOrder("Rates.sweeps", "Rates.offset", "Rates.lines");
+  }
+
   @Tag("full")
   @Test
   void whatIsMockedNeverRuns() throws IOException {

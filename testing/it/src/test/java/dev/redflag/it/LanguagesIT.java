@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("full")
 class LanguagesIT {
   private static final Path LIBRARIES = Path.of("target/libraries");
+  private static final Path JUNIT =
+      Path.of(
+          "../../redflag-cli/target/frameworks/junit6/junit-platform-console-standalone-6.1.3.jar");
   private static final Path DRIVERS = Path.of("src/drivers");
 
   /** A language, its compiler, and its program. */
@@ -124,6 +127,23 @@ class LanguagesIT {
         .containsExactlyInAnyOrderElementsOf(matches("(\\w+) = .* // candidate", source));
   }
 
+  @Test
+  void coroutinesAreNoFakesForTwins() throws IOException {
+    Path classes = compile(Language.KOTLIN, "Hall.kt", "Suspending.kt");
+    List<Path> path = new ArrayList<>(List.of(classes, Language.KOTLIN.libraries().resolve("*")));
+    path.add(JUNIT);
+    Outcome outcome =
+        ForkedJvm.of(Jdk.running())
+            .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+            .agent(ForkedJvm.agentJar(), "twins")
+            .classPath(path.toArray(new Path[0]))
+            .run("org.junit.platform.console.ConsoleLauncher", "execute", "-c", "SuspendingTest");
+    assertThat(outcome.stdout()).contains("3 tests successful");
+    assertThat(outcome.stderr())
+        .contains("2 of 3 tests ran as twins")
+        .containsPattern("a mock or a fake.*SuspendingTest#swapsInsideABlock");
+  }
+
   private static List<String> matches(String regex, String text) {
     return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
   }
@@ -135,15 +155,16 @@ class LanguagesIT {
         .classPath(classes, language.libraries().resolve("*"));
   }
 
-  private Path compile(Language language, String file) throws IOException {
+  private Path compile(Language language, String... files) throws IOException {
     Path target = Files.createDirectory(folder.resolve("classes"));
     List<String> arguments = new ArrayList<>(language.options);
     if (Files.isDirectory(language.libraries()) && language != Language.GROOVY) {
-      arguments.addAll(List.of("-cp", jars(language.libraries())));
+      arguments.addAll(List.of("-cp", jars(language.libraries()) + File.pathSeparator + JUNIT));
     }
     arguments.addAll(List.of("-d", target.toString()));
-    Path source = DRIVERS.resolve(language.directory()).resolve(file);
-    arguments.add(source.toString());
+    for (String file : files) {
+      arguments.add(DRIVERS.resolve(language.directory()).resolve(file).toString());
+    }
     Outcome compiled =
         ForkedJvm.of(Jdk.running())
             .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")

@@ -21,6 +21,7 @@ final class AccessPath {
   private final List<Call> libraryCalls = new ArrayList<>();
 
   private @Nullable Call projectCall;
+  private @Nullable ObjectTrace trace;
 
   /**
    * A frame outside the JDK.
@@ -89,18 +90,23 @@ final class AccessPath {
     return libraryCalls.stream().map(call -> call.frame().getClassName()).toList();
   }
 
-  /**
-   * Returns true if the library reaches the racing location through one of its own static fields.
-   * Then the project did not share that location.
-   */
-  boolean usesLibraryStatic() {
+  /** Returns where the racing object comes from. */
+  ObjectTrace trace() {
+    if (trace == null) {
+      trace = new ObjectTrace(new ProgramCode(classes::classFile), race, access);
+    }
+    return trace;
+  }
+
+  /** Returns true if the library, and not the project, has shared the racing location. */
+  boolean isSharedByLibrary() {
     for (Call call : libraryCalls) {
       Holder holder = holderAt(call);
       if (holder != null && holder.isStatic()) {
         return true;
       }
     }
-    return false;
+    return trace().isSharedByLibrary(classes::isOfProject);
   }
 
   /** Returns true if the project calls the library through a static method. */
@@ -172,19 +178,11 @@ final class AccessPath {
     if (race.kind() == LocationKind.ARRAY) {
       return field.getSort() == Type.ARRAY;
     }
-    Class<?> declared = jdkClass(field.getClassName());
-    Class<?> racing = jdkClass(race.variable());
+    Class<?> declared = ProgramCode.jdkClass(field.getClassName());
+    Class<?> racing = ProgramCode.jdkClass(race.variable());
     return declared != null
         && declared != Object.class
         && racing != null
         && declared.isAssignableFrom(racing);
-  }
-
-  private static @Nullable Class<?> jdkClass(String name) {
-    try {
-      return Class.forName(name, false, ClassLoader.getPlatformClassLoader());
-    } catch (ClassNotFoundException e) {
-      return null;
-    }
   }
 }

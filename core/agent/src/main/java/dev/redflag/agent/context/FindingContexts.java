@@ -52,7 +52,7 @@ public final class FindingContexts {
   private RaceRecord withDoubtOfFrozenArray(RaceRecord record) {
     try {
       classes.expire();
-      String doubt = new FrozenArrays(classes::classFile).doubt(record);
+      String doubt = new FrozenArrays(new ProgramCode(classes::classFile)).doubt(record);
       return doubt == null ? record : record.withDoubt(doubt);
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return record;
@@ -194,6 +194,9 @@ public final class FindingContexts {
       return named;
     }
     Holder holder = first(current.holderAtAccess(), earlier.holderAtAccess());
+    if (holder == null) {
+      holder = first(current.trace().holder(), earlier.trace().holder());
+    }
     if (holder != null) {
       named = new SharedObject(finding.variable(), holder.qualifiedName(), true);
     } else if (named == null || !named.type().equals(finding.variable())) {
@@ -208,11 +211,16 @@ public final class FindingContexts {
   }
 
   /** Names the object that the project shares, when the race is in the library's code. */
-  private static SharedObject libraryObjectOf(
-      Finding finding, AccessPath current, AccessPath earlier) {
+  private SharedObject libraryObjectOf(Finding finding, AccessPath current, AccessPath earlier) {
     List<String> path = current.libraryClasses();
     String type = current.entersStatically() ? finding.variable() : path.get(path.size() - 1);
     Holder holder = first(current.holderInProject(), earlier.holderInProject());
+    if (holder == null) {
+      holder =
+          first(
+              current.trace().holderIn(classes::isOfProject),
+              earlier.trace().holderIn(classes::isOfProject));
+    }
     if (holder != null) {
       String declared = holder.type().getClassName();
       return new SharedObject(

@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
  * search goes by line, not by bytecode index, because a coverage agent may have changed the code.
  */
 final class HolderSearch {
-  private static final Set<String> VIEWS =
+  static final Set<String> VIEWS =
       Set.of(
           "iterator",
           "listIterator",
@@ -204,7 +204,7 @@ final class HolderSearch {
   }
 
   /** A compiler generates such a field for a local variable that an inner class captures. */
-  private static boolean isCaptured(FieldInsnNode field) {
+  static boolean isCaptured(FieldInsnNode field) {
     return field.name.startsWith("val$") || field.name.startsWith("$");
   }
 

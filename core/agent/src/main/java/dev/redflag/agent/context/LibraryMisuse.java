@@ -65,7 +65,7 @@ final class LibraryMisuse {
     boolean unsafe =
         safetyOf(called) == ThreadSafety.DECLARED_UNSAFE
             || (!signs.contains(ThreadSafety.INTENDED) && !isCaching(finding, called));
-    if (unsafe && comesFromProject(finding, current) && !earlier.usesLibraryStatic()) {
+    if (unsafe && comesFromProject(finding, current) && !earlier.isSharedByLibrary()) {
       misused.add(called);
       return true;
     }
@@ -110,7 +110,7 @@ final class LibraryMisuse {
   }
 
   private static boolean comesFromProject(Finding finding, AccessPath path) {
-    if (path.usesLibraryStatic()) {
+    if (path.isSharedByLibrary()) {
       return false;
     }
     // A static method can only be given the object; it must not have taken it from a field.

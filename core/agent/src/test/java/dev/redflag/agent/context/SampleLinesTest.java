@@ -85,7 +85,8 @@ class SampleLinesTest {
             false,
             access(false, reader),
             access(true, writer));
-    assertThat(new FrozenArrays(SampleLinesTest::parse).doubt(race) != null).isEqualTo(suspected);
+    assertThat(new FrozenArrays(new ProgramCode(SampleLinesTest::parse)).doubt(race) != null)
+        .isEqualTo(suspected);
   }
 
   @ParameterizedTest

@@ -84,7 +84,7 @@ class FrameworkRolesTest {
 
   @TempDir static Path directory;
   private static final Wiring WIRING = new Wiring();
-  private static final StaticInitializerCalls CALLS = new StaticInitializerCalls();
+  private static final CallChains CALLS = new CallChains();
 
   @BeforeAll
   static void compile() throws IOException {
@@ -156,7 +156,12 @@ class FrameworkRolesTest {
   @ParameterizedTest
   @CsvSource({"fill, true", "deep, true", "both, false", "stored, false", "request, false"})
   void findsTheCodeThatOnlyStaticInitializersCall(String method, boolean expected) {
-    assertThat(CALLS.areOnlyCallersOf("Units", method, design().facts)).isEqualTo(expected);
+    assertThat(
+            CALLS.startsOf("Units", method, design().facts, start -> false).stream()
+                .map(start -> start.name())
+                .toList()
+                .equals(List.of("<clinit>")))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest

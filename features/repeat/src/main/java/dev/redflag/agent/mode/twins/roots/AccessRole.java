@@ -55,7 +55,8 @@ record AccessRole(Purpose purpose, String method, Map<String, Guard> locks) {
     if (isByTest
         && purpose != Purpose.SETTER
         && purpose != Purpose.LIFECYCLE
-        && (entry.isForInitializers() || entry.role().guard() == Guard.CALLER)) {
+        && purpose != Purpose.SERIAL
+        && (entry.hasOnlySerialCallers() || entry.role().guard() == Guard.CALLER)) {
       return Purpose.MAYBE_LIFECYCLE;
     }
     // Many objects that are not shared can be opened, changed or closed at once.

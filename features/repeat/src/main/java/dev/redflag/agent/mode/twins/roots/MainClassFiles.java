@@ -4,9 +4,10 @@ import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.effects.CodeSymbol;
+import dev.redflag.instrument.roles.CallChains;
 import dev.redflag.instrument.roles.SharedByDesign;
 import dev.redflag.instrument.roles.SharedByDesign.Intent;
-import dev.redflag.instrument.roles.StaticInitializerCalls;
 import dev.redflag.instrument.roles.Wiring;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -30,7 +32,7 @@ final class MainClassFiles {
   private final Set<Path> read = new HashSet<>();
 
   private final Wiring wiring = new Wiring();
-  private final StaticInitializerCalls initializers = new StaticInitializerCalls();
+  private final CallChains calls = new CallChains();
 
   /** Notes a directory or jar of main code. It is read later, outside the class loader's lock. */
   void addRoot(Path root) {
@@ -47,9 +49,10 @@ final class MainClassFiles {
     return design.hasScopedProxy(type, wiring);
   }
 
-  synchronized boolean onlyInitializersCall(String type, String method, SharedByDesign design) {
+  synchronized Set<CodeSymbol> startsOfCalls(
+      String type, String method, SharedByDesign design, Predicate<CodeSymbol> isStart) {
     readNewRoots(design);
-    return initializers.areOnlyCallersOf(type, method, design.facts);
+    return calls.startsOf(type, method, design.facts, isStart);
   }
 
   private void readNewRoots(SharedByDesign design) {
@@ -86,7 +89,7 @@ final class MainClassFiles {
           if (type != null) {
             for (MethodNode method : type.methods) {
               wiring.add(type.name, method, design);
-              initializers.add(type.name, method);
+              calls.add(type.name, method);
             }
           }
         });

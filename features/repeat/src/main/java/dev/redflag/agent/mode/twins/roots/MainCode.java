@@ -1,14 +1,18 @@
 package dev.redflag.agent.mode.twins.roots;
 
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.roles.MethodPurposes;
 import dev.redflag.instrument.roles.MethodRole;
+import dev.redflag.instrument.roles.MethodRole.Purpose;
 import dev.redflag.instrument.roles.SharedByDesign;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
@@ -20,9 +24,11 @@ public final class MainCode {
    * A method of main code.
    *
    * @param isGlobal whether it is static, or belongs to a class that is meant to be shared
-   * @param isForInitializers whether main code calls it only from static initializers
+   * @param hasOnlySerialCallers whether main code calls it only from static initializers, lifecycle
+   *     callbacks and tasks
    */
-  record Entry(MethodRole role, boolean isGlobal, boolean isPrivate, boolean isForInitializers) {}
+  record Entry(
+      MethodRole role, boolean isGlobal, boolean isPrivate, boolean hasOnlySerialCallers) {}
 
   final CodeRoles roles;
   private final Supplier<Class<?>[]> classes;
@@ -75,17 +81,51 @@ public final class MainCode {
       if (loader != null && type.getName().equals(frame.getClassName())) {
         SharedByDesign design = roles.readerOf(loader);
         String name = Type.getInternalName(type);
-        MethodRole role =
-            new MethodPurposes(new ClassFiles.OfLoader(loader), design.facts).of(frame);
+        MethodPurposes purposes = new MethodPurposes(new ClassFiles.OfLoader(loader), design.facts);
+        MethodRole role = purposes.of(frame);
+        Function<CodeSymbol, MethodRole> roleOf =
+            method ->
+                method.name().isEmpty()
+                    ? MethodRole.UNKNOWN
+                    : purposes.of(new StackTraceElement(method.owner(), method.name(), null, -1));
+        Set<CodeSymbol> starts =
+            roles.mainFiles.startsOfCalls(
+                name,
+                frame.getMethodName(),
+                design,
+                method -> roleOf.apply(method).isCalledByContainer());
+        List<MethodRole> overlapping =
+            starts.stream()
+                .filter(method -> !method.name().equals("<clinit>"))
+                .map(roleOf)
+                .filter(start -> !runsAlone(start))
+                .toList();
         return new Entry(
-            role,
+            frame.getMethodName().equals("<init>") ? role : withCallers(role, overlapping),
             (role.access() & Opcodes.ACC_STATIC) != 0
                 || roles.mainFiles.intentOf(name, design) != SharedByDesign.Intent.NONE,
             (role.access() & Opcodes.ACC_PRIVATE) != 0 && !frame.getMethodName().contains("$"),
-            !role.isCalledByContainer()
-                && roles.mainFiles.onlyInitializersCall(name, frame.getMethodName(), design));
+            !role.isCalledByContainer() && !starts.isEmpty() && overlapping.isEmpty());
       }
     }
     return new Entry(MethodRole.UNKNOWN, false, false, false);
+  }
+
+  /** Returns true if a container never runs a method beside itself. */
+  private static boolean runsAlone(MethodRole role) {
+    return role.purpose() == Purpose.SERIAL || role.purpose() == Purpose.LIFECYCLE;
+  }
+
+  /** A task or a callback does overlap itself if operations call it too. */
+  private static MethodRole withCallers(MethodRole role, List<MethodRole> overlapping) {
+    if (!runsAlone(role) || overlapping.isEmpty()) {
+      return role;
+    }
+    boolean isCertain = overlapping.stream().anyMatch(MethodRole::isCalledByContainer);
+    return new MethodRole(
+        isCertain ? Purpose.OPERATION : Purpose.MAYBE_LIFECYCLE,
+        role.guard(),
+        role.facts(),
+        role.access());
   }
 }

@@ -57,6 +57,8 @@ final class DoubleFlow {
 
   private static final int MAX_DEPTH = 12;
 
+  private static final String COROUTINES = "kotlinx/coroutines/";
+
   /** How many nested calls of main code are followed to find the origin of a result. */
   private static final int RESULT_DEPTH = 2;
 
@@ -82,7 +84,8 @@ final class DoubleFlow {
           "java/lang/Record",
           "java/lang/Comparable",
           "java/lang/Cloneable",
-          "java/io/Serializable");
+          "java/io/Serializable",
+          "kotlin/coroutines/jvm/internal/ContinuationImpl");
 
   /** A reference. Its source is the allocation or the string constant that it certainly is. */
   private static final class Ref extends BasicValue {
@@ -203,6 +206,7 @@ final class DoubleFlow {
   static boolean isLibrary(String name) {
     return name.startsWith("java/")
         || name.startsWith("kotlin/")
+        || name.startsWith(COROUTINES)
         || name.startsWith("io/mockk/")
         || name.startsWith("[")
         || ToolPackages.TEST_LIBRARIES.match(name.replace('/', '.'));
@@ -471,7 +475,9 @@ final class DoubleFlow {
       }
       int usual =
           isStatic ? (isLibrary(method.owner) ? FRESH | passed : SHARED) : partOf(kinds.get(0));
-      if (name.matches(".*(ThreadLocal|ContextHolder)\\.\\w+")) {
+      if (method.owner.startsWith(COROUTINES)) {
+        return values.stream().map(this::resultOfBlock).reduce(usual & ~MOCKED, (a, b) -> a | b);
+      } else if (name.matches(".*(ThreadLocal|ContextHolder)\\.\\w+")) {
         return usual; // Each twin has its own.
       } else if (isLibrary(method.owner)) {
         if (method.owner.startsWith("java/")
@@ -503,6 +509,17 @@ final class DoubleFlow {
         }
       }
       return callee == null ? usual : callee.result;
+    }
+
+    /** A coroutine builder runs its block, and passes on the result. It keeps no double. */
+    private int resultOfBlock(BasicValue argument) {
+      if (argument instanceof Ref ref && ref.source instanceof TypeInsnNode block) {
+        String descriptor = "(Ljava/lang/Object;)Ljava/lang/Object;";
+        Effect body =
+            follow(block.desc, "invokeSuspend", descriptor, List.of(FRESH, 0), resultDepth);
+        return body == null ? 0 : body.result;
+      }
+      return 0;
     }
 
     private boolean isSetter(MethodInsnNode method) {

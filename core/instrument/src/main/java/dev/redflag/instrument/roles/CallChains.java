@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -16,10 +17,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the methods that a program calls only from static initializers. Overloads count as one
- * method, because a stack frame does not distinguish them. Not thread-safe.
+ * Finds the methods from which a program reaches a method. Overloads count as one method, because a
+ * stack frame does not distinguish them. Not thread-safe.
  */
-public final class StaticInitializerCalls {
+public final class CallChains {
   /** Stands for the unknown callers of a lambda or method reference. */
   private static final CodeSymbol ANYONE = new CodeSymbol("", "", "");
 
@@ -36,11 +37,22 @@ public final class StaticInitializerCalls {
       } else if (insn instanceof InvokeDynamicInsnNode site) {
         for (Object argument : site.bsmArgs) {
           if (argument instanceof Handle body) {
-            add(body.getOwner(), body.getName(), ANYONE);
+            add(body.getOwner(), body.getName(), runsAtOnce(site) ? caller : ANYONE);
           }
         }
       }
     }
+  }
+
+  /** Returns true for a lambda that is given directly to a collection or an {@code Optional}. */
+  private static boolean runsAtOnce(InvokeDynamicInsnNode lambda) {
+    AbstractInsnNode next = lambda.getNext();
+    while (next != null && next.getOpcode() < 0) {
+      next = next.getNext();
+    }
+    return next instanceof MethodInsnNode call
+        && call.owner.matches("java/util/\\w+|java/lang/Iterable")
+        && call.name.matches("forEach|removeIf|ifPresent|compute\\w*");
   }
 
   private void add(String owner, String name, CodeSymbol caller) {
@@ -50,25 +62,28 @@ public final class StaticInitializerCalls {
   }
 
   /**
-   * Returns true if a method has callers, and each chain of them starts in a static initializer.
+   * Returns the methods in which the chains of calls to a method start, without the method itself.
+   * A chain that starts in a stored lambda has a symbol with an empty name.
+   *
+   * @param isStart recognizes the methods that a container calls, which may have other callers too
    */
-  public boolean areOnlyCallersOf(String owner, String name, DeclaredFacts types) {
-    Set<CodeSymbol> seen = new HashSet<>();
-    Deque<CodeSymbol> left = new ArrayDeque<>(List.of(new CodeSymbol(owner, name, "")));
-    boolean reachesInitializer = false;
+  public Set<CodeSymbol> startsOf(
+      String owner, String name, DeclaredFacts types, Predicate<CodeSymbol> isStart) {
+    CodeSymbol target = new CodeSymbol(owner, name, "");
+    Set<CodeSymbol> starts = new HashSet<>();
+    Set<CodeSymbol> seen = new HashSet<>(Set.of(target));
+    Deque<CodeSymbol> left = new ArrayDeque<>(callersOf(target, types));
     while (!left.isEmpty()) {
       CodeSymbol method = left.remove();
-      if (method.name().equals("<clinit>")) {
-        reachesInitializer = true;
-      } else if (seen.add(method)) {
+      if (seen.add(method)) {
         List<CodeSymbol> callers = callersOf(method, types);
-        if (callers.isEmpty()) {
-          return false;
+        if (callers.isEmpty() || isStart.test(method)) {
+          starts.add(method);
         }
         left.addAll(callers);
       }
     }
-    return reachesInitializer;
+    return starts;
   }
 
   private List<CodeSymbol> callersOf(CodeSymbol method, DeclaredFacts types) {
