@@ -45,6 +45,7 @@
     <module>features/explore</module>
     <module>features/repeat</module>
     <module>features/production</module>
+    <module>features/deep</module>
     <module>features/scan</module>
     <module>features/pairs</module>
     <module>features/fleet</module>

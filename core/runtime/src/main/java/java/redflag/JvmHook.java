@@ -1,17 +1,48 @@
 package java.redflag;
 
 import dev.redflag.runtime.hook.HaltListener;
+import dev.redflag.runtime.hook.OutputListener;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.Hidden;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The hooks in {@link Runtime} and {@link System}, which every mode has. */
+/**
+ * The hooks in {@link Runtime} and {@link System}, which every mode has, and those that show what a
+ * test reaches.
+ */
 @NullMarked
 public final class JvmHook {
   private static volatile @Nullable HaltListener beforeHalt;
 
+  private static volatile @Nullable OutputListener output;
+
+  /** Set before any class with {@link #onEntry} is loaded. */
+  private static boolean[] entered = {};
+
   private JvmHook() {}
+
+  /** Sets the listener for output, and the array in which entered methods are marked. */
+  public static void watch(OutputListener listener, boolean[] marks) {
+    entered = marks;
+    output = listener;
+  }
+
+  /** Called before a connection, a write to a socket, or the start of a process. */
+  @Hidden
+  public static void onOutput(@Nullable Object target) throws Exception {
+    OutputListener listener = output;
+    if (listener != null && target != null && !Threads.current().inRuntime) {
+      listener.onOutput(target);
+    }
+  }
+
+  /** Called at the start of a method. The test avoids a write to a shared cache line. */
+  public static void onEntry(int mark) {
+    if (!entered[mark]) {
+      entered[mark] = true;
+    }
+  }
 
   /** Sets the listener for a halt. */
   public static void beforeHalt(HaltListener listener) {

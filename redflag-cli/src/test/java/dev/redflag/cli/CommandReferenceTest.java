@@ -21,6 +21,8 @@ class CommandReferenceTest {
   private static final Path HELP = Path.of("src/test/resources/help.txt");
 
   private static String help(CommandLine command) {
+    command.parseArgs(
+        command.getCommandSpec().findOption("--help-all") == null ? "--help" : "--help-all");
     return command
         .getUsageMessage(CommandLine.Help.Ansi.OFF)
         .lines()
@@ -35,8 +37,11 @@ class CommandReferenceTest {
   private static void describe(CommandLine command, StringBuilder page) throws IOException {
     page.append("\n## ").append(command.getCommandSpec().qualifiedName()).append("\n\n");
     String help = help(command);
-    if (command.getCommandName().equals("run")) {
-      assertThat(optionsOfAgent(command)).hasSize(command.getCommandSpec().options().size() - 1);
+    if (command.getCommandName().equals("deep")) {
+      page.append("It takes the [options](options.md) that apply to a whole run of tests.\n\n");
+      help = help.replaceFirst("(?s)What to check:.*(?=Exit status:)", "");
+    } else if (command.getCommandName().equals("run")) {
+      assertThat(optionsOfAgent(command)).hasSize(command.getCommandSpec().options().size() - 2);
       page.append("It takes all the [options](options.md).\n\n");
       help = help.replaceFirst("(?s)What to check:.*(?=Exit status:)", "");
     } else if (command.getCommandName().equals("explore")) {
@@ -78,9 +83,21 @@ class CommandReferenceTest {
   @Test
   void thePageMatchesTheHelp() throws IOException {
     StringBuilder page =
-        new StringBuilder("# Commands\n\nThis page is generated from `redflag help`.\n");
+        new StringBuilder("# Commands\n\nThis page is generated from `--help-all`.\n");
     describe(Main.commandLine(), page);
     assertGolden(PAGE, page.toString());
+  }
+
+  @Test
+  void theShortHelpFitsOnAPageAndStartsWithExamples() {
+    for (String name : List.of("run", "deep")) {
+      String help = subcommand(name).getUsageMessage(CommandLine.Help.Ansi.OFF);
+      assertThat(help.lines()).hasSizeLessThanOrEqualTo(60);
+      assertThat(help).containsSubsequence("Examples:", "Options:", "--help-all");
+    }
+    assertThat(Main.commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF))
+        .contains("\n  run ", "\n  deep ")
+        .doesNotContain("\n  fleet ");
   }
 
   @Test

@@ -43,7 +43,9 @@ class ArchitectureTest {
   @Test
   void theCoreNamesNoFeature() throws IOException {
     Set<String> packages = new TreeSet<>();
-    for (Path file : mainFilesOf("features/explore", "features/repeat", "features/production")) {
+    for (Path file :
+        mainFilesOf(
+            "features/explore", "features/repeat", "features/production", "features/deep")) {
       Matcher declaration = PACKAGE.matcher(Files.readString(file));
       if (declaration.find()) {
         packages.add(declaration.group(1));

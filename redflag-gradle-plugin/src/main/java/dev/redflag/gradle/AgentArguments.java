@@ -138,7 +138,10 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
     }
   }
 
-  /** The last action of the test task. It repeats the tests if a baseline is being written. */
+  /**
+   * The last action of the test task. It repeats the tests for a baseline, or lets a deep search do
+   * so.
+   */
   static final class Repeat implements Action<Task> {
     private final AgentArguments arguments;
 
@@ -149,6 +152,14 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
     @Override
     public void execute(Task task) {
       ProjectSettings chosen = arguments.settings.get();
+      TestRun run = new TestRun(arguments.results.get().getAsFile().toPath());
+      if (!chosen.skip() && chosen.deep()) {
+        arguments
+            .running
+            .get()
+            .deepSearch(chosen)
+            .add(new RepeatedTask((Test) task, run.directory(), flag -> arguments.flag = flag));
+      }
       if (chosen.skip() || !chosen.writingBaseline()) {
         return;
       }
@@ -162,7 +173,6 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
             }
           };
       try {
-        TestRun run = new TestRun(arguments.results.get().getAsFile().toPath());
         BaselineRuns.repeat(run, chosen.options(), again, task.getLogger()::lifecycle);
       } catch (BuildException e) {
         throw ProjectSettings.failure(e);

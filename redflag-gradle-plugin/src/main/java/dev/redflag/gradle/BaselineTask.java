@@ -17,6 +17,7 @@ public abstract class BaselineTask extends ResultsTask {
 
   @Override
   void run(BuildResult result, ProjectSettings settings) throws BuildException {
-    getLogger().lifecycle("{}", result.with(getRunning().get().scan).extendBaseline());
+    RunningBuild build = getRunning().get();
+    getLogger().lifecycle("{}", result.with(build.scan).withSteps(build.deep).extendBaseline());
   }
 }

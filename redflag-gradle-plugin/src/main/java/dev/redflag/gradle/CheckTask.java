@@ -19,6 +19,9 @@ public abstract class CheckTask extends ResultsTask {
 
   @Override
   void run(BuildResult result, ProjectSettings settings) throws BuildException {
+    if (settings.deep()) {
+      return; // The task redflagDeep judges all results together.
+    }
     result.check(!settings.writingBaseline(), true);
     if (!getAllResults().get().isEmpty()) {
       resultOf(getAllResults().get()).requireCheckedClass();

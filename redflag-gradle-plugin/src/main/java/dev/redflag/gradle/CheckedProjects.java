@@ -47,6 +47,7 @@ final class CheckedProjects {
   private final TaskProvider<Task> report;
   private final TaskProvider<BaselineTask> baseline;
   private final TaskProvider<ScanTask> scan;
+  private final TaskProvider<DeepTask> deep;
   private final List<Member> members = new ArrayList<>();
 
   CheckedProjects(Project owner) {
@@ -109,6 +110,16 @@ final class CheckedProjects {
           task.usesService(running);
           task.getRunning().set(running);
         });
+    deep = owner.getTasks().register("redflagDeep", DeepTask.class);
+    describe(deep, "Looks for concurrency bugs in every way that fits the projects.");
+    deep.configure(
+        task -> {
+          task.finalizedBy(writeReport);
+          task.usesService(running);
+          task.getRunning().set(running);
+          task.scanLike(scan.get());
+        });
+    writeReport.configure(task -> task.mustRunAfter(deep));
     owner.getGradle().getTaskGraph().whenReady(this::configure);
   }
 
@@ -131,7 +142,8 @@ final class CheckedProjects {
 
   void add(Project project, RedflagExtension extension) {
     Property<ProjectSettings> settings = project.getObjects().property(ProjectSettings.class);
-    settings.convention(project.provider(() -> ProjectSettings.of(project, extension, false)));
+    settings.convention(
+        project.provider(() -> ProjectSettings.of(project, extension, false, false)));
     TaskCollection<Test> tests = project.getTasks().withType(Test.class);
     tests.configureEach(
         test -> {
@@ -160,6 +172,7 @@ final class CheckedProjects {
     writeReport.configure(task -> task.mustRunAfter(tests));
     report.configure(task -> task.dependsOn(tests));
     baseline.configure(task -> task.dependsOn(tests));
+    deep.configure(task -> task.dependsOn(standard).mustRunAfter(tests));
     project
         .getPlugins()
         .withType(
@@ -211,6 +224,7 @@ final class CheckedProjects {
       return;
     }
     boolean writingBaseline = graph.hasTask(baseline.get());
+    boolean isDeep = graph.hasTask(deep.get());
     collectOutputs(graph);
     boolean filtered =
         owner.getGradle().getStartParameter().getTaskNames().stream()
@@ -219,7 +233,9 @@ final class CheckedProjects {
     List<File> sources = new ArrayList<>();
     for (Member member : members) {
       Project project = member.project();
-      member.settings().set(ProjectSettings.of(project, member.extension(), writingBaseline));
+      member
+          .settings()
+          .set(ProjectSettings.of(project, member.extension(), writingBaseline, isDeep));
       List<File> results = new ArrayList<>();
       for (Task task : graph.getAllTasks()) {
         if (task instanceof Test && task.getProject().equals(project) && task.getEnabled()) {
@@ -232,6 +248,9 @@ final class CheckedProjects {
           task.onlyIf(new ReachedTests.Note(reached, directory));
           if (writingBaseline) {
             task.doNotTrackState("Each run can add races to the baseline");
+          }
+          if (isDeep) {
+            RepeatedTask.allowRepetition((Test) task);
           }
         }
       }
@@ -249,6 +268,7 @@ final class CheckedProjects {
     sources.add(owner.getProjectDir());
     members.forEach(member -> member.verdict().get().getAllResults().set(all));
     feed(baseline.get(), members.get(0), all);
+    feed(deep.get(), members.get(0), all);
     feed(writeReport.get(), members.get(0), all);
     writeReport.get().getSourceRoots().addAll(sources);
   }

@@ -22,17 +22,23 @@ import org.gradle.api.provider.Provider;
  * @param given values by the names of agent options
  * @param directories the project's directory and the root project's
  * @param writingBaseline whether this build writes the baseline
+ * @param deep whether this build has the task {@code redflagDeep}
  * @param skip whether Redflag is turned off
  */
 public record ProjectSettings(
-    Map<String, String> given, List<File> directories, boolean writingBaseline, boolean skip) {
+    Map<String, String> given,
+    List<File> directories,
+    boolean writingBaseline,
+    boolean deep,
+    boolean skip) {
   private static final String PREFIX = "redflag.";
 
   /** Properties with our prefix that a build may use for itself. */
   private static final Set<String> NOT_OPTIONS = Set.of("version", "repo", "repository", "home");
 
   /** Reads the settings of a project whose build script has been evaluated. */
-  static ProjectSettings of(Project project, RedflagExtension extension, boolean writingBaseline) {
+  static ProjectSettings of(
+      Project project, RedflagExtension extension, boolean writingBaseline, boolean deep) {
     Map<String, String> given = new LinkedHashMap<>(extension.getOptions().get());
     put(given, "skip", extension.getSkip());
     put(given, "mode", extension.getMode());
@@ -46,6 +52,8 @@ public record ProjectSettings(
     put(given, "failTests", extension.getFailTests());
     put(given, "baseline", extension.getBaseline().getAsFile());
     putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");
+    putAll(given, "notRepeated", extension.getNotRepeated().get(), ":");
+    putAll(given, "allowedHosts", extension.getAllowedHosts().get(), ":");
     putAll(given, "notExplored", extension.getNotExplored().get(), ":");
     put(given, "twins", extension.getTwins());
     put(given, "rows", extension.getRows());
@@ -60,7 +68,8 @@ public record ProjectSettings(
         File.pathSeparator);
     putAll(given, "rules", List.copyOf(extension.getRules().getFiles()), File.pathSeparator);
     // Messages name these options in one form for Maven, Gradle and IDEs.
-    for (String name : List.of("replay", "twins", "rows", "threadSafe", "notTwinned")) {
+    for (String name :
+        List.of("replay", "twins", "rows", "threadSafe", "notTwinned", "notRepeated")) {
       put(given, name, project.getProviders().systemProperty(PREFIX + name));
     }
     new TreeMap<>(project.getProviders().gradlePropertiesPrefixedBy(PREFIX).get())
@@ -70,7 +79,8 @@ public record ProjectSettings(
     List<File> directories =
         new ArrayList<>(List.of(project.getProjectDir(), project.getRootDir()));
     try {
-      return new ProjectSettings(given, directories, writingBaseline, BuildOptions.isSkipped(skip));
+      return new ProjectSettings(
+          given, directories, writingBaseline, deep, BuildOptions.isSkipped(skip));
     } catch (BuildException e) {
       throw failure(e);
     }
@@ -93,7 +103,7 @@ public record ProjectSettings(
   BuildOptions options() {
     try {
       List<Path> paths = directories.stream().map(File::toPath).toList();
-      return BuildOptions.of(given, paths, writingBaseline);
+      return BuildOptions.of(given, paths, writingBaseline, deep);
     } catch (BuildException e) {
       throw failure(e);
     }
@@ -107,7 +117,7 @@ public record ProjectSettings(
   /** Returns the settings as a task input, without the location of the checkout. */
   String fingerprint() {
     String root = directories.get(directories.size() - 1).toString();
-    return new TreeMap<>(given).toString().replace(root, "") + writingBaseline + skip;
+    return new TreeMap<>(given).toString().replace(root, "") + writingBaseline + deep + skip;
   }
 
   static GradleException failure(BuildException e) {

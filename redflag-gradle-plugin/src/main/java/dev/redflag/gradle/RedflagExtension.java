@@ -56,6 +56,12 @@ public interface RedflagExtension {
   /** Returns the patterns of the tests that are skipped under Redflag. */
   ListProperty<String> getDisabledTests();
 
+  /** Returns the patterns of the tests that no mode runs more than once. */
+  public abstract ListProperty<String> getNotRepeated();
+
+  /** Returns the patterns of the hosts that repeated tests may write to. */
+  public abstract ListProperty<String> getAllowedHosts();
+
   /** Returns the patterns of the tests that run, but are left out of exploration. */
   public abstract ListProperty<String> getNotExplored();
 

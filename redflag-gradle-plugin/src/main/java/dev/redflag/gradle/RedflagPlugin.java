@@ -46,6 +46,8 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getFailTests().convention(parent.getFailTests());
     child.getBaseline().convention(parent.getBaseline());
     child.getDisabledTests().addAll(parent.getDisabledTests());
+    child.getNotRepeated().addAll(parent.getNotRepeated());
+    child.getAllowedHosts().addAll(parent.getAllowedHosts());
     child.getNotExplored().addAll(parent.getNotExplored());
     child.getTwins().convention(parent.getTwins());
     child.getRows().convention(parent.getRows());

@@ -2,6 +2,7 @@ package dev.redflag.gradle;
 
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
+import dev.redflag.build.DeepBuild;
 import dev.redflag.report.session.PrintedRaces;
 import java.io.File;
 import java.nio.file.Path;
@@ -45,16 +46,22 @@ public abstract class ReportTask extends ResultsTask {
 
   @Override
   void run(BuildResult found, ProjectSettings settings) throws BuildException {
-    getRunning().get().close();
+    getRunning().get().endInterimReports();
     List<String> unchecked = new ArrayList<>(getUnchecked().get());
     getScheduled().get().entrySet().stream()
         .filter(task -> !getReached().get().contains(task.getKey()))
         .forEach(task -> unchecked.add(task.getValue()));
-    BuildResult result = found.without(unchecked).with(getRunning().get().scan);
+    DeepBuild deep = getRunning().get().deep;
+    BuildResult result = found.without(unchecked).with(getRunning().get().scan).withSteps(deep);
     List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();
     Path root = settings.directories().get(settings.directories().size() - 1).toPath();
     Path page = result.writeReport(getOutputDirectory().get().getAsFile().toPath(), roots, root);
-    if (result.isEmpty()) {
+    if (deep != null) {
+      getLogger()
+          .lifecycle(
+              "{}Redflag report: {}", result.answer(deep, "gradle redflagScan"), page.toUri());
+      return;
+    } else if (result.isEmpty()) {
       getLogger().lifecycle("{}", result.withoutTests(page.toUri()));
       return;
     }

@@ -4,6 +4,7 @@ import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.BuildScan;
+import dev.redflag.build.DeepBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.gradle.api.file.DirectoryProperty;
+import org.gradle.api.logging.Logging;
 import org.gradle.api.provider.Property;
 import org.gradle.api.services.BuildService;
 import org.gradle.api.services.BuildServiceParameters;
@@ -39,6 +41,11 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
   /** The result of the task {@code redflagScan}, once it has run. */
   volatile @Nullable BuildScan scan;
 
+  /** The search of the task {@code redflagDeep}, from the first test on. */
+  volatile @Nullable DeepBuild deep;
+
+  private volatile boolean hasEnded;
+
   /** Creates the service. */
   public RunningBuild() {}
 
@@ -57,7 +64,24 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
       }
       runs.add(run);
     }
+    if (ofTask.deep()) {
+      deepSearch(ofTask);
+      interim.writeRegularly(this::close);
+    }
     interim.watch(run.directory());
+  }
+
+  /** Returns the deep search, and starts it on the first call. */
+  synchronized DeepBuild deepSearch(ProjectSettings first) {
+    DeepBuild search = deep;
+    if (search == null) {
+      search =
+          new DeepBuild(
+              Objects.requireNonNull(first.options().deep()),
+              line -> Logging.getLogger(RunningBuild.class).lifecycle("{}", line));
+      deep = search;
+    }
+    return search;
   }
 
   private Path report() {
@@ -68,15 +92,30 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
     ProjectSettings first = Objects.requireNonNull(settings);
     Path root = first.directories().get(first.directories().size() - 1).toPath();
     try {
-      BuildResult.of(runs, first.options()).unfinished().writeReport(report(), List.of(root), root);
+      BuildResult.of(runs, first.options())
+          .withSteps(deep)
+          .unfinished()
+          .writeReport(report(), List.of(root), root);
     } catch (BuildException e) {
       // The final report meets the same problem, and fails the build.
     }
   }
 
-  /** Ends the interim reports. */
+  /** Ends the interim reports, because the final one follows. */
+  void endInterimReports() {
+    hasEnded = true;
+    interim.close();
+  }
+
+  /** Writes what a deep search has found if the build was cancelled before its report. */
   @Override
   public void close() {
-    interim.close();
+    boolean wasCancelled = !hasEnded;
+    endInterimReports();
+    DeepBuild search = deep;
+    if (wasCancelled && search != null && settings != null) {
+      search.run().stop();
+      writeInterim();
+    }
   }
 }

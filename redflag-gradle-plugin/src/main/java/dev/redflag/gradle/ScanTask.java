@@ -1,7 +1,6 @@
 package dev.redflag.gradle;
 
 import dev.redflag.build.BuildException;
-import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildScan;
 import java.io.File;
 import java.nio.file.Path;
@@ -62,19 +61,28 @@ public abstract class ScanTask extends DefaultTask {
     return files.getFiles().stream().filter(File::exists).map(File::toPath).toList();
   }
 
+  static BuildScan scanOf(
+      ConfigurableFileCollection classes,
+      ConfigurableFileCollection classPath,
+      List<ProjectSettings> projects)
+      throws BuildException {
+    return new BuildScan(
+        existing(classes),
+        existing(classPath),
+        projects.stream()
+            .filter(project -> !project.skip())
+            .map(ProjectSettings::options)
+            .toList());
+  }
+
   /** Scans the classes, and prints the candidates. */
   @TaskAction
   public void scan() {
-    List<BuildOptions> options =
-        getSettings().get().stream()
-            .filter(settings -> !settings.skip())
-            .map(ProjectSettings::options)
-            .toList();
-    if (options.isEmpty()) {
+    if (getSettings().get().stream().allMatch(ProjectSettings::skip)) {
       return;
     }
     try {
-      BuildScan scan = new BuildScan(existing(getClasses()), existing(getClasspath()), options);
+      BuildScan scan = scanOf(getClasses(), getClasspath(), getSettings().get());
       getRunning().get().scan = scan;
       getLogger().lifecycle("{}", scan.text().stripTrailing());
       scan.check();

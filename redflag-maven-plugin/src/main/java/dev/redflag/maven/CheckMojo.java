@@ -19,7 +19,9 @@ public final class CheckMojo extends RedflagMojo {
   @Override
   void run(Reactor reactor, BuildOptions checked) throws BuildException {
     reactor.reportWith(checked);
-    if (Reactor.runsOf(project).isEmpty()) {
+    if (checked.deep() != null) {
+      return; // The goal deep judges all results together.
+    } else if (Reactor.runsOf(project).isEmpty()) {
       markUncheckedTests();
     }
     List<TestRun> runs = Reactor.runsOf(project);

@@ -20,11 +20,14 @@ public final class PrepareAgentMojo extends RedflagMojo {
   void run(Reactor reactor, BuildOptions checked) throws BuildException {
     // The goal scan forks the lifecycle to compile, which must not delete any results.
     boolean isFork = Modules.isFork(session, project);
-    boolean isForScan = isFork && reactor.isRequested("scan");
+    boolean isForScan = isFork && reactor.isRequested("scan") && checked.deep() == null;
     if (!isForScan) {
       reactor.prepare(project);
     }
     reactor.reportWith(checked);
+    if (checked.deep() != null) {
+      reactor.scanned().addQuietly(project, checked);
+    }
     reactor.executions().watch(project, Runner.SUREFIRE, checked);
     reactor.executions().watch(project, Runner.FAILSAFE, checked);
     if (isForScan || (isFork && project.getProperties().containsKey("redflag.argLine"))) {

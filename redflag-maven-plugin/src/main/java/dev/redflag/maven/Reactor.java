@@ -3,6 +3,7 @@ package dev.redflag.maven;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
+import dev.redflag.build.DeepBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.PrintedRaces;
@@ -38,6 +39,8 @@ final class Reactor {
   private final Set<String> checked = new HashSet<>();
   private final Set<String> skipped = new HashSet<>();
   private @Nullable BuildOptions options;
+  private @Nullable DeepBuild deep;
+  private boolean hasReported;
 
   private Reactor(MavenSession session, Log log) {
     this.session = session;
@@ -108,10 +111,24 @@ final class Reactor {
   }
 
   /** Makes the build end with a report. The options of the first caller apply to the report. */
-  synchronized void reportWith(BuildOptions chosen) {
-    if (options == null) {
+  void reportWith(BuildOptions chosen) {
+    synchronized (this) {
+      if (options != null) {
+        return;
+      }
       options = chosen;
+      if (chosen.deep() == null) {
+        return;
+      }
+      deep = new DeepBuild(chosen.deep(), log::info);
+      executions.addTo(deep);
     }
+    interim.writeRegularly(this::finish); // Its thread asks for this object's monitor.
+  }
+
+  /** Returns the deep search, if the command line asks for one. */
+  synchronized @Nullable DeepBuild deep() {
+    return deep;
   }
 
   /** Removes a module's results of earlier builds. Only the first call for a module does that. */
@@ -194,7 +211,10 @@ final class Reactor {
         runs.addAll(runsOf(module));
       }
     }
-    return BuildResult.of(runs, chosen).without(uncheckedModules()).with(scanned.result());
+    return BuildResult.of(runs, chosen)
+        .without(uncheckedModules())
+        .with(scanned.result())
+        .withSteps(deep);
   }
 
   /** Writes the report of all modules into the top-level project, and returns its first page. */
@@ -228,10 +248,15 @@ final class Reactor {
   }
 
   private synchronized void report() {
-    if (options == null) {
+    if (options == null || hasReported) {
       return;
     }
+    hasReported = true;
     try {
+      if (deep != null) {
+        reportDeep(deep, options);
+        return;
+      }
       scanned.finish();
       if (options.failsOnCandidates()
           && scanned.result() == null
@@ -250,7 +275,7 @@ final class Reactor {
               ? result.list()
               : result.findings(new PrintedRaces(sharedRun(session).directory()))
                   + result.list()
-                  + result.nextSteps(BaselineCommandLine.of(session));
+                  + result.nextSteps(MavenCommands.baseline(session));
       log.info("");
       boolean accepted = writesBaseline() && !session.getResult().hasExceptions();
       if (accepted && result.hasFindings()) {
@@ -266,5 +291,17 @@ final class Reactor {
     } catch (BuildException e) {
       log.error(String.valueOf(e.getMessage()));
     }
+  }
+
+  private void reportDeep(DeepBuild search, BuildOptions chosen) throws BuildException {
+    search.run().stop();
+    BuildResult result = result(chosen);
+    Path page = writeReport(result);
+    boolean passes = result.passes() || writesBaseline();
+    result
+        .answer(search, MavenCommands.scan(session))
+        .lines()
+        .forEach(passes ? log::info : log::warn);
+    log.info("Redflag report: " + page);
   }
 }

@@ -94,6 +94,14 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.disabledTests")
   @Nullable List<String> disabledTests;
 
+  /** Patterns of the tests that no mode runs more than once. */
+  @Parameter(property = "redflag.notRepeated")
+  @Nullable List<String> notRepeated;
+
+  /** Patterns of the hosts that repeated tests may write to. */
+  @Parameter(property = "redflag.allowedHosts")
+  @Nullable List<String> allowedHosts;
+
   /** Patterns of the tests that run, but are left out of exploration. */
   @Parameter(property = "redflag.notExplored")
   @Nullable List<String> notExplored;
@@ -151,7 +159,13 @@ public abstract class RedflagMojo extends AbstractMojo {
       reactor.executions().repeatWith(plugins);
       reactor.scanned().resolveWith(resolver);
       Map<String, String> given = Settings.merge(configured(), session, project, execution);
-      run(reactor, BuildOptions.of(given, Settings.directories(project), reactor.writesBaseline()));
+      run(
+          reactor,
+          BuildOptions.of(
+              given,
+              Settings.directories(project),
+              reactor.writesBaseline(),
+              reactor.isRequested("deep")));
     } catch (BuildException e) {
       throw new MojoFailureException(e.getMessage(), e.getCause());
     }
@@ -180,6 +194,8 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "failTests", failTests);
     put(given, "baseline", baseline);
     put(given, "disabledTests", joined(disabledTests, ":"));
+    put(given, "notRepeated", joined(notRepeated, ":"));
+    put(given, "allowedHosts", joined(allowedHosts, ":"));
     put(given, "notExplored", joined(notExplored, ":"));
     put(given, "threadSafe", joined(threadSafe, ":"));
     put(given, "notTwinned", joined(notTwinned, ":"));

@@ -28,6 +28,7 @@ final class ScannedModules {
   private final Map<MavenProject, BuildOptions> modules = new LinkedHashMap<>();
   private final Map<MavenProject, BuildOptions> checked = new LinkedHashMap<>();
   private Function<MavenProject, List<Path>> dependencies = module -> List.of();
+  private final Map<MavenProject, BuildOptions> forDeep = new LinkedHashMap<>();
   private int scannedModules;
   private @Nullable BuildScan result;
 
@@ -89,16 +90,32 @@ final class ScannedModules {
   private void scan() throws BuildException {
     if (scannedModules < modules.size()) {
       scannedModules = modules.size();
-      result =
-          new BuildScan(
-              modules.keySet().stream()
-                  .filter(Modules::hasMainCode)
-                  .map(module -> Path.of(module.getBuild().getOutputDirectory()))
-                  .toList(),
-              modules.keySet().stream().map(dependencies).flatMap(List::stream).distinct().toList(),
-              List.copyOf(modules.values()));
+      result = scanOf(modules);
       result.text().lines().forEach(log::info);
     }
+  }
+
+  /** Adds a module to the scan of a deep search. */
+  synchronized void addQuietly(MavenProject module, BuildOptions options) {
+    forDeep.put(module, options);
+  }
+
+  /** Scans the modules of a deep search, which prints the result itself. */
+  synchronized BuildScan scanQuietly() throws BuildException {
+    if (forDeep.isEmpty()) {
+      throw new BuildException("every module is skipped");
+    }
+    return scanOf(forDeep);
+  }
+
+  private BuildScan scanOf(Map<MavenProject, BuildOptions> chosen) throws BuildException {
+    return new BuildScan(
+        chosen.keySet().stream()
+            .filter(Modules::hasMainCode)
+            .map(module -> Path.of(module.getBuild().getOutputDirectory()))
+            .toList(),
+        chosen.keySet().stream().map(dependencies).flatMap(List::stream).distinct().toList(),
+        List.copyOf(chosen.values()));
   }
 
   synchronized @Nullable BuildScan result() {

@@ -5,10 +5,12 @@ import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
+import dev.redflag.build.DeepBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +61,7 @@ final class TestExecutions {
   private final Log log;
   private final InterimReports interim;
   private volatile @Nullable BuildPluginManager plugins;
+  private volatile @Nullable DeepBuild deep;
   private final Map<Key, BuildOptions> watched = new ConcurrentHashMap<>();
   private final Map<Key, Started> running = new ConcurrentHashMap<>();
   private final Set<Key> reached = ConcurrentHashMap.newKeySet();
@@ -82,7 +85,17 @@ final class TestExecutions {
       for (Key key : keysOf(event)) {
         BuildOptions options = watched.get(key);
         reached.add(key);
-        if (options != null) {
+        DeepBuild search = deep;
+        if (search != null && search.hasRun(runOf(event).directory())) {
+          // The command line has a phase before the goal deep, which would run the tests again.
+          MojoExecution execution = event.getMojoExecution();
+          execution.setConfiguration(changed(execution, Map.of("skipTests", "true")));
+        } else if (options != null) {
+          if (search != null && !isSkipped(event)) {
+            search.add(
+                new RepeatedExecution(
+                    event, key.runner(), runOf(event), Objects.requireNonNull(plugins)));
+          }
           Started started = addAgent(event, options);
           running.put(key, started);
           interim.watch(started.run().directory());
@@ -107,35 +120,50 @@ final class TestExecutions {
       throws BuildException, IOException, ExpressionEvaluationException {
     MojoExecution execution = event.getMojoExecution();
     MavenProject module = event.getProject();
-    TestRun run =
-        Reactor.runOf(
-            module,
-            (execution.getArtifactId()
-                    + "-"
-                    + execution.getGoal()
-                    + "-"
-                    + execution.getExecutionId())
-                .replaceAll("[^\\w.-]", "_"));
+    TestRun run = runOf(event);
     String flag =
         AgentFlag.quoted(
             run.prepare(
                 options, Modules.layout(event.getSession(), module), Reactor.outputOf(module)));
     Xpp3Dom original = execution.getConfiguration();
-    Xpp3Dom changed = new Xpp3Dom(original);
-    if (changed.getChild("argLine") == null) {
-      changed.addChild(new Xpp3Dom("argLine"));
-    }
     // The agent must know this, because a trimmed stack trace shows only the failure's message.
     String trims =
         " -DtrimStackTrace=" + Boolean.parseBoolean(valueOf(event, "trimStackTrace")) + " ";
-    changed.getChild("argLine").setValue((flag + trims + valueOf(event, "argLine")).strip());
+    Map<String, String> changes = new HashMap<>();
+    changes.put("argLine", (flag + trims + valueOf(event, "argLine")).strip());
+    if (options.deep() != null) {
+      changes.put("testFailureIgnore", "true"); // The answer names the tests that have failed.
+    }
     Path reports = module.getBasedir().toPath().resolve(valueOf(event, "reportsDirectory"));
-    execution.setConfiguration(changed);
+    execution.setConfiguration(changed(execution, changes));
     return new Started(run, TestReports.in(reports), original);
   }
 
+  private static TestRun runOf(ExecutionEvent event) {
+    MojoExecution execution = event.getMojoExecution();
+    String name =
+        String.join(
+            "-", execution.getArtifactId(), execution.getGoal(), execution.getExecutionId());
+    return Reactor.runOf(event.getProject(), name.replaceAll("[^\\w.-]", "_"));
+  }
+
+  /** Returns the configuration of an execution with other values for the parameters that it has. */
+  static Xpp3Dom changed(MojoExecution execution, Map<String, String> values) {
+    Xpp3Dom configuration = new Xpp3Dom(execution.getConfiguration());
+    values.forEach(
+        (parameter, value) -> {
+          if (execution.getMojoDescriptor().getParameterMap().containsKey(parameter)) {
+            if (configuration.getChild(parameter) == null) {
+              configuration.addChild(new Xpp3Dom(parameter));
+            }
+            configuration.getChild(parameter).setValue(value);
+          }
+        });
+    return configuration;
+  }
+
   /** Evaluates a parameter as Maven would. Returns an empty string if it has no value. */
-  private static String valueOf(ExecutionEvent event, String parameter)
+  static String valueOf(ExecutionEvent event, String parameter)
       throws ExpressionEvaluationException {
     Xpp3Dom configuration = event.getMojoExecution().getConfiguration();
     Xpp3Dom element = configuration == null ? null : configuration.getChild(parameter);
@@ -170,6 +198,11 @@ final class TestExecutions {
         }
       }
     }
+  }
+
+  /** Adds all later executions to a deep search. */
+  void addTo(DeepBuild search) {
+    deep = search;
   }
 
   void repeatWith(BuildPluginManager manager) {
@@ -223,13 +256,15 @@ final class TestExecutions {
 
   /** Returns true if the build ran a module's tests, and reached its integration tests if any. */
   boolean ranAll(MavenProject module) {
-    String directory = module.getBuild().getDirectory();
+    return tested.contains(module.getBuild().getDirectory()) && !missesIntegrationTests(module);
+  }
+
+  boolean missesIntegrationTests(MavenProject module) {
     Plugin failsafe = module.getPlugin(FAILSAFE_PLUGIN);
-    return tested.contains(directory)
-        && (failsafe == null
-            || failsafe.getExecutions().stream()
-                .noneMatch(e -> e.getGoals().contains("integration-test"))
-            || reached.contains(new Key(directory, Runner.FAILSAFE)));
+    return failsafe != null
+        && failsafe.getExecutions().stream()
+            .anyMatch(e -> e.getGoals().contains("integration-test"))
+        && !reached.contains(new Key(module.getBuild().getDirectory(), Runner.FAILSAFE));
   }
 
   private static boolean isSkipped(ExecutionEvent event) throws ExpressionEvaluationException {

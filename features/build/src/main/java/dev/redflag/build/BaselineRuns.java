@@ -43,6 +43,7 @@ public final class BaselineRuns {
     }
     Set<String> known = new HashSet<>(first.baselineLines());
     new FirstCounts(run.directory()).keep(first.run());
+    run.skipUnrepeatableTests();
     int runs = 1;
     BuildOptions exploring = options.exploring();
     if (exploring != null) {

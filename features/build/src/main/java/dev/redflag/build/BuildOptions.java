@@ -9,6 +9,7 @@ import dev.redflag.agent.options.RuleFiles;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.deep.DeepOptions;
 import dev.redflag.happensbefore.RuleSet;
 import java.io.File;
 import java.io.IOException;
@@ -52,9 +53,14 @@ public final class BuildOptions {
   private final Path baseline;
   private final int stableRuns;
   private final boolean failOnCandidates;
+  private final @Nullable DeepOptions deep;
 
   private BuildOptions(
-      Map<Option, String> texts, Path baseline, int stableRuns, boolean failOnCandidates)
+      Map<Option, String> texts,
+      Path baseline,
+      int stableRuns,
+      boolean failOnCandidates,
+      @Nullable DeepOptions deep)
       throws OptionException, SuppressionException {
     this.texts = texts;
     this.options = Options.of(texts);
@@ -63,9 +69,17 @@ public final class BuildOptions {
     options.explore().readReplay();
     this.stableRuns = stableRuns;
     this.failOnCandidates = failOnCandidates;
+    this.deep = deep;
     if (!options.rules().isEmpty()) {
       RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     }
+  }
+
+  /** Checks the options of a build without a deep search. */
+  public static BuildOptions of(
+      Map<String, String> given, List<Path> directories, boolean writingBaseline)
+      throws BuildException {
+    return of(given, directories, writingBaseline, false);
   }
 
   /**
@@ -74,9 +88,10 @@ public final class BuildOptions {
    * @param given values by the names of agent options
    * @param directories where relative paths are looked for: the module first, the root project last
    * @param writingBaseline whether this build writes the baseline; then no test fails
+   * @param isDeep whether the tests are the ordinary run of a deep search
    */
   public static BuildOptions of(
-      Map<String, String> given, List<Path> directories, boolean writingBaseline)
+      Map<String, String> given, List<Path> directories, boolean writingBaseline, boolean isDeep)
       throws BuildException {
     try {
       Map<String, String> ofAgent = new LinkedHashMap<>(given);
@@ -106,8 +121,13 @@ public final class BuildOptions {
       if (writingBaseline) {
         texts.put(Option.FAIL_TESTS, "false");
       }
+      DeepOptions deep = isDeep ? DeepOptions.of(texts) : null;
       return new BuildOptions(
-          texts, baseline, writingBaseline ? stableRuns : 0, failOnCandidates && !writingBaseline);
+          deep == null ? texts : deep.ordinary(),
+          baseline,
+          (writingBaseline && !isDeep) ? stableRuns : 0,
+          failOnCandidates && !writingBaseline,
+          deep);
     } catch (OptionException | SuppressionException e) {
       throw new BuildException("Redflag: " + e.getMessage() + ".");
     }
@@ -170,6 +190,11 @@ public final class BuildOptions {
     return files;
   }
 
+  /** Returns the options of the deep search, or null if the build has none. */
+  public @Nullable DeepOptions deep() {
+    return deep;
+  }
+
   FailurePolicy policy() {
     return options.reporting().policy();
   }
@@ -220,6 +245,9 @@ public final class BuildOptions {
   void writeTo(Path directory, Path defaultScheduleDirectory) throws IOException {
     Map<Option, String> all = new EnumMap<>(texts);
     all.putIfAbsent(Option.SCHEDULE_DIR, defaultScheduleDirectory.toAbsolutePath().toString());
+    if (deep != null) {
+      all.put(Option.DEEP, directory.toAbsolutePath().toString());
+    }
     OptionReader.writeSession(all, directory);
   }
 
@@ -232,12 +260,13 @@ public final class BuildOptions {
       return null;
     }
     Map<Option, String> all = new EnumMap<>(texts);
+    TestRun.skipUnrepeatableTests(all);
     all.put(Option.EXPLORE, "true");
     all.putIfAbsent(Option.SCHEDULES, "20");
     all.putIfAbsent(Option.FOR, "3s");
     all.putIfAbsent(Option.TOTAL, "1m");
     try {
-      return new BuildOptions(all, baseline, 0, false);
+      return new BuildOptions(all, baseline, 0, false, null);
     } catch (OptionException | SuppressionException e) {
       return null;
     }

@@ -92,6 +92,26 @@ public final class BuildResult {
         : new BuildResult(options, Run.merge(List.of(run, scan.run()), run.tool()), jvms, empty);
   }
 
+  /** Returns this result with what the build's deep search has found so far, if it has one. */
+  public BuildResult withSteps(@Nullable DeepBuild deep) {
+    return deep == null
+        ? this
+        : new BuildResult(
+            options, options.suppressions().applyTo(deep.run().addTo(run)), jvms, empty);
+  }
+
+  /** Returns the closing lines of a deep search, given the command of the scan. */
+  public String answer(DeepBuild deep, String scanCommand) {
+    return deep.run().answer(run, options.policy(), scanCommand)
+        + text.summary(Plural.of(jvms, "JVM"))
+        + "\n";
+  }
+
+  /** Returns why the result fails the build, as a clause. */
+  String reason() {
+    return verdict().reason(run, options.policy());
+  }
+
   /** Returns the console's line for a build in which no test ran. */
   public String withoutTests(Object report) {
     return isBlank()

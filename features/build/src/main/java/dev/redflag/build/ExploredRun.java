@@ -34,7 +34,7 @@ record ExploredRun(TestRun run) {
       Set<Path> before = Set.copyOf(list(directory));
       Path optionFile = directory.resolve(OptionReader.SESSION_FILE);
       byte[] usual = Files.readAllBytes(optionFile);
-      exploring.writeTo(directory, scheduleDirectoryIn(optionFile));
+      exploring.writeTo(directory, scheduleDirectoryIn(directory));
       boolean finished = tryRun(tests);
       Files.write(optionFile, usual);
       for (Path file : list(directory)) {
@@ -61,9 +61,8 @@ record ExploredRun(TestRun run) {
   }
 
   /** The test JVMs print replay lines, whose files must remain after this run. */
-  private static Path scheduleDirectoryIn(Path optionFile) throws OptionException {
-    Map<Option, String> usual =
-        OptionReader.read(Map.of(Option.CONFIG, optionFile.toString()), name -> null);
+  private static Path scheduleDirectoryIn(Path directory) throws OptionException {
+    Map<Option, String> usual = OptionReader.readSession(directory);
     return Path.of(usual.getOrDefault(Option.SCHEDULE_DIR, Option.SCHEDULE_DIR.byDefault()));
   }
 

@@ -2,7 +2,9 @@ package dev.redflag.build;
 
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,7 @@ public record TestRun(Path directory) {
       Files.createDirectories(directory);
       options.writeTo(directory, agentDirectory.resolve("schedules"));
       layout.writeTo(directory);
-      return AgentFlag.of(extractAgent(agentDirectory), directory.toAbsolutePath());
+      return flagFor(directory.toAbsolutePath(), agentDirectory);
     } catch (IOException e) {
       throw new BuildException("Redflag cannot prepare '" + directory + "'", e);
     }
@@ -53,6 +56,29 @@ public record TestRun(Path directory) {
     } catch (IOException | OptionException e) {
       throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
     }
+  }
+
+  /** Makes the later JVMs of this run skip the tests of the option {@code not-repeated}. */
+  void skipUnrepeatableTests() throws BuildException {
+    try {
+      Map<Option, String> options = OptionReader.readSession(directory);
+      skipUnrepeatableTests(options);
+      OptionReader.writeSession(options, directory);
+    } catch (IOException | OptionException e) {
+      throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
+    }
+  }
+
+  static void skipUnrepeatableTests(Map<Option, String> options) {
+    String once = options.get(Option.NOT_REPEATED);
+    if (once != null) {
+      options.merge(Option.DISABLED_TESTS, once, (disabled, more) -> disabled + ':' + more);
+    }
+  }
+
+  /** Returns the JVM flag that loads the agent with the options in a directory. */
+  public static String flagFor(Path session, Path agentDirectory) throws IOException {
+    return AgentFlag.of(extractAgent(agentDirectory), session);
   }
 
   /** Deletes the results. */

@@ -6,10 +6,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The table of all commands. */
 @NullMarked
 public final class Commands {
+  private static final List<String> EVERYDAY =
+      List.of("run", "deep", "explain", "baseline", "doctor");
+
   private Commands() {}
 
   /**
@@ -24,13 +29,24 @@ public final class Commands {
     for (Supplier<CommandLine> subcommand : one == null ? all.values() : List.of(one)) {
       line.addSubcommand(subcommand.get());
     }
+    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::list);
     return line;
+  }
+
+  private static String list(Help help) {
+    Map<String, Help> shown = new LinkedHashMap<>(help.subcommands());
+    if (RunHelp.showsAll(help)) {
+      return help.commandList(shown);
+    }
+    shown.keySet().retainAll(EVERYDAY);
+    return help.commandList(shown) + "redflag --help-all lists the other commands.\n";
   }
 
   /** Returns the subcommands by name, in the order of the help. */
   private static Map<String, Supplier<CommandLine>> subcommands() {
     Map<String, Supplier<CommandLine>> all = new LinkedHashMap<>();
     all.put("run", RunCommand::commandLine);
+    all.put("deep", DeepCommand::commandLine);
     all.put("scan", () -> new CommandLine(new ScanCommand()));
     all.put("explore", ExploreCommand::commandLine);
     all.put("replay", () -> new CommandLine(new ReplayCommand()));

@@ -14,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -51,6 +50,7 @@ final class ExploreCommand implements Callable<Integer> {
           Option.SCHEDULES,
           Option.FOR,
           Option.TOTAL,
+          Option.NOT_REPEATED,
           Option.NOT_EXPLORED,
           Option.SEED,
           Option.JOBS,
@@ -94,12 +94,7 @@ final class ExploreCommand implements Callable<Integer> {
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new ExploreCommand());
     OPTIONS.forEach(option -> line.getCommandSpec().addOption(RunCommand.option(option)));
-    line.getCommandSpec()
-        .addOption(
-            OptionSpec.builder("-h", "--help")
-                .usageHelp(true)
-                .description("Show this help and exit.")
-                .build());
+    RunHelp.addHelp(line, true);
     return line.setStopAtPositional(true);
   }
 

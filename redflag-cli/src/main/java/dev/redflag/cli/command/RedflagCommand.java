@@ -4,6 +4,7 @@ import dev.redflag.report.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -13,15 +14,17 @@ import picocli.CommandLine.Spec;
     description = "Finds data races in programs that run on a stock JVM.",
     footer = {
       "",
-      "To check a build:             redflag run -- mvn test",
-      "To run each test as twins:    redflag run --twins -- mvn test",
-      "To explore thread schedules:  redflag explore -- mvn test"
+      "To check a build:   redflag run -- mvn test",
+      "To look for bugs:   redflag deep -- mvn test"
     },
     mixinStandardHelpOptions = true,
     versionProvider = RedflagCommand.VersionText.class,
     synopsisSubcommandLabel = "COMMAND")
 final class RedflagCommand implements Runnable {
   @Spec private CommandSpec spec;
+
+  @Option(names = RunHelp.HELP_ALL, usageHelp = true, description = "List all commands and exit.")
+  boolean helpAll;
 
   @Override
   public void run() {

@@ -27,12 +27,17 @@ import picocli.CommandLine.Spec;
     name = "run",
     header = "Runs a command with Redflag in every JVM that it starts.",
     description = {
-      "A java command gets the -javaagent flag directly; any other command gets it through JAVA_TOOL_OPTIONS. Findings go to standard error as they occur, followed by a summary.",
-      ""
+      "",
+      "Examples:",
+      "  redflag run -- java -cp app.jar com.acme.Main",
+      "  redflag run --fail-on project --report out -- mvn test",
+      "  redflag run --includes com.acme --suppressions races.txt -- gradle test",
+      "  redflag run --mode fast -- java -jar load-test.jar",
+      "",
+      "Findings go to standard error as they occur, followed by a summary."
     },
     customSynopsis = "redflag run [OPTIONS] -- COMMAND [ARG...]",
     sortOptions = false,
-    footer = RunHelp.FOOTER,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:the program was checked, and no finding fails the run",
@@ -56,18 +61,8 @@ final class RunCommand implements Callable<Integer> {
   /** The command with the options of the option table. */
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new RunCommand());
-    for (Option option : Option.values()) {
-      if (option.place() != Option.Place.INTERNAL) {
-        line.getCommandSpec().addOption(option(option));
-      }
-    }
-    line.getCommandSpec()
-        .addOption(
-            OptionSpec.builder("-h", "--help")
-                .usageHelp(true)
-                .description("Show this help and exit.")
-                .build());
-    RunHelp.groupOptions(line);
+    RunHelp.addOptions(line, option -> true, RunHelp.EVERYDAY);
+    RunHelp.addDetectors(line);
     return line.setStopAtPositional(true);
   }
 

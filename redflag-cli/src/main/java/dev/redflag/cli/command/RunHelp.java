@@ -6,17 +6,45 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The help of {@code redflag run}: its options in groups, the detectors, and examples. */
+/** The options of {@code run} and {@code deep}, with their short and their complete help. */
 @NullMarked
 final class RunHelp {
-  static final String FOOTER =
+  static final String HELP_ALL = "--help-all";
+
+  static final Set<Option> EVERYDAY =
+      EnumSet.of(
+          Option.MODE,
+          Option.INCLUDES,
+          Option.EXCLUDES,
+          Option.FAIL_ON,
+          Option.SUPPRESSIONS,
+          Option.BASELINE,
+          Option.REPORT,
+          Option.JSON);
+
+  static final Set<Option> PRODUCTION =
+      EnumSet.of(
+          Option.PAIR,
+          Option.PAIRS,
+          Option.ESCAPE,
+          Option.BUDGET,
+          Option.DELAY,
+          Option.RATE,
+          Option.CHOICE,
+          Option.SITES,
+          Option.STORE,
+          Option.PROGRAM);
+
+  private static final String DETECTORS =
       """
 
       Detectors:
@@ -26,22 +54,72 @@ final class RunHelp {
         racechaser    Tests one --pair of accesses within a time budget.
         datacollider  Samples accesses within a time budget.
         caper         Narrows down the --pairs that may race; reports no races itself.
-        For comparison: djit, basicvc, goldilocks, eraser, alias, empty, litehb, fullhb.
+      For comparison: djit, basicvc, goldilocks, eraser, alias, empty, litehb, fullhb.
 
-      Examples:
-        redflag run -- java -cp app.jar com.acme.Main
-        redflag run --fail-on project --report out -- mvn test
-        redflag run --twins -- mvn test
-        redflag run --includes com.acme --suppressions races.txt -- gradle test
-        redflag run --mode fast -- java -jar load-test.jar
-        redflag run --detector datacollider --budget 2%% -- java -jar server.jar
+      A java command gets the -javaagent flag directly. Any other command gets it
+      through JAVA_TOOL_OPTIONS.
       """;
 
   private RunHelp() {}
 
-  /** Makes the help of a command show its options in groups. */
-  static void groupOptions(CommandLine command) {
-    command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, RunHelp::groups);
+  /**
+   * Adds options of the table to a command.
+   *
+   * @param everyday those that {@code --help} shows
+   */
+  static void addOptions(CommandLine command, Predicate<Option> accepted, Set<Option> everyday) {
+    for (Option option : Option.values()) {
+      if (option.place() != Option.Place.INTERNAL && accepted.test(option)) {
+        command.getCommandSpec().addOption(RunCommand.option(option));
+      }
+    }
+    addHelp(command, false);
+    command
+        .getHelpSectionMap()
+        .put(
+            UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+            help -> showsAll(help) ? groups(help) : everyday(help, everyday));
+  }
+
+  /** Adds both options for help, given whether they show the same. */
+  static void addHelp(CommandLine command, boolean isAlwaysComplete) {
+    command
+        .getCommandSpec()
+        .addOption(
+            OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help and exit.")
+                .build())
+        .addOption(
+            OptionSpec.builder(HELP_ALL)
+                .usageHelp(true)
+                .hidden(isAlwaysComplete)
+                .description("List all options and exit.")
+                .build());
+  }
+
+  static void addDetectors(CommandLine command) {
+    command
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> showsAll(help) ? DETECTORS : "");
+  }
+
+  /** Returns true if the user has asked for the complete help. */
+  static boolean showsAll(Help help) {
+    return Boolean.TRUE.equals(help.commandSpec().findOption(HELP_ALL).getValue());
+  }
+
+  private static String everyday(Help help, Set<Option> options) {
+    List<OptionSpec> shown = new ArrayList<>(specsOf(help, options));
+    shown.add(help.commandSpec().findOption(HELP_ALL));
+    return group(help, "Options", shown);
+  }
+
+  private static List<OptionSpec> specsOf(Help help, Set<Option> options) {
+    return options.stream()
+        .map(option -> help.commandSpec().findOption(option.key()))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private static String groups(Help help) {
@@ -85,7 +163,11 @@ final class RunHelp {
             Option.HISTORY,
             Option.AIM,
             Option.NO_VALUES,
-            Option.MBEAN));
+            Option.MBEAN,
+            Option.STATS,
+            Option.VERBOSE));
+    groups.put(
+        "Repeating tests", EnumSet.of(Option.TOTAL, Option.NOT_REPEATED, Option.ALLOWED_HOSTS));
     groups.put(
         "Twins and database rows",
         EnumSet.of(
@@ -95,33 +177,23 @@ final class RunHelp {
         EnumSet.of(
             Option.EXPLORE,
             Option.SCHEDULES,
+            Option.NOT_EXPLORED,
             Option.MAX_STALL,
             Option.EARLY_TIMEOUTS,
             Option.WEAK_MEMORY,
             Option.IN_PLACE,
             Option.REPLAY,
             Option.SCHEDULE_DIR));
+    groups.put("Exploration and production", EnumSet.of(Option.SEED, Option.FOR));
+    groups.put("Production", PRODUCTION);
     groups.put(
-        "Production",
-        EnumSet.of(
-            Option.PAIR,
-            Option.PAIRS,
-            Option.ESCAPE,
-            Option.BUDGET,
-            Option.DELAY,
-            Option.SEED,
-            Option.RATE,
-            Option.CHOICE,
-            Option.SITES,
-            Option.FOR,
-            Option.STORE,
-            Option.PROGRAM));
+        "Speed",
+        EnumSet.of(Option.PRUNE, Option.CACHE, Option.CACHE_DIR, Option.BACKGROUND_REPORTS));
     List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());
     StringBuilder out = new StringBuilder();
     groups.forEach(
         (title, options) -> {
-          List<OptionSpec> specs =
-              options.stream().map(option -> help.commandSpec().findOption(option.key())).toList();
+          List<OptionSpec> specs = specsOf(help, options);
           rest.removeAll(specs);
           out.append(group(help, title, specs));
         });
@@ -129,6 +201,8 @@ final class RunHelp {
   }
 
   private static String group(Help help, String title, List<OptionSpec> options) {
-    return help.createHeading("%n" + title + ":%n") + help.optionListExcludingGroups(options);
+    return options.isEmpty()
+        ? ""
+        : help.createHeading("%n" + title + ":%n") + help.optionListExcludingGroups(options);
   }
 }

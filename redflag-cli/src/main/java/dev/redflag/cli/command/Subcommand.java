@@ -19,4 +19,8 @@ abstract class Subcommand implements Callable<Integer> {
       usageHelp = true,
       description = "Show this help and exit.")
   boolean help;
+
+  /** The help of these commands is always complete. */
+  @Option(names = RunHelp.HELP_ALL, usageHelp = true, hidden = true)
+  boolean helpAll;
 }

@@ -20,6 +20,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -77,6 +78,11 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
     return validate(read(given));
   }
 
+  /** Validates options to which the environment and a file have already been added. */
+  static LaunchOptions exactly(Map<Option, String> texts) throws CommandException {
+    return validate(withAbsolutePaths(new EnumMap<>(texts)));
+  }
+
   /** Returns the options for a run without a detector, which ignores the detectors' options. */
   static LaunchOptions withoutDetector(Map<Option, String> given) throws CommandException {
     Map<Option, String> texts = read(given);
@@ -86,17 +92,20 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
 
   private static Map<Option, String> read(Map<Option, String> given) throws CommandException {
     try {
-      Map<Option, String> texts = OptionReader.read(given, System::getenv);
-      for (Option option : PATH_LISTS) {
-        texts.computeIfPresent(option, (key, paths) -> toAbsolute(paths));
-      }
-      for (Option option : PATHS) {
-        texts.computeIfPresent(option, (key, path) -> Path.of(path).toAbsolutePath().toString());
-      }
-      return texts;
+      return withAbsolutePaths(OptionReader.read(given, System::getenv));
     } catch (OptionException e) {
       throw CommandException.usage(e.getMessage());
     }
+  }
+
+  private static Map<Option, String> withAbsolutePaths(Map<Option, String> texts) {
+    for (Option option : PATH_LISTS) {
+      texts.computeIfPresent(option, (key, paths) -> toAbsolute(paths));
+    }
+    for (Option option : PATHS) {
+      texts.computeIfPresent(option, (key, path) -> Path.of(path).toAbsolutePath().toString());
+    }
+    return texts;
   }
 
   /** Makes a list of paths absolute, so that it is valid in a JVM with any working directory. */

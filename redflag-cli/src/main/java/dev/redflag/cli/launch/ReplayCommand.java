@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ReplayCommand(Map<Option, String> given, List<String> command) {
   /** The options that decide which scheduling points exist, or where a failure lies. */
-  private static final List<Option> KEPT =
+  static final List<Option> KEPT =
       List.of(
           Option.CONFIG,
           Option.PROJECT_CODE,

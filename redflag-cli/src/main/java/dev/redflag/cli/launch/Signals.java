@@ -17,11 +17,19 @@ final class Signals {
   private Signals() {}
 
   static void forwardTo(Process... processes) {
+    forwardTo(() -> {}, processes);
+  }
+
+  /** Forwards the signals, and runs an action before each. */
+  static void forwardTo(Runnable onSignal, Process... processes) {
     for (String name : NAMES) {
       try {
         Signal.handle(
             new Signal(name),
-            signal -> List.of(processes).forEach(process -> forward(name, process)));
+            signal -> {
+              onSignal.run();
+              List.of(processes).forEach(process -> forward(name, process));
+            });
       } catch (IllegalArgumentException unknownHere) {
         continue; // a platform without that signal, or a JVM that was told to leave it alone
       }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param failsTests whether a failed schedule fails its test
  * @param totalMillis the time for all exploration of a run or a build, or 0 for no limit
  * @param notExplored the patterns of the tests that only run
+ * @param notRepeated the patterns of the tests that no mode repeats
  * @param showsProgress whether a test JVM prints its progress and its failures at once
  * @param cacheDirectory the cache directory that the user chose
  */
@@ -50,6 +51,7 @@ public record ExploreOptions(
     boolean failsTests,
     long totalMillis,
     List<String> notExplored,
+    List<String> notRepeated,
     boolean showsProgress,
     @Nullable Path cacheDirectory) {
 
@@ -85,6 +87,7 @@ public record ExploreOptions(
         !texts.containsKey(Option.FAIL_TESTS) || Options.flag(Option.FAIL_TESTS, texts),
         totalMillis(texts.get(Option.TOTAL)),
         Quotes.split(texts.getOrDefault(Option.NOT_EXPLORED, ""), ":"),
+        Quotes.split(texts.getOrDefault(Option.NOT_REPEATED, ""), ":"),
         !Options.flag(Option.QUIET, texts) || Options.flag(Option.PROGRESS, texts),
         cache);
   }
@@ -102,7 +105,7 @@ public record ExploreOptions(
 
   /** Returns true if a pattern leaves this class or test out of exploration. */
   public boolean excludes(String name) {
-    return TestPattern.anyMatches(notExplored, name);
+    return TestPattern.anyMatches(notExplored, name) || TestPattern.anyMatches(notRepeated, name);
   }
 
   /** Returns the time for the search of a program, or 0 for no limit. */

@@ -38,6 +38,18 @@ public enum Option {
       Place.BOTH,
       "off",
       "Also report check-then-act on thread-safe containers and atomic variables."),
+  NOT_REPEATED(
+      "not-repeated",
+      Type.PATTERNS,
+      Place.BOTH,
+      "none",
+      "Run these tests only once, in every mode: a class or Class#method, with or without the package, with * and ?."),
+  ALLOWED_HOSTS(
+      "allowed-hosts",
+      Type.PATTERNS,
+      Place.BOTH,
+      "only loopback",
+      "More hosts that the tests which deep repeats may write to, and whose databases a rehearsal may use, with * and ?."),
   TWINS(
       "twins",
       Type.FLAG,
@@ -108,8 +120,8 @@ public enum Option {
       "total",
       Type.DURATION,
       Place.BOTH,
-      "no limit",
-      "For exploration: the time for a whole run or build, over all its JVMs and modules."),
+      "20m for deep, otherwise no limit",
+      "The time for everything that deep does after the ordinary run, or for all exploration of a run or build, over all its JVMs and modules."),
   NOT_EXPLORED(
       "not-explored",
       Type.PATTERNS,
@@ -393,6 +405,12 @@ public enum Option {
       Place.INTERNAL,
       "off",
       "Print the progress of exploration, although the JVM is quiet."),
+  DEEP(
+      "deep",
+      Type.FOLDER,
+      Place.INTERNAL,
+      "none",
+      "Directory in which the JVMs log their tests for deep."),
   JOBS("jobs", Type.NUMBER, Place.INTERNAL, "1", "The number of JVMs that explore a program."),
   LAUNCH(
       "launch",

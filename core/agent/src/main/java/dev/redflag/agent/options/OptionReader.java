@@ -76,6 +76,13 @@ public final class OptionReader {
     return texts;
   }
 
+  /** Reads the options that {@link #writeSession} wrote into a directory. */
+  public static Map<Option, String> readSession(Path folder) throws OptionException {
+    OptionReader reader = new OptionReader();
+    reader.addSession(folder.resolve(SESSION_FILE));
+    return reader.texts;
+  }
+
   /** Writes the options of a session for the JVMs that it starts. */
   public static void writeSession(Map<Option, String> options, Path folder) throws IOException {
     Properties properties = new Properties();

@@ -46,6 +46,7 @@ import java.util.TreeMap;
  * @param cache the options of the class cache; null if it is off
  * @param verbose whether more is printed
  * @param launch folder shared with {@code redflag run}, or null
+ * @param deep the directory in which tests are logged for {@code redflag deep}, or null
  * @param chase what the detector racechaser chases; null for every other detector
  * @param pair what the detectors litehb and fullhb check; null for every other detector
  * @param collide how the detector datacollider samples; null for every other detector
@@ -79,6 +80,7 @@ public record Options(
     CacheOptions cache,
     boolean verbose,
     Path launch,
+    Path deep,
     ChaseOptions chase,
     SitePair pair,
     CollideOptions collide,
@@ -132,6 +134,7 @@ public record Options(
         CacheOptions.of(texts),
         flag(Option.VERBOSE, texts),
         path(Option.LAUNCH, texts.get(Option.LAUNCH)),
+        path(Option.DEEP, texts.get(Option.DEEP)),
         ChaseOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         ChaseOptions.ordered(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CollideOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
@@ -331,7 +334,8 @@ public record Options(
     return pruning;
   }
 
-  static boolean flag(Option option, Map<Option, String> texts) throws OptionException {
+  /** Returns the value of a flag, which is off unless it is given. */
+  public static boolean flag(Option option, Map<Option, String> texts) throws OptionException {
     String text = texts.getOrDefault(option, "false");
     switch (text) {
       case "true", "on", "yes", "":

@@ -2,6 +2,7 @@ package dev.redflag.agent.options;
 
 import dev.redflag.text.Quotes;
 import dev.redflag.text.TestPattern;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -12,12 +13,18 @@ import org.jspecify.annotations.NullMarked;
  * @param all whether every test runs as twins
  * @param threadSafe the patterns of the classes that are meant to be shared, separated by colons
  * @param notTwinned the patterns of the tests that run once
+ * @param notRepeated the patterns of the tests that no mode repeats
  * @param rows whether the calls of the tests are rehearsed on their database
- * @param rowHosts the patterns of the hosts, besides loopback, whose databases a rehearsal may use
+ * @param rowHosts the patterns of the hosts, besides loopback, that repeated calls may reach
  */
 @NullMarked
 public record TwinOptions(
-    boolean all, String threadSafe, List<String> notTwinned, boolean rows, List<String> rowHosts) {
+    boolean all,
+    String threadSafe,
+    List<String> notTwinned,
+    List<String> notRepeated,
+    boolean rows,
+    List<String> rowHosts) {
   static TwinOptions of(Map<Option, String> texts) throws OptionException {
     boolean all =
         isOn(
@@ -28,9 +35,17 @@ public record TwinOptions(
         all,
         Options.patterns(Option.THREAD_SAFE, texts.getOrDefault(Option.THREAD_SAFE, "")),
         Quotes.split(texts.getOrDefault(Option.NOT_TWINNED, ""), ":"),
+        Quotes.split(texts.getOrDefault(Option.NOT_REPEATED, ""), ":"),
         isOn(Option.ROWS, texts, ""),
-        Quotes.split(
-            Options.patterns(Option.ROW_HOSTS, texts.getOrDefault(Option.ROW_HOSTS, "")), ":"));
+        hosts(texts));
+  }
+
+  private static List<String> hosts(Map<Option, String> texts) throws OptionException {
+    List<String> hosts = new ArrayList<>();
+    for (Option option : List.of(Option.ROW_HOSTS, Option.ALLOWED_HOSTS)) {
+      hosts.addAll(Quotes.split(Options.patterns(option, texts.getOrDefault(option, "")), ":"));
+    }
+    return List.copyOf(hosts);
   }
 
   /** A JVM that runs schedules twins only the marked tests, because assertions count there. */
@@ -57,6 +72,6 @@ public record TwinOptions(
 
   /** Returns true if a pattern says that this class or test runs once. */
   public boolean excludes(String name) {
-    return TestPattern.anyMatches(notTwinned, name);
+    return TestPattern.anyMatches(notTwinned, name) || TestPattern.anyMatches(notRepeated, name);
   }
 }

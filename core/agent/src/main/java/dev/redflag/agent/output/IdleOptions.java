@@ -39,7 +39,7 @@ public record IdleOptions(
     checkExploration();
     checkDetector();
     checkPruning();
-    if (!options.twins().rows()) {
+    if (!options.twins().rows() && options.deep() == null) {
       report("no call was to be rehearsed. Add the option rows", Option.ROW_HOSTS);
     }
     if (!isBuildTool) {
@@ -66,7 +66,7 @@ public record IdleOptions(
           Option.SCHEDULES,
           Option.IN_PLACE,
           Option.TOTAL);
-    } else if (!explore.all() && !explorations.hasExplored()) {
+    } else if (!explore.all() && !explorations.hasExplored() && options.deep() == null) {
       report(
           NOT_EXPLORED,
           Option.SCHEDULES,

@@ -18,6 +18,7 @@ public final class TestControls {
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
   private final TestExtension extension;
+  private final TestObserver observer;
   private final AtomicBoolean hinted;
 
   /** Creates the controls. With twins, a failed test is reported as skipped, and gets no hint. */
@@ -25,7 +26,9 @@ public final class TestControls {
       List<String> patterns,
       BiConsumer<Notice.Kind, String> notices,
       TestExtension extension,
+      TestObserver observer,
       boolean hints) {
+    this.observer = observer;
     this.hinted = new AtomicBoolean(!hints);
     this.extension = extension;
     this.notices = notices;
@@ -36,13 +39,19 @@ public final class TestControls {
   public boolean trySkip(@Nullable Object testClass, @Nullable Object testMethod) {
     if (!(testClass instanceof Class<?> c) || !(testMethod instanceof Method method)) {
       return false;
-    } else if (extension.skipsMethod(c, method)) {
+    } else if (extension.skipsMethod(c, method)
+        || leavesOut(c.getName() + "#" + method.getName())) {
       return true;
     } else if (isDisabled(c, method)) {
       noteSkipped(c.getName() + "#" + method.getName());
       return true;
     }
     return false;
+  }
+
+  /** Returns true if a feature does not need this test or container. */
+  public boolean leavesOut(@Nullable String name) {
+    return name != null && observer.leavesOut(name);
   }
 
   public boolean isDisabled(Class<?> c, @Nullable Method method) {

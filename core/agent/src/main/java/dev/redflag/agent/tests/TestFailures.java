@@ -47,6 +47,7 @@ public final class TestFailures {
   private final PrintedRaces printed;
   private final UnmatchedTests unmatched;
   private TestExtension extension = TestExtension.NONE;
+  private TestObserver observer = TestObserver.NONE;
   private boolean started;
   private boolean marked;
 
@@ -72,11 +73,26 @@ public final class TestFailures {
     return extension;
   }
 
+  /** Sets the observer of all tests. Call this before the instrumentation starts. */
+  public void observe(TestObserver only) {
+    observer = only;
+  }
+
+  TestObserver observer() {
+    return observer;
+  }
+
+  /** Forgets the running tests, because the agent itself is about to end the JVM. */
+  public synchronized void abandonRunningTests() {
+    ofRunning.clear();
+  }
+
   public TestControls controls() {
     return new TestControls(
         options.reporting().disabledTests(),
         notices,
         extension,
+        observer,
         !options.twins().all() && !options.twins().rows());
   }
 

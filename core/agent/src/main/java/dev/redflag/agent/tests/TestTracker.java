@@ -62,6 +62,7 @@ public final class TestTracker {
     }
     counts.onStart(name);
     running.put(key, new Running(test, node, before));
+    failures.observer().onStart(test);
     failures.extension().onStart(node, test);
     return true;
   }
@@ -77,7 +78,8 @@ public final class TestTracker {
     if (finished == null) {
       return null;
     }
-    if (result != null && finished.test().isRunningTest()) {
+    boolean isTest = result != null && finished.test().isRunningTest();
+    if (isTest) {
       counts.onFinish(t, finished.test());
     }
     RunningTests.finish(t, finished.test(), finished.before());
@@ -87,6 +89,7 @@ public final class TestTracker {
             ? TestExtension.Addition.NONE
             : failures.extension().onFinish(finished.node(), finished.test(), result);
     AssertionError ofRaces = failures.finish(finished.test(), added.findings());
+    failures.observer().onFinish(finished.test(), isTest ? result : null);
     return added.error() == null ? ofRaces : added.error();
   }
 

@@ -26,8 +26,9 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Reports the patterns of {@code not-twinned} and {@code not-explored} that match no test. They
- * guard side effects, so the compiled tests are searched before the first one runs.
+ * Reports the patterns of {@code not-repeated}, {@code not-twinned} and {@code not-explored} that
+ * match no test. They guard side effects, so the compiled tests are searched before the first one
+ * runs.
  */
 final class UnmatchedTests {
   private final Map<TestPattern, Option> unmatched = new LinkedHashMap<>();
@@ -43,6 +44,9 @@ final class UnmatchedTests {
     }
     for (TestPattern pattern : TestPattern.of(options.explore().notExplored())) {
       unmatched.put(pattern, Option.NOT_EXPLORED);
+    }
+    for (TestPattern pattern : TestPattern.of(options.twins().notRepeated())) {
+      unmatched.put(pattern, Option.NOT_REPEATED);
     }
   }
 

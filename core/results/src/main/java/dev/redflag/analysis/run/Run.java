@@ -141,7 +141,11 @@ public record Run(
   public Run withNotice(Notice.Kind kind, String text) {
     List<Notice> more = new ArrayList<>(notices);
     more.add(new Notice(kind, text));
-    return new Run(tool, findings, coverage, more, exploration, rehearsals, scan);
+    return withNotices(more);
+  }
+
+  public Run withNotices(List<Notice> others) {
+    return new Run(tool, findings, coverage, others, exploration, rehearsals, scan);
   }
 
   /** The number of findings that no suppression covers. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the reports of a launch or a build whenever exploration has found something, so that they
@@ -17,10 +18,12 @@ public final class InterimReports implements AutoCloseable {
   static final String REQUESTS = "interim";
 
   private static final long POLL_MILLIS = 500;
+  private static final int POLLS_PER_PERIOD = 30;
 
   private final Set<Path> sessions = new HashSet<>();
   private final Runnable write;
   private boolean closed;
+  private @Nullable Thread atShutdown;
 
   /**
    * Creates a writer that watches no session yet.
@@ -47,13 +50,26 @@ public final class InterimReports implements AutoCloseable {
     sessions.add(session);
   }
 
+  /**
+   * Also writes the reports at regular intervals, for a long run that the user may interrupt.
+   *
+   * @param last runs if this JVM shuts down before {@link #close}
+   */
+  public synchronized void writeRegularly(Runnable last) {
+    if (atShutdown == null) {
+      Thread hook = new Thread(last, "Redflag last report");
+      atShutdown = hook;
+      Runtime.getRuntime().addShutdownHook(hook);
+    }
+  }
+
   private synchronized void poll() {
     long served = 0;
     try {
-      while (!closed) {
+      for (int polls = 1; !closed; polls++) {
         long requests =
             sessions.stream().mapToLong(path -> path.resolve(REQUESTS).toFile().length()).sum();
-        if (requests != served) {
+        if (requests != served || (atShutdown != null && polls % POLLS_PER_PERIOD == 0)) {
           served = requests;
           write.run();
         }
@@ -67,6 +83,13 @@ public final class InterimReports implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    try {
+      if (atShutdown != null) {
+        Runtime.getRuntime().removeShutdownHook(atShutdown);
+      }
+    } catch (IllegalStateException e) {
+      // The JVM is shutting down, and the hook is running.
+    }
     notifyAll();
   }
 }

@@ -150,7 +150,7 @@ public final class TwinSelection {
         base != null && base.getClassLoader() != null;
         base = base.getSuperclass()) {
       boolean declares =
-          !options.notTwinned().isEmpty()
+          !(options.notTwinned().isEmpty() && options.notRepeated().isEmpty())
               && Stream.of(base.getDeclaredMethods())
                   .anyMatch(inherited -> inherited.getName().equals(method));
       excluded |=

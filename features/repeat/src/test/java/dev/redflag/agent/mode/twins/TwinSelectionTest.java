@@ -33,7 +33,7 @@ class TwinSelectionTest {
     Rounds rounds =
         new Rounds(new CodeRoles(NamePattern.of("")), log, () -> new Class<?>[0], false);
     return new TwinSelection(
-        new TwinOptions(all, "", List.of(notTwinned), false, List.of()),
+        new TwinOptions(all, "", List.of(notTwinned), List.of(), false, List.of()),
         log,
         rounds,
         new ClassRoles(BuildLayout.UNKNOWN),

@@ -106,6 +106,9 @@ public final class PlatformAdapter implements FrameworkAdapter {
         || Boolean.TRUE.equals(testSource(descriptor, features.extension::skipsMethod))) {
       return skip.invoke(null, "Redflag runs only one test in this JVM");
     }
+    if (features.controls.leavesOut(PlatformNode.nameOf(descriptor))) {
+      return skip.invoke(null, "Redflag does not repeat it in this JVM");
+    }
     // It is null if the platform is older than 1.7, or the engine's tests are not Java methods.
     Boolean disabled = testSource(descriptor, features.controls::isDisabled);
     if (disabled == null

@@ -1,0 +1,21 @@
+package dev.redflag.agent.tests;
+
+import dev.redflag.runtime.thread.TestCase;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the tests of a JVM, and may leave some out. Callers have the detector's hooks off. */
+public interface TestObserver {
+  /** The observer that changes nothing. */
+  TestObserver NONE = new TestObserver() {};
+
+  /** Reports that a test, a method that sets up tests, or a container of tests starts. */
+  default void onStart(TestCase test) {}
+
+  /** Reports the end of what has started. Only a test has a result. */
+  default void onFinish(TestCase test, TestExtension.@Nullable Result result) {}
+
+  /** Returns true if the test or the container of this name is skipped, without a notice. */
+  default boolean leavesOut(String name) {
+    return false;
+  }
+}

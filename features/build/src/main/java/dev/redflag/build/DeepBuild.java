@@ -1,0 +1,88 @@
+package dev.redflag.build;
+
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.deep.DeepOptions;
+import dev.redflag.deep.DeepRun;
+import dev.redflag.deep.TestSuite;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The deep search of one build, which collects the executions of tests as they end. */
+public final class DeepBuild {
+  /** Scans the main classes of the build. */
+  public interface Scanning {
+    BuildScan scan() throws BuildException;
+  }
+
+  private final DeepRun run;
+  private final List<TestSuite> suites = new CopyOnWriteArrayList<>();
+  private volatile @Nullable BuildScan scan;
+
+  /** Announces the search. Call this before the first test runs. */
+  public DeepBuild(DeepOptions options, Consumer<String> console) {
+    run = new DeepRun(options, console);
+    console.accept(DeepOptions.INTRODUCTION);
+    console.accept(DeepOptions.firstStep());
+  }
+
+  /** Adds tests that have had their ordinary run. */
+  public void add(TestSuite suite) {
+    suites.add(suite);
+  }
+
+  /** Returns true if the tests whose results are in a directory have run in this build. */
+  public boolean hasRun(Path directory) {
+    return suites.stream().anyMatch(suite -> suite.directory().equals(directory));
+  }
+
+  public DeepRun run() {
+    return run;
+  }
+
+  /** Runs all steps that follow the ordinary run. */
+  public void execute(Scanning scanning) throws BuildException {
+    try {
+      run.execute(suites, loaded -> scanWith(scanning));
+    } catch (IOException | OptionException e) {
+      throw new BuildException("Redflag cannot repeat the tests", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BuildException("Redflag was interrupted.");
+    }
+  }
+
+  private Run scanWith(Scanning scanning) throws IOException {
+    try {
+      BuildScan result = scanning.scan();
+      scan = result;
+      return result.run();
+    } catch (BuildException e) {
+      throw new IOException(String.valueOf(e.getMessage()).replaceAll("^Redflag: |\\.$", ""), e);
+    }
+  }
+
+  /**
+   * Fails the build as the result demands. The details follow at the end of the build.
+   *
+   * @param bugs whether bugs count; they do not while a baseline is being written
+   */
+  public void check(BuildResult result, boolean bugs) throws BuildException {
+    if (result.isEmpty() && scan == null) {
+      throw new BuildException(
+          "Redflag checked nothing, because no test ran and no class was scanned.");
+    }
+    result.check(false, false);
+    if (bugs && !result.passes()) {
+      throw new BuildException("Redflag has found a bug: " + result.reason() + ".");
+    }
+    BuildScan scanned = scan;
+    if (scanned != null) {
+      scanned.check();
+    }
+  }
+}

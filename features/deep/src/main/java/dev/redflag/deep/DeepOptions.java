@@ -1,0 +1,56 @@
+package dev.redflag.deep;
+
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.Options;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The user's options, divided into those of the ordinary run and those that steer the later steps.
+ *
+ * @param totalMillis the time for everything after the ordinary run
+ * @param leftOut the flags of the steps that the user has turned off
+ */
+public record DeepOptions(Map<Option, String> ordinary, long totalMillis, Set<Option> leftOut) {
+  private static final long DEFAULT_MILLIS = 20 * 60 * 1_000;
+
+  /** The first line of a deep run. */
+  public static final String INTRODUCTION =
+      "Redflag: this run repeats the tests that pass and stay on this machine. Files and local services, such as a database, still see the repeated calls.";
+
+  /** A build may set these to save time, but a search for bugs checks everything. */
+  private static final List<Option> IGNORED = List.of(Option.MODE, Option.RETIRE_AFTER);
+
+  public static DeepOptions of(Map<Option, String> given) throws OptionException {
+    if (given.containsKey(Option.REPLAY)) {
+      throw new OptionException(
+          "option 'replay' runs one schedule, so it needs an ordinary run instead of deep");
+    }
+    Map<Option, String> ordinary = new EnumMap<>(Option.class);
+    ordinary.putAll(given);
+    IGNORED.forEach(ordinary::remove);
+    Set<Option> leftOut = EnumSet.noneOf(Option.class);
+    for (Step step : Step.values()) {
+      if (ordinary.containsKey(step.option) && !Options.flag(step.option, ordinary)) {
+        leftOut.add(step.option);
+      }
+      ordinary.remove(step.option);
+    }
+    long total = Options.of(ordinary).explore().totalMillis();
+    ordinary.remove(Option.TOTAL);
+    ordinary.putIfAbsent(Option.FAIL_ON, "project");
+    // A test that races can be repeated, and only the final answer prints what was found.
+    ordinary.putAll(
+        Map.of(Option.FAIL_TESTS, "false", Option.QUIET, "true", Option.PROGRESS, "false"));
+    return new DeepOptions(ordinary, total == 0 ? DEFAULT_MILLIS : total, leftOut);
+  }
+
+  /** Returns the line that announces the ordinary run. */
+  public static String firstStep() {
+    return "Redflag: step 1 of " + Step.COUNT + ", the ordinary run.";
+  }
+}

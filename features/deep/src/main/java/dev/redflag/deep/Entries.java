@@ -1,0 +1,103 @@
+package dev.redflag.deep;
+
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Problem;
+import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.Result;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.report.text.Description;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reduces the results of a run to one for each bug, and orders them by their evidence. */
+final class Entries {
+  /** The kinds of evidence, from the strongest. */
+  enum Strength {
+    HARM("Harm shown"),
+    PROVED("Proved race"),
+    SUSPECTED("Suspected"),
+    CANDIDATE("Likely candidate");
+
+    final String label;
+
+    Strength(String label) {
+      this.label = label;
+    }
+  }
+
+  private Entries() {}
+
+  /** Returns the result that stands for each bug. */
+  static List<Result> of(Run run, FailurePolicy policy) {
+    List<Result> results = new ArrayList<>(run.failures());
+    results.addAll(run.rowRaces());
+    RaceGroup.of(run.findings()).forEach(group -> results.add(leadOf(group)));
+    run.candidates().stream()
+        .filter(c -> isLikely(c) && c.provedBy() == null)
+        .forEach(results::add);
+    results.removeIf(result -> !policy.shows(result));
+    results.sort(Comparator.comparing(Entries::strengthOf).thenComparing(Entries::isMinor));
+    Set<String> seen = new HashSet<>();
+    List<Result> entries = new ArrayList<>();
+    for (Result result : results) {
+      List<String> causes = causesOf(result, run);
+      if (Collections.disjoint(seen, causes)) {
+        entries.add(result);
+      }
+      seen.addAll(causes);
+    }
+    return entries;
+  }
+
+  private static Finding leadOf(RaceGroup group) {
+    return group.findings().stream().min(Comparator.comparing(Entries::strengthOf)).orElseThrow();
+  }
+
+  static boolean isLikely(Candidate candidate) {
+    return candidate.score() >= 50;
+  }
+
+  static Strength strengthOf(Result result) {
+    if (result.family() == Result.Family.CANDIDATE) {
+      return Strength.CANDIDATE;
+    } else if (result.weight() != Result.Weight.FAILS
+        || result.confidence() != Finding.Confidence.PROVED) {
+      return Strength.SUSPECTED;
+    }
+    return (result instanceof Finding finding && Evidence.of(finding).harm() == null)
+        ? Strength.PROVED
+        : Strength.HARM;
+  }
+
+  private static boolean isMinor(Result result) {
+    return result.isInTestCode()
+        || (result instanceof Finding finding && finding.raceClass().benign());
+  }
+
+  /** Returns names for the cause of a result. Two results that have one in common are one bug. */
+  private static List<String> causesOf(Result result, Run run) {
+    List<String> causes = new ArrayList<>();
+    if (result instanceof Failure failure) {
+      causes.add("failure " + failure.baselineId());
+      run.findings().stream()
+          .filter(race -> failure.message().equals(Evidence.of(race).harm()))
+          .forEach(race -> causes.addAll(causesOf(race, run)));
+    } else if (result instanceof Finding finding) {
+      causes.add("variable " + RaceGroup.subject(finding));
+      causes.add("problem " + Problem.of(finding));
+    } else if (result instanceof Candidate candidate) {
+      causes.add("variable " + candidate.variable());
+    } else {
+      causes.add("method " + Description.of(result).subject());
+    }
+    return causes;
+  }
+}

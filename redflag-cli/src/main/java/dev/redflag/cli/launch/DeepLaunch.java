@@ -1,0 +1,225 @@
+package dev.redflag.cli.launch;
+
+import dev.redflag.agent.deep.TestLog;
+import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.OptionReader;
+import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Verdict;
+import dev.redflag.cli.status.CommandException;
+import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.deep.DeepOptions;
+import dev.redflag.deep.DeepRun;
+import dev.redflag.deep.TestSuite;
+import dev.redflag.report.Version;
+import dev.redflag.report.session.InterimReports;
+import dev.redflag.report.session.SessionFolder;
+import dev.redflag.report.text.RunText;
+import dev.redflag.scan.ScanRequest;
+import dev.redflag.scan.StaticScan;
+import dev.redflag.text.Plural;
+import dev.redflag.text.ShellWords;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A deep search with a command that runs tests, from its options to its exit status. */
+@NullMarked
+public final class DeepLaunch {
+  private static final String DEFAULT_REPORT = "redflag-report";
+
+  /** The file in the report's directory that gets the output of the repetitions. */
+  private static final String LOG = "repetitions.log";
+
+  /** The time that a build tool gets to end after its test JVMs have stopped. */
+  private static final long END_MILLIS = 5_000;
+
+  private final Map<Option, String> given;
+  private final List<String> command;
+  private final Path agent;
+  private final LaunchOptions launch;
+  private final DeepOptions options;
+  private final DeepRun deep;
+  private final Tool tool;
+  private List<Path> scanned = List.of();
+
+  /** Checks the options. */
+  public DeepLaunch(Map<Option, String> given, List<String> command) throws CommandException {
+    this.given = given;
+    this.command = command;
+    this.agent = AgentJar.find();
+    try {
+      Map<Option, String> all = OptionReader.read(given, System::getenv);
+      all.putIfAbsent(Option.REPORT, DEFAULT_REPORT);
+      this.options = DeepOptions.of(all);
+      this.launch = LaunchOptions.exactly(options.ordinary());
+    } catch (OptionException e) {
+      throw CommandException.usage(e.getMessage());
+    }
+    this.deep = new DeepRun(options, System.err::println);
+    this.tool =
+        new Tool(
+            Version.text(), launch.options().detector(), System.getProperty("java.vm.version"));
+  }
+
+  /** Runs all steps, and returns the exit status of the launcher. */
+  public int run() throws CommandException, IOException, InterruptedException, OptionException {
+    System.err.println(DeepOptions.INTRODUCTION);
+    System.err.println(DeepOptions.firstStep());
+    try (SessionFolder session = Launch.session(launch.texts())) {
+      Map<Option, String> texts = new EnumMap<>(launch.texts());
+      texts.put(Option.DEEP, session.path().toString());
+      OptionReader.writeSession(texts, session.path());
+      int status;
+      try (InterimReports interim = new InterimReports(() -> writeInterim(session))) {
+        writeInterim(session);
+        interim.writeRegularly(() -> writeInterim(session));
+        interim.watch(session.path());
+        status = runOrdinarily(session.path());
+        if (status == 0) {
+          deep.execute(List.of(new Suite(session.path())), this::scan);
+        }
+      }
+      return finish(session, status);
+    }
+  }
+
+  /** Returns the command's status, but 0 if failed tests explain it. */
+  private int runOrdinarily(Path session)
+      throws CommandException, IOException, InterruptedException {
+    ProcessBuilder builder = builderFor(session).inheritIO();
+    Process process;
+    try {
+      process = builder.start();
+    } catch (IOException e) {
+      throw Launch.cannotRun(command);
+    }
+    Signals.forwardTo(deep::stop, process);
+    int status = process.waitFor();
+    boolean isBuild = BuildToolRun.stopDaemons(session) && ExploredCommand.isBuild(command);
+    boolean hasFailedTest =
+        TestLog.readAll(session).stream().anyMatch(line -> line.kind() == TestLog.Kind.FAILED);
+    return (hasFailedTest && !isBuild) ? 0 : status;
+  }
+
+  private ProcessBuilder builderFor(Path session) throws IOException {
+    return Command.withAgent(
+        BuildToolRun.prepare(BuildToolRun.ignoringFailures(command, session), session),
+        AgentFlag.of(AgentFlag.usableJar(agent, session), session));
+  }
+
+  private Run scan(List<Path> mainCode) throws IOException {
+    scanned = mainCode;
+    Options chosen = launch.options();
+    return StaticScan.run(
+        new ScanRequest(
+            mainCode, List.of(), chosen.twins().threadSafe(), chosen.includes(), chosen.excludes()),
+        launch.suppressions(),
+        Version.text());
+  }
+
+  private Run resultsOf(SessionFolder.Outcome ordinary) {
+    Run run = ordinary.merged(tool);
+    if (ordinary.attached() == 0) {
+      run = run.withNotice(Notice.Kind.INCOMPLETE, "the command started no JVM that was checked.");
+    }
+    return launch.suppressions().applyTo(deep.addTo(run));
+  }
+
+  private void writeInterim(SessionFolder session) {
+    try {
+      ReportFiles.write(
+          resultsOf(session.outcome()), launch.options(), ProcessHandle.current().pid());
+    } catch (IOException e) {
+      // A JVM is replacing its files. The final report reads them again.
+    }
+  }
+
+  private int finish(SessionFolder session, int commandStatus) throws IOException {
+    Options chosen = launch.options();
+    FailurePolicy policy = chosen.reporting().policy();
+    SessionFolder.Outcome ordinary = session.outcome();
+    Run run = resultsOf(ordinary);
+    boolean isWritten = ReportFiles.write(run, chosen, ProcessHandle.current().pid());
+    Verdict verdict = ordinary.attached() == 0 ? Verdict.NOTHING_CHECKED : Verdict.of(run, policy);
+    int status = commandStatus == 0 ? ExitStatus.of(verdict, chosen.exitCode()) : commandStatus;
+    List<String> scan = new ArrayList<>(List.of("redflag", "scan"));
+    scanned.forEach(path -> scan.add(path.toString()));
+    String reason = commandStatus == 0 ? verdict.reason(run, policy) : "the command failed";
+    System.err.println(
+        deep.answer(run, policy, ShellWords.join(scan))
+            + "Redflag report: "
+            + chosen.report().resolve("index.html")
+            + "\n"
+            + new RunText(run, policy).summary(Plural.of(ordinary.attached(), "JVM"))
+            + (status == 0 ? "" : "; exit status " + status + " because " + reason));
+    return (status == 0 && !isWritten) ? ExitStatus.WRONG_USE : status;
+  }
+
+  /** The tests of the command, which can only be run as a whole. */
+  private final class Suite implements TestSuite {
+    private final Path directory;
+    private boolean hasLog;
+
+    Suite(Path directory) {
+      this.directory = directory;
+    }
+
+    @Override
+    public Path directory() {
+      return directory;
+    }
+
+    @Override
+    public void repeat(Path session, long millis, Set<String> classes)
+        throws IOException, InterruptedException {
+      File log = launch.options().report().resolve(LOG).toFile();
+      Process process =
+          builderFor(session)
+              .redirectErrorStream(true)
+              .redirectOutput(
+                  hasLog ? ProcessBuilder.Redirect.appendTo(log) : ProcessBuilder.Redirect.to(log))
+              .start();
+      hasLog = true;
+      process.getOutputStream().close();
+      Signals.forwardTo(deep::stop, process);
+      if (!process.waitFor(millis + END_MILLIS, TimeUnit.MILLISECONDS)) {
+        process.descendants().forEach(ProcessHandle::destroy);
+        process.destroy();
+        if (!process.waitFor(END_MILLIS, TimeUnit.MILLISECONDS)) {
+          process.destroyForcibly();
+        }
+      }
+      BuildToolRun.stopDaemons(session);
+    }
+
+    @Override
+    public String commandFor(@Nullable String test, Map<Option, String> added) {
+      List<String> words = new ArrayList<>(List.of("redflag", "run"));
+      Map<Option, String> all = new EnumMap<>(Option.class);
+      all.putAll(given);
+      all.keySet().retainAll(ReplayCommand.KEPT);
+      all.putAll(added);
+      all.forEach(
+          (option, value) ->
+              words.add(
+                  "--" + option.key() + (option.type() == Option.Type.FLAG ? "" : '=' + value)));
+      words.add("--");
+      words.addAll(test == null ? command : BuildToolRun.selecting(command, test));
+      return ShellWords.join(words);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.redflag.maven;
+
+import dev.redflag.agent.options.Option;
+import dev.redflag.build.CommandProperties;
+import dev.redflag.text.ShellWords;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.maven.execution.MavenExecutionRequest;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.project.MavenProject;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that a build prints. They keep the files, profiles and properties of this build. */
+final class MavenCommands {
+  /** The properties that only concern the deep search, or the tests that it was given. */
+  private static final Set<String> OF_DEEP =
+      Set.of(
+          "test", "it.test", "redflag.total", "redflag.twins", "redflag.rows", "redflag.explore");
+
+  private MavenCommands() {}
+
+  /** Returns the command that repeats this build, and adds its races to the baseline. */
+  static String baseline(MavenSession session) {
+    List<String> words = new ArrayList<>();
+    for (String goal : session.getGoals()) {
+      words.add(goal.matches("install|deploy") ? "verify" : goal); // It must publish nothing.
+    }
+    words.add(goal(session, "baseline"));
+    return of(session, words, true, Set.of());
+  }
+
+  static String scan(MavenSession session) {
+    return of(session, List.of(goal(session, "scan")), true, OF_DEEP);
+  }
+
+  /** Returns the command that runs a test of a module with more options, or all its tests. */
+  static String test(
+      MavenSession session,
+      MavenProject module,
+      TestExecutions.Runner runner,
+      @Nullable String test,
+      Map<Option, String> options) {
+    boolean isUnit = runner == TestExecutions.Runner.SUREFIRE;
+    List<String> words =
+        new ArrayList<>(List.of(goal(session, "prepare-agent"), isUnit ? "test" : "verify"));
+    Map<String, String> properties = new HashMap<>();
+    options.forEach((option, value) -> properties.put(option.property(), value));
+    if (test != null) {
+      properties.put("test", test);
+    }
+    boolean hasOthers = Modules.all(session).size() > 1;
+    if (hasOthers) {
+      words.addAll(List.of("-pl", ":" + module.getArtifactId(), "-am"));
+    }
+    if (test != null && (hasOthers || !isUnit)) {
+      properties.put("surefire.failIfNoSpecifiedTests", "false");
+    }
+    if (test != null && !isUnit) {
+      properties.putAll(
+          Map.of("test", "None", "it.test", test, "failsafe.failIfNoSpecifiedTests", "false"));
+    }
+    words.addAll(CommandProperties.of("-D", properties));
+    return of(session, words, false, OF_DEEP);
+  }
+
+  /** Returns a goal of this plugin, spelled as on the command line. */
+  private static String goal(MavenSession session, String name) {
+    String plugin = "redflag";
+    for (String goal : session.getGoals()) {
+      plugin = goal.contains("redflag") ? goal.substring(0, goal.lastIndexOf(':')) : plugin;
+    }
+    return plugin + ':' + name;
+  }
+
+  private static String of(
+      MavenSession session, List<String> start, boolean keepsModules, Set<String> dropped) {
+    MavenExecutionRequest request = session.getRequest();
+    String typed = System.getProperty("sun.java.command", "");
+    List<String> words = new ArrayList<>(List.of("mvn"));
+    words.addAll(start);
+    if (typed.matches(".* (-f|--file)[ =].*")) {
+      words.addAll(List.of("-f", request.getPom().getPath()));
+    }
+    if (typed.matches(".* (-s|--settings)[ =].*")) {
+      words.addAll(List.of("-s", request.getUserSettingsFile().getPath()));
+    }
+    // The request also has the profiles and properties of settings files and extensions.
+    addList(
+        words,
+        "-P",
+        request.getActiveProfiles().stream()
+            .filter(name -> typed.matches(".*(-P|[ ,=])" + Pattern.quote(name) + "([ ,].*)?"))
+            .toList(),
+        request.getInactiveProfiles());
+    if (keepsModules) {
+      addList(words, "-pl", request.getSelectedProjects(), request.getExcludedProjects());
+      if (MavenExecutionRequest.REACTOR_MAKE_UPSTREAM.equals(request.getMakeBehavior())) {
+        words.add("-am");
+      }
+    }
+    Map<String, String> properties =
+        session.getUserProperties().stringPropertyNames().stream()
+            .filter(name -> name.startsWith("redflag.") || typed.contains(name))
+            .filter(name -> !dropped.contains(name))
+            .collect(Collectors.toMap(name -> name, session.getUserProperties()::getProperty));
+    words.addAll(CommandProperties.of("-D", properties));
+    return ShellWords.join(words);
+  }
+
+  private static void addList(
+      List<String> words, String flag, List<String> included, List<String> excluded) {
+    List<String> names =
+        Stream.concat(included.stream(), excluded.stream().map(name -> '!' + name)).toList();
+    if (!names.isEmpty()) {
+      words.addAll(List.of(flag, String.join(",", names)));
+    }
+  }
+}
