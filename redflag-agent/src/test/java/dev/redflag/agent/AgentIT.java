@@ -192,7 +192,7 @@ class AgentIT {
         .filteredOn(line -> line.matches("    at programs.Racy.main\\(Racy.java:1[45]\\)"))
         .hasSize(2);
     assertThat(outcome.stderr()).doesNotContain("redflag.");
-    assertThat(lines).last().isEqualTo("Redflag: 1 finding (0 suppressed) in programs.Racy");
+    assertThat(lines).last().isEqualTo("Redflag: 1 finding in programs.Racy");
   }
 
   @ParameterizedTest
@@ -259,7 +259,9 @@ class AgentIT {
     Files.writeString(known, "Field programs.Racy.shared\n");
     Path json = folder.resolve("out.json");
     Outcome outcome = watched("suppressions=" + known, "json=" + json).run("programs.Racy");
-    assertThat(outcome.stderr()).isEqualTo("Redflag: 0 findings (1 suppressed) in programs.Racy\n");
+    assertThat(outcome.stderr())
+        .isEqualTo(
+            "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 0 findings in programs.Racy\n");
     assertThat(Findings.read(json).findings())
         .extracting(Findings.Finding::suppressed)
         .containsExactly(true);
@@ -453,7 +455,7 @@ class AgentIT {
         .isEqualTo(new Outcome(0, "finalized 3\n", ""));
     assertThat(watched().option(collector).run("programs.Racy").stderr())
         .contains("Variable: programs.Racy.shared")
-        .endsWith("Redflag: 1 finding (0 suppressed) in programs.Racy\n");
+        .endsWith("Redflag: 1 finding in programs.Racy\n");
   }
 
   @Test
@@ -511,7 +513,7 @@ class AgentIT {
             0
             1
             WARNING: DATA RACE
-            Redflag: 1 finding (0 suppressed) in programs.Managed
+            Redflag: 1 finding in programs.Managed
             true
             """);
     Path loaded = folder.resolve("loaded.txt");

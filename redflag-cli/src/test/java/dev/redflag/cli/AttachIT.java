@@ -117,7 +117,7 @@ class AttachIT {
           .contains("Variable: programs.LoopingServer.served (static field)")
           .contains("at programs.LoopingServer.lambda$main$0(LoopingServer.java") // of its old code
           .contains("At the same time, write of programs.LoopingServer.served")
-          .contains("(0 suppressed) in JVM " + server.pid());
+          .contains(" in JVM " + server.pid());
       assertThat(ask()).isEqualTo("0");
     }
     assertThat(Files.readAllLines(folder.resolve("server")))
@@ -279,7 +279,7 @@ class AttachIT {
     assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
     Outcome outcome = outcome(process);
     assertThat(outcome.status()).isEqualTo(143);
-    assertThat(outcome.stdout()).contains("(0 suppressed) in JVM " + server.pid());
+    assertThat(outcome.stdout()).contains(" in JVM " + server.pid());
     assertThat(outcome.stderr().lines())
         .filteredOn(line -> !line.contains("sampled no access"))
         .hasSize(1); // not that it gave up waiting

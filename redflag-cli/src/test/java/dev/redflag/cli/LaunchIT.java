@@ -94,15 +94,14 @@ class LaunchIT {
   void aProgramWithoutRacesIsLeftAlone() throws Exception {
     Outcome outcome = run("run", java, "-cp", PROGRAMS, "programs.Clean");
     assertThat(outcome)
-        .isEqualTo(
-            new Outcome(0, "input\n", "clean\nRedflag: 0 findings (0 suppressed) in 1 JVM\n"));
+        .isEqualTo(new Outcome(0, "input\n", "clean\nRedflag: 0 findings in 1 JVM\n"));
   }
 
   @Test
   void aRaceRightBeforeAKillIsReported() throws Exception {
     Outcome outcome = run("run", java, "-cp", PROGRAMS, "programs.Racy", "0", "kill");
     assertThat(outcome.status()).isEqualTo(137);
-    assertThat(outcome.stderr()).contains(RACE, "Redflag: 1 finding (0 suppressed) in 1 JVM");
+    assertThat(outcome.stderr()).contains(RACE, "Redflag: 1 finding in 1 JVM");
   }
 
   @Test
@@ -162,8 +161,7 @@ class LaunchIT {
         .contains("WARNING: DATA RACE", RACE)
         .last()
         .isEqualTo(
-            "Redflag: 1 finding (0 suppressed) in 1 JVM; exit status 66 because a data race"
-                + " was found");
+            "Redflag: 1 finding in 1 JVM; exit status 66 because a data race" + " was found");
     Run run = JsonInput.read(json);
     assertThat(run.findings())
         .extracting(Finding::variable)
@@ -192,8 +190,7 @@ class LaunchIT {
         .anyMatch(line -> line.endsWith(" redflag baseline known.txt " + json))
         .last()
         .isEqualTo(
-            "Redflag: 1 finding (0 suppressed) in 2 JVMs; exit status 66 because a data race"
-                + " was found");
+            "Redflag: 1 finding in 2 JVMs; exit status 66 because a data race" + " was found");
     assertThat(JsonInput.read(json).findings()).extracting(Finding::count).containsExactly(2L);
   }
 
@@ -289,7 +286,9 @@ class LaunchIT {
             PROGRAMS,
             "programs.Racy");
     assertThat(outcome.status()).isZero();
-    assertThat(outcome.stderr()).isEqualTo("Redflag: 0 findings (1 suppressed) in 1 JVM\n");
+    assertThat(outcome.stderr())
+        .isEqualTo(
+            "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 0 findings in 1 JVM\n");
   }
 
   @Test
@@ -302,7 +301,7 @@ class LaunchIT {
       assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
       assertThat(process.exitValue()).isEqualTo(128 + 15);
       assertThat(new String(process.getErrorStream().readAllBytes()))
-          .isEqualTo("Redflag: 0 findings (0 suppressed) in 1 JVM\n");
+          .isEqualTo("Redflag: 0 findings in 1 JVM\n");
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();

@@ -84,6 +84,6 @@ class OtherAgentsIT {
     assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("ran\n");
     assertThat(outcome.stderr())
         .doesNotContain("Redflag is off", "could not be instrumented", "Exception")
-        .contains("Variable: programs.Racy.", "Redflag: 1 finding (0 suppressed) in programs.Racy");
+        .contains("Variable: programs.Racy.", "Redflag: 1 finding in programs.Racy");
   }
 }

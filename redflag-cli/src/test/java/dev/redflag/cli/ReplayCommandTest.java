@@ -95,7 +95,7 @@ class ReplayCommandTest {
             "Previous write of x by thread \"main\"",
             "at trace.location(5)")
         .doesNotContain("Variable: y")
-        .endsWith("Redflag: 1 finding (0 suppressed) in " + trace + "\n");
+        .endsWith("Redflag: 1 finding in " + trace + "\n");
     assertThat(out.toString()).isEmpty();
   }
 
@@ -163,7 +163,10 @@ class ReplayCommandTest {
         .startsWith("Redflag: ")
         .contains("known")
         .hasLineCount(2)
-        .endsWith("Redflag: 0 findings (1 suppressed) in " + trace + "\n");
+        .endsWith(
+            "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 0 findings in "
+                + trace
+                + "\n");
   }
 
   @Test
@@ -186,7 +189,11 @@ class ReplayCommandTest {
   void theShippedSuppressionsHoldUnlessRefused() throws IOException {
     String trace = std(STD.replace("(x)", "(io.netty.util.ResourceLeakDetector.leakCheckCnt)"));
     assertThat(replay(trace)).isZero();
-    assertThat(err.toString()).endsWith("Redflag: 0 findings (1 suppressed) in " + trace + "\n");
+    assertThat(err.toString())
+        .endsWith(
+            "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 0 findings in "
+                + trace
+                + "\n");
     assertThat(replay("--no-shipped-suppressions", trace)).isEqualTo(66);
   }
 

@@ -88,7 +88,7 @@ class RunningJvmIT {
               assertThat(text.status()).as(text.stderr()).isZero();
               assertThat(text.stdout())
                   .contains(RACE)
-                  .endsWith("Redflag: 1 finding (0 suppressed) in JVM " + number + "\n");
+                  .endsWith("Redflag: 1 finding in JVM " + number + "\n");
               assertThat(redflag("dump", "--json", json.toString(), number).status()).isZero();
             },
             "-javaagent:" + ForkedJvm.agentJar(),

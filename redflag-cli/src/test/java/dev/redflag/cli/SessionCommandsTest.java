@@ -100,7 +100,7 @@ class SessionCommandsTest {
     assertThat(redflag("report", one, two)).isZero();
     assertThat(out.toString())
         .contains("WARNING: DATA RACE", "Variable: a.B.f (field)", "Variable: a.B.g (field)")
-        .endsWith("Redflag: 2 findings (0 suppressed) in 2 sessions\n");
+        .endsWith("Redflag: 2 findings in 2 sessions\n");
     assertThat(err.toString()).isEmpty();
   }
 
@@ -130,7 +130,7 @@ class SessionCommandsTest {
     assertThat(Files.readString(junit)).contains("failures=\"1\"");
     assertThat(report.resolve("index.html")).exists();
     assertThat(report.resolve("redflag-junit.xml")).exists();
-    assertThat(out.toString()).isEqualTo("Redflag: 1 finding (0 suppressed) in 1 session\n");
+    assertThat(out.toString()).isEqualTo("Redflag: 1 finding in 1 session\n");
   }
 
   @Test
@@ -155,7 +155,9 @@ class SessionCommandsTest {
   void knownRacesDoNotFail() throws IOException {
     Path known = Files.writeString(folder.resolve("known.txt"), "Field a.B.f\n");
     assertThat(redflag("report", "--suppressions", known, "--exit-code", "66", one)).isZero();
-    assertThat(out.toString()).endsWith("Redflag: 0 findings (1 suppressed) in 1 session\n");
+    assertThat(out.toString())
+        .endsWith(
+            "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 0 findings in 1 session\n");
   }
 
   @Test
@@ -169,7 +171,8 @@ class SessionCommandsTest {
     assertThat(status).isEqualTo(66);
     assertThat(out.toString())
         .contains("covers 1 finding.\n")
-        .endsWith("Redflag: 1 finding (1 suppressed) in 2 sessions\n");
+        .endsWith(
+            "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 1 finding in 2 sessions\n");
     assertThat(JsonInput.read(json).findings())
         .extracting(f -> f.variable() + " " + f.known())
         .containsExactly("a.B.g false", "a.B.f true");
@@ -181,7 +184,7 @@ class SessionCommandsTest {
     byte[] bytes = Files.readAllBytes(one);
     Path killed = Files.write(folder.resolve("k"), Arrays.copyOf(bytes, bytes.length - 4));
     assertThat(redflag("report", killed)).isZero();
-    assertThat(out.toString()).contains("1 finding (");
+    assertThat(out.toString()).contains("1 finding in");
     assertThat(err.toString())
         .contains("redflag: '" + killed + "': the session is cut off at offset ")
         .hasLineCount(1);
@@ -203,7 +206,7 @@ class SessionCommandsTest {
     assertThat(redflag("report", empty)).isZero();
     assertThat(err.toString())
         .isEqualTo("redflag: '" + empty + "' is empty: its JVM ended before it wrote anything.\n");
-    assertThat(out.toString()).isEqualTo("Redflag: 0 findings (0 suppressed) in 1 session\n");
+    assertThat(out.toString()).isEqualTo("Redflag: 0 findings in 1 session\n");
   }
 
   @Test

@@ -102,7 +102,21 @@ class GradlePluginIT {
     run(sample, "redflagBaseline", "-Predflag.rows", "-Predflag.stableRuns=0").passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("Rows com.acme.Lockers.rent@rental");
     assertThat(run(sample, "check", "-Predflag.rows").passed())
-        .contains("0 findings (1 suppressed)");
+        .contains("leaves out 1 suppressed finding.", "Redflag: 0 findings");
+  }
+
+  @Test
+  void deepGivesOneAnswerThatABaselineAccepts() throws Exception {
+    Sample sample = withPlugin("lockers");
+    String[] deep = {"redflagDeep", "--configuration-cache", "-Predflag.explore=false"};
+    assertThat(run(sample, deep).failed())
+        .containsSubsequence(
+            "1. Harm shown: com.acme.Lockers.rent on the table rental",
+            "2. Proved race: com.acme.Prices.FORMAT",
+            "Repeat: gradle ");
+    assertThat(sample.failedTests()).isEmpty();
+    run(sample, "redflagDeep", "redflagBaseline", deep[2]).passed();
+    assertThat(run(sample, deep).passed()).contains("step 4 of 5, twins", "Redflag: 0 findings in");
   }
 
   @Test
@@ -167,7 +181,7 @@ class GradlePluginIT {
         .contains(":test FROM-CACHE", "Redflag found 1 data race");
 
     sample.write("redflag-baseline.txt", "Field com.acme.Counter.count\n");
-    assertThat(run(sample, check).passed()).contains("> Task :test\n", "Redflag: 0 findings (");
+    assertThat(run(sample, check).passed()).contains("> Task :test\n", "Redflag: 0 findings in");
     Distribution.delete(sample.file("redflag-baseline.txt"));
     assertThat(run(sample, check).failed()).contains("Redflag found 1 data race");
   }
@@ -187,7 +201,8 @@ class GradlePluginIT {
         test.systemProperty('user.timezone', 'GMT-18')
         """;
     sample.write("build.gradle", sample.read("build.gradle") + script);
-    assertThat(run(sample, "check", "-Pzone=GMT-18").passed()).contains("(1 suppressed)");
+    assertThat(run(sample, "check", "-Pzone=GMT-18").passed())
+        .contains("leaves out 1 suppressed finding.");
     assertThat(run(sample, "check", "-Pzone=GMT-18").passed()).contains(":test UP-TO-DATE");
     assertThat(run(sample, "check", "-Pzone=GMT+18").failed()).contains("found 1 data race");
   }
@@ -238,7 +253,7 @@ class GradlePluginIT {
         .contains("the baseline is stable after 4 runs", "in 3 JVMs");
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     assertThat(run(sample, "redflagCheck", "redflagReport").passed())
-        .contains("Redflag: 0 findings (");
+        .contains("Redflag: 0 findings in");
   }
 
   @Test
@@ -253,7 +268,7 @@ class GradlePluginIT {
     sample.write(
         "build.gradle",
         sample.read("build.gradle") + Manual.block("docs/running.md", "groovy", "redflag {"));
-    assertThat(run(sample, "check").passed()).contains("Redflag: 0 findings (");
+    assertThat(run(sample, "check").passed()).contains("Redflag: 0 findings in");
   }
 
   @Test

@@ -39,12 +39,11 @@ class ManualIT {
 
     sample.write("races.txt", Manual.block(START, "text", "[cart-total]"));
     assertThat(run(sample, commands.get(3)).passed())
-        .contains("Redflag: 0 findings (1 suppressed)");
+        .contains("leaves out 1 suppressed finding.", "Redflag: 0 findings");
 
     sample.replace(
         cart, "  public void add(int price) {\n", Manual.block(START, "java", "synchronized"));
-    assertThat(run(sample, commands.get(1)).passed())
-        .contains("Redflag: 0 findings (0 suppressed) in 1 JVM");
+    assertThat(run(sample, commands.get(1)).passed()).contains("Redflag: 0 findings in 1 JVM");
 
     sample.write(cart, racy);
     run(sample, commands.get(2)).passed();

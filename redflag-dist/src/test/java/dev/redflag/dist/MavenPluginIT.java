@@ -105,7 +105,7 @@ class MavenPluginIT {
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     String counter = "src/main/java/com/acme/Counter.java";
     sample.replace(counter, "count++;", "add();\n  }\n\n  private void add() {\n    count++;");
-    assertThat(Maven.run(sample, "verify").passed()).contains("Redflag: 0 findings (");
+    assertThat(Maven.run(sample, "verify").passed()).contains("Redflag: 0 findings in");
     sample.replace(counter, "int count;", "int count, calls;");
     sample.replace(counter, "count++;", "count++;\n    calls++;");
     assertThat(Maven.run(sample, "verify").failed())

@@ -27,7 +27,7 @@ class ProjectSettingsTest {
       String value, boolean writingBaseline, boolean skip, boolean expected) {
     ProjectSettings settings =
         new ProjectSettings(
-            Map.of("failOnCandidates", value), List.of(root), writingBaseline, skip);
+            Map.of("failOnCandidates", value), List.of(root), writingBaseline, false, skip);
 
     assertThat(settings.failsOnCandidates()).isEqualTo(expected);
   }
@@ -35,14 +35,14 @@ class ProjectSettingsTest {
   @Test
   void aMistypedOptionFailsTheBuild() {
     assertThatThrownBy(
-            new ProjectSettings(Map.of("twinz", ""), List.of(root), false, false)::options)
+            new ProjectSettings(Map.of("twinz", ""), List.of(root), false, false, false)::options)
         .isInstanceOf(GradleException.class)
         .hasMessageContaining("twinz");
   }
 
   private static String fingerprint(File checkout, String file) {
     Map<String, String> given = Map.of("baseline", new File(checkout, file).toString());
-    return new ProjectSettings(given, List.of(checkout), false, false).fingerprint();
+    return new ProjectSettings(given, List.of(checkout), false, false, false).fingerprint();
   }
 
   @Test

@@ -90,7 +90,8 @@ class RowReportsTest {
             """
             Redflag: rehearsed 2 writing methods. Skipped, because they failed after a rehearsal: \
             DeskTest#counts. Not rehearsed, because it truncates: Desk.wipe.
-            Redflag: 2 findings (0 suppressed) in 1 JVM; 1 suspected does not fail the run
+            Redflag: of the findings, 1 suspected does not fail the run.
+            Redflag: 2 findings in 1 JVM
             """);
   }
 

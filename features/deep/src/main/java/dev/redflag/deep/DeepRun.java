@@ -5,6 +5,7 @@ import dev.redflag.agent.deep.TestPlan;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.FailurePolicy;
@@ -332,11 +333,12 @@ public final class DeepRun {
             .filter(suite -> test != null && suite.has(test))
             .findFirst()
             .orElse(suites.get(0));
+    Step step = finders.get(result.id());
+    Exploration explored = step == Step.EXPLORATION ? all.exploration() : null;
     String schedule =
         result instanceof Failure failure
             ? failure.schedule()
-            : all.exploration() == null ? null : all.exploration().raceSchedules().get(result.id());
-    Step step = finders.get(result.id());
+            : explored == null ? null : explored.raceSchedules().get(result.id());
     Map<Option, String> added =
         schedule != null
             ? Map.of(Option.REPLAY, schedule)

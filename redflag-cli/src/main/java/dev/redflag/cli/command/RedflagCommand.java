@@ -23,7 +23,10 @@ import picocli.CommandLine.Spec;
 final class RedflagCommand implements Runnable {
   @Spec private CommandSpec spec;
 
-  @Option(names = RunHelp.HELP_ALL, usageHelp = true, description = "List all commands and exit.")
+  @Option(
+      names = RunHelp.HELP_ALL,
+      preprocessor = RunHelp.ImpliesHelp.class,
+      description = "List all commands and exit.")
   boolean helpAll;
 
   @Override

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.Stack;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -60,6 +63,16 @@ final class RunHelp {
       through JAVA_TOOL_OPTIONS.
       """;
 
+  /** Makes an option imply {@code --help}, because a command may have only one option for help. */
+  static final class ImpliesHelp implements CommandLine.IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      rest.push("--help");
+      return false;
+    }
+  }
+
   private RunHelp() {}
 
   /**
@@ -92,7 +105,7 @@ final class RunHelp {
                 .build())
         .addOption(
             OptionSpec.builder(HELP_ALL)
-                .usageHelp(true)
+                .preprocessor(new ImpliesHelp())
                 .hidden(isAlwaysComplete)
                 .description("List all options and exit.")
                 .build());

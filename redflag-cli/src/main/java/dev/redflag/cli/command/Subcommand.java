@@ -21,6 +21,6 @@ abstract class Subcommand implements Callable<Integer> {
   boolean help;
 
   /** The help of these commands is always complete. */
-  @Option(names = RunHelp.HELP_ALL, usageHelp = true, hidden = true)
+  @Option(names = RunHelp.HELP_ALL, preprocessor = RunHelp.ImpliesHelp.class, hidden = true)
   boolean helpAll;
 }

@@ -39,7 +39,7 @@ class TwinDecisionsIT {
         .containsExactlyInAnyOrder(
             "Office$Spool.queue", "Office$Functions.ALIASES", "Office$Accounts.names");
     assertThat(result.stderr())
-        .contains("Redflag found 6 data races:", "; 6 data races to look at;");
+        .contains("Redflag found 6 data races:", "come down to 6 data races");
     assertThat(RaceGroup.of(result.run().findings()).stream().map(RaceGroup::lead))
         .filteredOn(lead -> lead.variable().endsWith(".row"))
         .singleElement()

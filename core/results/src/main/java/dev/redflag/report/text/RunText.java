@@ -189,11 +189,25 @@ public record RunText(Run run, FailurePolicy policy) {
   }
 
   /**
-   * Returns the summary line without its line break. Scripts read its start.
+   * Returns the summary line without its line break, after a line that explains its count if that
+   * is necessary. Scripts read the start of the summary line.
    *
    * @param place what ran: a main class, or a number of JVMs
    */
   public String summary(String place) {
+    long skipped = run.notices().stream().filter(n -> n.kind() == Notice.Kind.SKIPPED_TEST).count();
+    FastCoverage fast = run.coverage().fast();
+    return breakdown()
+        + "Redflag: "
+        + Plural.of(run.open() + run.openRowRaces().size(), "finding")
+        + " in "
+        + place
+        + (skipped == 0 ? "" : "; " + Plural.of(skipped, "test") + " skipped")
+        + (fast == null ? "" : "; " + fast.phrase());
+  }
+
+  /** Returns a line about the findings that are grouped, pass or are not counted, or nothing. */
+  private String breakdown() {
     long inDependencies = 0;
     long rows = run.openRowRaces().size();
     long suspected = rows - failingRowRaces().size();
@@ -219,25 +233,24 @@ public record RunText(Run run, FailurePolicy policy) {
     if (suspected > 0) {
       passing.add(suspected + " suspected");
     }
-    long skipped = run.notices().stream().filter(n -> n.kind() == Notice.Kind.SKIPPED_TEST).count();
-    FastCoverage fast = run.coverage().fast();
-    List<Finding> failing = failing().stream().map(RaceGroup::lead).toList();
-    String verb =
-        inDependencies + inTests + suspected == 1
-            ? " does not fail the run"
-            : " do not fail the run";
-    return "Redflag: "
-        + Plural.of(run.open() + rows, "finding")
-        + " ("
-        + (run.suppressed() + run.rowRaces().size() - rows)
-        + " suppressed) in "
-        + place
-        + ((failing.isEmpty() || failing.size() == run.open())
-            ? ""
-            : "; " + ScheduleFindings.count(failing) + " to look at")
-        + (skipped == 0 ? "" : "; " + Plural.of(skipped, "test") + " skipped")
-        + (fast == null ? "" : "; " + fast.phrase())
-        + (passing.isEmpty() ? "" : "; " + String.join(" and ", passing) + verb);
+    List<String> clauses = new ArrayList<>();
+    long failing = run.findings().stream().filter(policy::fails).count();
+    List<Finding> leads = failing().stream().map(RaceGroup::lead).toList();
+    if (leads.size() < failing) {
+      clauses.add("the findings come down to " + ScheduleFindings.count(leads));
+    }
+    if (!passing.isEmpty()) {
+      clauses.add(
+          "of the findings, "
+              + String.join(" and ", passing)
+              + ((inDependencies + inTests + suspected == 1) ? " does" : " do")
+              + " not fail the run");
+    }
+    long suppressed = run.suppressed() + run.rowRaces().size() - rows;
+    if (suppressed > 0) {
+      clauses.add("the count leaves out " + Plural.of(suppressed, "suppressed finding"));
+    }
+    return clauses.isEmpty() ? "" : "Redflag: " + String.join("; ", clauses) + ".\n";
   }
 
   /**

@@ -103,10 +103,10 @@ class TextReportTest {
             "Redflag: 7 calls may have synchronized threads in a way that is not modelled:"
                 + " com.acme.sync.Gate.pass at com.acme.Main.run(Main.java:5). The JSON report lists them"
                 + " under coverage.\n"
-                + "Redflag: 2 findings (1 suppressed) in 2 JVMs\n");
+                + "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 2 findings in 2 JVMs\n");
     Run none = new Run(Samples.run().tool(), List.of(), Coverage.NONE);
     assertThat(new RunText(none, FailurePolicy.ALL).ending("com.acme.Bank"))
-        .isEqualTo("Redflag: 0 findings (0 suppressed) in com.acme.Bank\n");
+        .isEqualTo("Redflag: 0 findings in com.acme.Bank\n");
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** What a run of {@code programs.Chased} has to say, by whichever detector lets threads wait. */
 public final class ChasedOutcome {
-  private static final String SUMMARY = "Redflag: 1 finding (0 suppressed) in programs.Chased";
+  private static final String SUMMARY = "Redflag: 1 finding in programs.Chased";
 
   private ChasedOutcome() {}
 

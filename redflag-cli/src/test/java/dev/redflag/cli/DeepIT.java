@@ -1,0 +1,173 @@
+package dev.redflag.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.report.json.JsonInput;
+import dev.redflag.testkit.jvm.ForkedJvm;
+import dev.redflag.testkit.jvm.Javac;
+import dev.redflag.testkit.jvm.Jdk;
+import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code redflag deep}, in a network namespace whose loopback device has a second address. */
+@Tag("full")
+class DeepIT {
+  private static final Path SOURCES = Path.of("src/test/resources/deep").toAbsolutePath();
+  private static final Path COMMAND = Path.of("target/redflag-cli.jar").toAbsolutePath();
+  private static final String WITH_ADDRESS =
+      "PATH=$PATH:/usr/sbin:/sbin; ip address replace 192.0.2.1/32 dev lo && exec \"$@\"";
+
+  @TempDir static Path target;
+  @TempDir Path directory;
+
+  private static String classPath() throws IOException {
+    return String.join(
+        File.pathSeparator,
+        target.resolve("classes").toString(),
+        target.resolve("test-classes").toString(),
+        FrameworkJars.of("junit6", "h2"));
+  }
+
+  @BeforeAll
+  static void compile() throws IOException {
+    compile("Shop.java", "classes");
+    compile("ShopTests.java", "test-classes");
+  }
+
+  private static void compile(String file, String output) throws IOException {
+    Path classes = Files.createDirectory(target.resolve(output));
+    List<Path> files = List.of(SOURCES.resolve(file));
+    Javac.compile(Jdk.running(), files, classes, "-g", "-nowarn", "-proc:none", "-cp", classPath());
+  }
+
+  private Outcome redflag(String start, String... testClasses) throws IOException {
+    List<String> words = new ArrayList<>(List.of(start.split(" ", -1)));
+    words.addAll(List.of("--", "sh", "-c", WITH_ADDRESS, "sh", Jdk.running().java().toString()));
+    words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath()));
+    words.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute"));
+    for (String name : testClasses) {
+      words.add("--select-class=shop.ShopTests$" + name);
+    }
+    return ForkedJvm.of(Jdk.running())
+        .in(directory)
+        .isolated()
+        .within(Duration.ofMinutes(6))
+        .option("-XX:TieredStopAtLevel=1", "-jar")
+        .run(COMMAND.toString(), words.toArray(new String[0]));
+  }
+
+  private Run report() throws IOException {
+    return JsonInput.read(directory.resolve("redflag-report/redflag.json"));
+  }
+
+  private List<String> calls() throws IOException {
+    return Files.readAllLines(directory.resolve("calls.txt"));
+  }
+
+  @Test
+  void eachStepAddsItsBugToOneAnswer() throws IOException {
+    Outcome outcome = redflag("deep --seed 1", "Years", "Sales", "Rentals");
+
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
+    assertThat(outcome.stderr())
+        .startsWith("Redflag: this run repeats the tests that pass and stay on this machine. Files")
+        .containsSubsequence("step 1 of 5", "step 2", "step 3", "step 4", "step 5 of 5", " left.")
+        .containsSubsequence(
+            "1. Harm shown: shop.ShopTests$Sales#sellsOnce",
+            "Repeat: redflag run --replay=",
+            "2. Harm shown: shop.Shop$Lockers.rent on the table rental",
+            "Repeat: redflag run --rows --",
+            "3. Proved race: shop.Shop.FORMAT",
+            "at shop.Shop.year(Shop.java:18)",
+            "Repeat: redflag run --twins --")
+        .doesNotContain("  4. ", "WARNING: DATA RACE");
+    assertThat(report().failures()).hasSize(1);
+    assertThat(report().rowRaces()).hasSize(1);
+    assertThat(report().findings()).anyMatch(finding -> !finding.isInDependency());
+  }
+
+  @Test
+  void aTestThatLeavesTheMachineOrFailsRunsOnce() throws IOException {
+    Outcome outcome = redflag("deep --not-repeated *#isExcluded --explore=false", "Effects");
+
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(calls())
+        .containsOnlyOnce(
+            "connects",
+            "usesAKeptConnection",
+            "usesAChannel",
+            "usesAnAsynchronousChannel",
+            "sendsADatagram",
+            "startsAProcess",
+            "fails",
+            "isExcluded")
+        .filteredOn("staysLocal"::equals)
+        .hasSizeGreaterThan(1);
+    assertThat(outcome.stderr())
+        .containsPattern("outside loopback: .*#connects, .*#sendsADatagram, .*#usesAKeptConnection")
+        .contains(
+            "they start a process: ShopTests$Effects#startsAProcess.",
+            "they failed in the ordinary run: ShopTests$Effects#fails.",
+            "not-repeated names them: ShopTests$Effects#isExcluded.",
+            "safe for 192.0.2.1, name it in the option allowed-hosts",
+            "No rehearsals, because no repeatable test uses a database.");
+  }
+
+  @Test
+  void anAllowedHostSeesRepeatedCalls() throws IOException {
+    Outcome outcome = redflag("deep --allowed-hosts 192.0.2.*", "Mail");
+
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(calls()).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void aRepetitionCannotReachAHostThatTheOrdinaryRunDidNotUse() throws IOException {
+    Outcome outcome = redflag("deep", "LateMail");
+
+    assertThat(calls()).containsOnly("tries").hasSizeGreaterThan(1);
+    assertThat(outcome.stderr()).contains("stopped their attempt to reach a host");
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+  }
+
+  @Test
+  void theTotalEndsATestThatWouldNeverEnd() throws IOException {
+    Outcome outcome = redflag("deep --total 10s", "Endless");
+
+    assertThat(outcome.stderr()).containsPattern("ended during|twins did not reach 1 of 1 test");
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+  }
+
+  @Test
+  void anInterruptedRunKeepsWhatItHasFoundAndDoesNotPass() throws IOException {
+    Outcome outcome = redflag("deep", "Rentals", "Impatient");
+
+    assertThat(outcome.status()).as(outcome.stderr()).isNotZero();
+    assertThat(report().rowRaces()).hasSize(1);
+    assertThat(report().notices())
+        .filteredOn(notice -> notice.kind() == Notice.Kind.INCOMPLETE)
+        .anyMatch(notice -> notice.text().contains("before its last step was complete"));
+  }
+
+  @Test
+  void anOrdinaryRunsBaselineAlsoAcceptsTheResultsOfTheSteps() throws IOException {
+    Files.writeString(directory.resolve("known.txt"), "Object shop.Shop.FORMAT\n");
+
+    Outcome outcome = redflag("deep --baseline known.txt", "Years");
+
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(report().findings()).isNotEmpty().allMatch(finding -> finding.suppressed());
+  }
+}

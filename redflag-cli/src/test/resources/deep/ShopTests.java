@@ -1,0 +1,191 @@
+package shop;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+class ShopTests {
+  /** An address for documentation, which the test gives to its namespace's loopback device. */
+  static final String OUTSIDE = "192.0.2.1";
+
+  /** Logs a call, and returns true if it is the first of this name in any JVM. */
+  static synchronized boolean log(String name) throws IOException {
+    Path calls = Files.writeString(Path.of("calls.txt"), name + "\n", CREATE, APPEND);
+    return Files.readAllLines(calls).stream().filter(name::equals).count() == 1;
+  }
+
+  static ServerSocket listen(String host) throws IOException {
+    return new ServerSocket(0, 50, InetAddress.getByName(host));
+  }
+
+  static void send(String host) throws IOException {
+    try (ServerSocket server = listen(host);
+        Socket client = new Socket(host, server.getLocalPort())) {
+      client.getOutputStream().write(1);
+    }
+  }
+
+  static class Years {
+    @Test
+    void shows() {
+      Shop.year();
+    }
+  }
+
+  static class Sales {
+    @Test
+    void sellsOnce() throws Exception {
+      Shop.Tickets tickets = new Shop.Tickets();
+      Thread other = new Thread(tickets::sell);
+      tickets.left.set(1);
+      other.start();
+      tickets.sell();
+      other.join();
+      if (!log("sellsOnce")) { // The ordinary run must pass under every schedule.
+        assertEquals(0, tickets.left.get());
+      }
+    }
+  }
+
+  static class Rentals {
+    @BeforeAll
+    static void createTable() throws Exception {
+      try (Connection connection = Shop.Lockers.open()) {
+        connection.createStatement().execute("CREATE TABLE IF NOT EXISTS rental (locker INT)");
+      }
+    }
+
+    @Test
+    void rents() throws Exception {
+      new Shop.Lockers().rent();
+    }
+  }
+
+  @TestMethodOrder(MethodOrderer.MethodName.class)
+  static class Effects {
+    static Socket kept;
+
+    @Test
+    void connects() throws Exception {
+      log("connects");
+      kept = new Socket(OUTSIDE, listen(OUTSIDE).getLocalPort());
+    }
+
+    @Test
+    void usesAKeptConnection() throws Exception {
+      log("usesAKeptConnection");
+      kept.getOutputStream().write(1);
+    }
+
+    @Test
+    void usesAChannel() throws Exception {
+      log("usesAChannel");
+      try (ServerSocket server = listen(OUTSIDE);
+          SocketChannel channel = SocketChannel.open(server.getLocalSocketAddress())) {
+        channel.write(ByteBuffer.allocate(1));
+      }
+    }
+
+    @Test
+    void usesAnAsynchronousChannel() throws Exception {
+      log("usesAnAsynchronousChannel");
+      try (ServerSocket server = listen(OUTSIDE);
+          AsynchronousSocketChannel channel = AsynchronousSocketChannel.open()) {
+        channel.connect(server.getLocalSocketAddress()).get();
+        channel.write(ByteBuffer.allocate(1)).get();
+      }
+    }
+
+    @Test
+    void sendsADatagram() throws Exception {
+      log("sendsADatagram");
+      try (DatagramSocket server = new DatagramSocket(new InetSocketAddress(OUTSIDE, 0));
+          DatagramSocket client = new DatagramSocket()) {
+        client.send(new DatagramPacket(new byte[1], 1, server.getLocalSocketAddress()));
+      }
+    }
+
+    @Test
+    void startsAProcess() throws Exception {
+      log("startsAProcess");
+      new ProcessBuilder("true").start().waitFor();
+    }
+
+    @Test
+    void fails() throws Exception {
+      log("fails");
+      fail();
+    }
+
+    @Test
+    void isExcluded() throws Exception {
+      log("isExcluded");
+    }
+
+    @Test
+    void staysLocal() throws Exception {
+      log("staysLocal");
+      send("127.0.0.1");
+    }
+  }
+
+  static class Mail {
+    @Test
+    void sends() throws Exception {
+      send(OUTSIDE);
+      log("sends");
+    }
+  }
+
+  /** Sends only when it is repeated. */
+  static class LateMail {
+    @Test
+    void sends() throws Exception {
+      if (!log("tries")) {
+        send(OUTSIDE);
+        log("sends");
+      }
+    }
+  }
+
+  static class Endless {
+    @Test
+    void spinsWhenRepeated() throws Exception {
+      if (!log("spins")) {
+        new CountDownLatch(1).await();
+      }
+    }
+  }
+
+  /** Ends the command that runs it, when it is repeated. */
+  static class Impatient {
+    @Test
+    void interrupts() throws Exception {
+      if (!log("interrupts")) {
+        ProcessHandle.current().parent().orElseThrow().destroy();
+        new Semaphore(0).acquireUninterruptibly();
+      }
+    }
+  }
+}
