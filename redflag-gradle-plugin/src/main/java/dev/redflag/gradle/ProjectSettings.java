@@ -47,6 +47,7 @@ public record ProjectSettings(
     put(given, "deadlocks", extension.getDeadlocks());
     put(given, "atomicity", extension.getAtomicity());
     put(given, "failOn", extension.getFailOn());
+    put(given, "onlyProject", extension.getOnlyProject());
     put(given, "failOnSuspected", extension.getFailOnSuspected());
     put(given, "failOnCandidates", extension.getFailOnCandidates());
     put(given, "failTests", extension.getFailTests());

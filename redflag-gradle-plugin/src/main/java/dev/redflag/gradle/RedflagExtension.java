@@ -35,6 +35,9 @@ public interface RedflagExtension {
    */
   Property<String> getFailOn();
 
+  /** Returns whether only the project's own main and test code is checked. */
+  Property<Boolean> getOnlyProject();
+
   /** Returns whether findings fail the build that are only suspected. */
   Property<Boolean> getFailOnSuspected();
 

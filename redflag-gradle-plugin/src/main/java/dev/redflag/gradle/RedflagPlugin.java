@@ -41,6 +41,7 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getDeadlocks().convention(parent.getDeadlocks());
     child.getAtomicity().convention(parent.getAtomicity());
     child.getFailOn().convention(parent.getFailOn());
+    child.getOnlyProject().convention(parent.getOnlyProject());
     child.getFailOnSuspected().convention(parent.getFailOnSuspected());
     child.getFailOnCandidates().convention(parent.getFailOnCandidates());
     child.getFailTests().convention(parent.getFailTests());

@@ -61,6 +61,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.atomicity")
   @Nullable String atomicity;
 
+  /** Whether only the project's own main and test code is checked. */
+  @Parameter(property = "redflag.onlyProject")
+  @Nullable String onlyProject;
+
   /** Which findings fail the build: {@code project} (the default), {@code main} or {@code all}. */
   @Parameter(property = "redflag.failOn")
   @Nullable String failOn;
@@ -189,6 +193,7 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "deadlocks", deadlocks);
     put(given, "atomicity", atomicity);
     put(given, "failOn", failOn);
+    put(given, "onlyProject", onlyProject);
     put(given, "failOnSuspected", failOnSuspected);
     put(given, "failOnCandidates", failOnCandidates);
     put(given, "failTests", failTests);

@@ -183,7 +183,7 @@ public final class Instrumenter {
       byte[] bytes,
       Features features) {
     String className = internalName.replace('/', '.');
-    Scope.Verdict verdict = scope.of(className);
+    Scope.Verdict verdict = scope.of(className, dependency);
     try {
       if (verdict == Scope.Verdict.UNTOUCHED) {
         return features == null ? null : features.requestHooks(reader(bytes)).write();
@@ -221,8 +221,8 @@ public final class Instrumenter {
    */
   public byte[] instrumentReference(Class<?> host, StackTraceElement[] calls, byte[] bytes) {
     String className = host.getName();
-    Scope.Verdict verdict = scope.of(className);
     ClassRecord record = ClassRecords.classRecord(className, host.getClassLoader());
+    Scope.Verdict verdict = scope.of(className, record != null && record.dependency);
     RecordedMethod.Reader reader = new RecordedMethod.Reader(bytes);
     if (verdict == Scope.Verdict.UNTOUCHED || record == null || !isReference(reader, className)) {
       return null;

@@ -23,7 +23,8 @@ public record DeepOptions(Map<Option, String> ordinary, long totalMillis, Set<Op
       "Redflag: this run repeats the tests that pass and stay on this machine. Files and local services, such as a database, still see the repeated calls.";
 
   /** A build may set these to save time, but a search for bugs checks everything. */
-  private static final List<Option> IGNORED = List.of(Option.MODE, Option.RETIRE_AFTER);
+  private static final List<Option> IGNORED =
+      List.of(Option.MODE, Option.RETIRE_AFTER, Option.ONLY_PROJECT);
 
   public static DeepOptions of(Map<Option, String> given) throws OptionException {
     if (given.containsKey(Option.REPLAY)) {

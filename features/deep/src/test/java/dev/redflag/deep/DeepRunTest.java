@@ -121,8 +121,8 @@ class DeepRunTest {
 
   @Test
   void optionsThatSaveTimeAreIgnored() throws Exception {
-    assertThat(DeepOptions.of(Map.of(Option.MODE, "fast")).ordinary())
-        .doesNotContainKey(Option.MODE);
+    assertThat(DeepOptions.of(Map.of(Option.MODE, "fast", Option.ONLY_PROJECT, "true")).ordinary())
+        .doesNotContainKeys(Option.MODE, Option.ONLY_PROJECT);
   }
 
   @Test

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  redflag run -- java -cp app.jar com.acme.Main",
       "  redflag run --fail-on project --report out -- mvn test",
-      "  redflag run --includes com.acme --suppressions races.txt -- gradle test",
+      "  redflag run --only-project --suppressions races.txt -- gradle test",
       "  redflag run --mode fast -- java -jar load-test.jar",
       "",
       "Findings go to standard error as they occur, followed by a summary."

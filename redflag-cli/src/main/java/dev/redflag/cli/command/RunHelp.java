@@ -26,7 +26,7 @@ final class RunHelp {
   static final Set<Option> EVERYDAY =
       EnumSet.of(
           Option.MODE,
-          Option.INCLUDES,
+          Option.ONLY_PROJECT,
           Option.EXCLUDES,
           Option.FAIL_ON,
           Option.SUPPRESSIONS,
@@ -148,6 +148,7 @@ final class RunHelp {
             Option.ATOMICITY,
             Option.INCLUDES,
             Option.EXCLUDES,
+            Option.ONLY_PROJECT,
             Option.RULES,
             Option.CHECK_BUILD_TOOL));
     groups.put(

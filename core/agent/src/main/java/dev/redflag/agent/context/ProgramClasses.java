@@ -3,9 +3,7 @@ package dev.redflag.agent.context;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
-import dev.redflag.analysis.finding.Frames;
 import dev.redflag.instrument.classfile.ClassFiles;
-import java.io.File;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -126,25 +124,10 @@ final class ProgramClasses {
           output ->
               new BuildLayout.Output(
                   CodeLocation.canonical(output.path().toFile()), output.module(), output.test()));
-      addMainJar();
-    }
-  }
-
-  /** The jar that holds the main class belongs to the project, unless it is a test runner's. */
-  private void addMainJar() {
-    String command = System.getProperty("sun.java.command", "");
-    String classPath = System.getProperty("java.class.path", "");
-    if (classPath.endsWith(".jar") && command.startsWith(classPath)) {
-      projectCode.add(
-          new BuildLayout.Output(CodeLocation.canonical(new File(classPath)), null, false));
-      return;
-    }
-    String main = command.split(" ", 2)[0];
-    String mainClass = main.substring(main.indexOf('/') + 1); // after the name of its module
-    Class<?> c = Frames.isTool(mainClass) ? null : find(mainClass);
-    Path jar = c == null ? null : locate(c).path();
-    if (jar != null && !jar.toFile().isDirectory()) {
-      projectCode.add(new BuildLayout.Output(jar, null, false));
+      Path jar = MainJar.find();
+      if (jar != null) {
+        projectCode.add(new BuildLayout.Output(jar, null, false));
+      }
     }
   }
 

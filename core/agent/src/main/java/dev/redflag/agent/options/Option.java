@@ -150,8 +150,14 @@ public enum Option {
       "excludes",
       Type.PATTERNS,
       Place.BOTH,
-      "test frameworks, other agents, generated proxies",
+      "test frameworks, other agents, generated proxies, password hashes",
       "Do not check these classes. Their synchronization is still tracked."),
+  ONLY_PROJECT(
+      "only-project",
+      Type.FLAG,
+      Place.BOTH,
+      "off",
+      "Check only the project's own main and test code. This is faster, but misses a library's object that the project shares by mistake."),
   JSON(
       "json",
       Type.FILE,

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param detector name of the detector
  * @param includes patterns of the classes to check, between colons; empty for all
  * @param excludes patterns of more classes not to check, between colons
+ * @param onlyProject whether the classes of dependencies are left unchecked
  * @param json where findings go, with {@code %p} in it perhaps; null for nowhere
  * @param record where the trace goes, with {@code %p} in it perhaps; null for nowhere
  * @param session where findings go as they are made, with {@code %p} in it perhaps, or null
@@ -62,6 +63,7 @@ public record Options(
     String detector,
     String includes,
     String excludes,
+    boolean onlyProject,
     String json,
     String record,
     String session,
@@ -113,6 +115,7 @@ public record Options(
         detector(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT)),
         patterns(Option.INCLUDES, texts.getOrDefault(Option.INCLUDES, "")),
         patterns(Option.EXCLUDES, texts.getOrDefault(Option.EXCLUDES, "")),
+        flag(Option.ONLY_PROJECT, texts),
         file(Option.JSON, texts.get(Option.JSON)),
         file(Option.RECORD, texts.get(Option.RECORD)),
         file(Option.SESSION, texts.get(Option.SESSION)),

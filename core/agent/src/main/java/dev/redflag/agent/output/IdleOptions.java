@@ -96,6 +96,7 @@ public record IdleOptions(
     if (samples() || isCaper) {
       report(
           ignored,
+          Option.ONLY_PROJECT,
           Option.RULES,
           Option.HISTORY,
           Option.THREAD_SAFE,

@@ -100,6 +100,9 @@ final class RunHealth {
     if (!options.includes().isEmpty() || !options.excludes().isEmpty()) {
       return "The options includes and excludes select none of the classes that were loaded.";
     }
+    if (options.onlyProject()) {
+      return "The option only-project found no class of the project. The option project-code names its jars.";
+    }
     return "The JVM loaded only classes of the JDK and of test frameworks.";
   }
 }

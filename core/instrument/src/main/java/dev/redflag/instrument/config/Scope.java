@@ -44,6 +44,7 @@ public final class Scope {
 
   private final NamePattern includes;
   private final NamePattern excludes;
+  private final boolean onlyProject;
   private final NamePattern unwatchedMethods;
   private final HiddenState hidden;
   private final UnmodelledMethods unmodelled;
@@ -51,6 +52,7 @@ public final class Scope {
   private Scope(
       NamePattern includes,
       NamePattern excludes,
+      boolean onlyProject,
       NamePattern unwatchedMethods,
       HiddenState hidden,
       UnmodelledMethods unmodelled) {
@@ -58,6 +60,7 @@ public final class Scope {
     this.unmodelled = unmodelled;
     this.includes = includes;
     this.excludes = excludes;
+    this.onlyProject = onlyProject;
     this.unwatchedMethods = unwatchedMethods;
   }
 
@@ -77,6 +80,7 @@ public final class Scope {
     return new Scope(
         NamePattern.of(includes),
         NamePattern.of(excludes),
+        false,
         NamePattern.of(""),
         HiddenState.NONE,
         UnmodelledMethods.NONE);
@@ -84,7 +88,7 @@ public final class Scope {
 
   /** This scope without the methods, {@code a.b.C.m} each, whose accesses are not to be checked. */
   public Scope withoutMethods(String methods) {
-    return new Scope(includes, excludes, NamePattern.of(methods), hidden, unmodelled);
+    return new Scope(includes, excludes, onlyProject, NamePattern.of(methods), hidden, unmodelled);
   }
 
   /**
@@ -92,18 +96,29 @@ public final class Scope {
    * the calls that may order threads and have no rule.
    */
   public Scope knowing(HiddenState of, UnmodelledMethods without) {
-    return new Scope(includes, excludes, unwatchedMethods, of, without);
+    return new Scope(includes, excludes, onlyProject, unwatchedMethods, of, without);
   }
 
   /** Returns the scope for the JDK classes that a {@link JdkScope} chooses. Only excludes apply. */
   public Scope forJdk() {
     return new Scope(
-        NamePattern.of(""), excludes, unwatchedMethods, HiddenState.NONE, UnmodelledMethods.NONE);
+        NamePattern.of(""),
+        excludes,
+        false,
+        unwatchedMethods,
+        HiddenState.NONE,
+        UnmodelledMethods.NONE);
+  }
+
+  /** Returns this scope without the classes of dependencies. */
+  public Scope withoutDependencies() {
+    return new Scope(includes, excludes, true, unwatchedMethods, hidden, unmodelled);
   }
 
   /** Returns this scope without any checked class. */
   public Scope excludingAll() {
-    return new Scope(NamePattern.of(""), NamePattern.of("*"), unwatchedMethods, hidden, unmodelled);
+    return new Scope(
+        NamePattern.of(""), NamePattern.of("*"), false, unwatchedMethods, hidden, unmodelled);
   }
 
   NamePattern includes() {
@@ -145,6 +160,12 @@ public final class Scope {
         includes.isEmpty() ? !ToolPackages.isUnchecked(className) : includes.selects(className);
     boolean excluded = excludes.selects(className);
     return included && !excluded && !isProxy(className) ? Verdict.WHOLE : Verdict.SYNC_ONLY;
+  }
+
+  /** Returns the verdict on a class whose origin is known. */
+  public Verdict of(String className, boolean isDependency) {
+    Verdict byName = of(className);
+    return (byName == Verdict.WHOLE && onlyProject && isDependency) ? Verdict.SYNC_ONLY : byName;
   }
 
   /** Returns a sentence for each of the user's patterns that has matched no class so far. */

@@ -59,6 +59,21 @@ public final class ToolPackages {
           // JOL derives the layout of objects from its own classes, which must get no fields.
           "org.openjdk.jol.");
 
+  /** Password hashes are slow by design, share nothing, and dominate the tests of a login. */
+  private static final Prefixes PASSWORD_HASHES =
+      Prefixes.of(
+          "at.favre.lib.crypto.bcrypt.BCryptOpenBSDProtocol",
+          "com.lambdaworks.crypto.SCrypt",
+          "com.password4j.Argon2Function",
+          "com.password4j.BcryptFunction",
+          "com.password4j.ScryptFunction",
+          "org.bouncycastle.crypto.generators.Argon2BytesGenerator",
+          "org.bouncycastle.crypto.generators.BCrypt",
+          "org.bouncycastle.crypto.generators.SCrypt",
+          "org.mindrot.jbcrypt.BCrypt",
+          "org.springframework.security.crypto.bcrypt.BCrypt",
+          "org.wildfly.security.password.impl.BCryptPasswordImpl");
+
   /** The tools that stack traces leave out. Stored failure ids depend on exactly this list. */
   private static final Prefixes FOLDED =
       Prefixes.of(
@@ -84,7 +99,8 @@ public final class ToolPackages {
     return TEST_LIBRARIES.match(className)
         || RUNNERS.match(className)
         || AGENTS.match(className)
-        || OTHERS.match(className);
+        || OTHERS.match(className)
+        || PASSWORD_HASHES.match(className);
   }
 
   /** Returns true for a class of a well-known Java agent. */

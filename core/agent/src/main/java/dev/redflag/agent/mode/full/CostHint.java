@@ -22,7 +22,7 @@ final class CostHint implements Runnable {
         && wasBusy(elapsed, new JvmTime().ofProcess())) {
       RunNotices.add(
           Notice.Kind.HINT,
-          "precise mode kept this JVM busy for over a minute. To run faster, use --mode fast, which can miss races, or check only your own packages with --includes.");
+          "precise mode kept this JVM busy for over a minute. To run faster, use --mode fast, which can miss races, or check only your own code with --only-project.");
     }
   }
 

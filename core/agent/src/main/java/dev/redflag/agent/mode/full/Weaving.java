@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.context.MainJar;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.CheckedAccesses;
@@ -11,8 +12,11 @@ import dev.redflag.agent.mode.FullRun;
 import dev.redflag.agent.mode.RunContext;
 import dev.redflag.agent.mode.fast.FastMode;
 import dev.redflag.agent.mode.frameworks.TestFrameworks;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.CoverageReport;
+import dev.redflag.agent.output.IdleOptions;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.sharing.LoadedProjectClasses;
@@ -26,6 +30,7 @@ import dev.redflag.agent.transform.JdkLibraries;
 import dev.redflag.agent.transform.LoadedClasses;
 import dev.redflag.agent.transform.Pipeline;
 import dev.redflag.agent.transform.ReferenceTransformer;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.happensbefore.RuleSet;
@@ -94,7 +99,10 @@ record Weaving(
     JvmEnd.beforeReport(
         new IneffectiveRules(rules, customRules, appliedRules, instrumentation, cache));
 
-    Instrumenter instrumenter = instrumenter(scope, context.coverage(), tables, cache);
+    boolean onlyProject = checksOnlyProject();
+    Instrumenter instrumenter =
+        instrumenter(
+            onlyProject ? scope.withoutDependencies() : scope, context.coverage(), tables, cache);
     if (checked != null) {
       instrumenter = instrumenter.selecting(checked);
     }
@@ -147,7 +155,7 @@ record Weaving(
             context.coverage(),
             options.classDump(),
             cache,
-            roles,
+            onlyProject ? new ClassRoles(MainJar.addTo(options.reporting().layout())) : roles,
             new Pipeline(parts.hooks()));
     if (startsAlone()) {
       LoneThread.begin(!needsLaterAccesses());
@@ -175,9 +183,22 @@ record Weaving(
     }
     UnusedPatterns.reportAtEnd(scope, instrumentation);
     boolean isPlainPreciseMode = noSharing == null;
-    if (isPlainPreciseMode && options.includes().isEmpty()) {
+    if (isPlainPreciseMode && options.includes().isEmpty() && !onlyProject) {
       JvmEnd.beforeReport(new CostHint());
     }
+  }
+
+  /** Returns true if dependencies are left unchecked, and reports that. */
+  private boolean checksOnlyProject() {
+    if (!options.onlyProject()) {
+      return false;
+    } else if (analyses != null || checked != null) {
+      IdleOptions.add(Option.ONLY_PROJECT, "pairs and the schedule analyses choose their own code");
+      return false;
+    }
+    RunNotices.add(
+        Notice.Kind.WARNING, "dependencies were not checked, because of the option only-project.");
+    return true;
   }
 
   private @Nullable String whySharingIsUnknown(boolean isScheduled) {

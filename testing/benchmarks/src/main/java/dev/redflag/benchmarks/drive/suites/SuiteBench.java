@@ -81,6 +81,7 @@ public final class SuiteBench {
             throw new IOException("the agent did not attach with " + agent.label());
           }
         }
+        measure(directory, agent.label() + ", only project", List.of(flag + ",onlyProject"));
         measure(directory, agent.label() + SuiteResults.TWINS, List.of(flag + ",twins"));
       }
     }
