@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts JVMs of a racy program, several at a time, round after round, against one store, until a
-# race is proved: its pairs go from static to seen to proved by themselves (docs/fleet.md).
+# race is proved: its pairs go from static to seen to proved by themselves (docs/caper.md).
 #
 #   examples/fleet.sh [STORE]       a file or jdbc:postgresql://…; a new file where none is given
 #

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What HotSpot's compilers are told of our code (JEP 165): the first one calls hooks and does not
  * inline them, the second one leaves the weaver to the first. Nothing but speed depends on it; see
- * {@code docs/internals/decisions/compiler-directives.md}.
+ * {@code docs/internals/decisions.md}.
  */
 @NullMarked
 public final class CompilerDirectives {

@@ -7,13 +7,13 @@ import java.util.Locale;
  * What can be turned off by itself for comparison; each has its note in docs/internals/decisions.
  */
 public enum Optimization {
-  /** Arrays and JDK objects that never leave their method are not checked: pruning.md. */
+  /** Arrays and JDK objects that never leave their method are not checked: decisions.md. */
   LOCAL_OBJECTS,
   /** Has no effect. Its switch is accepted for compatibility. */
   LOCAL_ITERATORS,
-  /** One check stands for others: covered-accesses.md. */
+  /** One check stands for others: decisions.md. */
   COVERED_ACCESSES,
-  /** The accesses of a loop are checked as a range: counted-loops.md. */
+  /** The accesses of a loop are checked as a range: decisions.md. */
   COUNTED_LOOPS,
   /** Has no effect. Its switch is accepted for compatibility. */
   FOOTPRINTS,
@@ -23,7 +23,7 @@ public enum Optimization {
   FIRST_WRITES,
   /** Has no effect. Its switches are accepted for compatibility. */
   YOUNG_OBJECTS,
-  /** A thread that works alone creates no history: unrecorded-accesses.md. */
+  /** A thread that works alone creates no history: decisions.md. */
   SINGLE_THREAD,
   /** Has no effect. Its switches are accepted for compatibility. */
   SETTLED_CLASSES,
@@ -31,7 +31,7 @@ public enum Optimization {
   CALLS_IN_PLACE,
   /** Has no effect. Its switch is accepted for compatibility. */
   PUT_OFF_RELEASES,
-  /** HotSpot is told what to inline and to compile: compiler-directives.md. */
+  /** HotSpot is told what to inline and to compile: decisions.md. */
   COMPILER_DIRECTIVES;
 
   /** The word of the option {@code prune} that turns it off, as {@code no-counted-loops}. */

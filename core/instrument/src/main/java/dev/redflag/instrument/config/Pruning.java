@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Which work is left out that no run can need; see docs/internals/decisions/pruning.md.
+ * Which work is left out that no run can need; see docs/internals/decisions.md.
  *
  * @param optimizations those that are on
  */
