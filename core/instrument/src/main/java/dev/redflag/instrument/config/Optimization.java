@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What can be turned off by itself for comparison; each has its note in docs/internals/decisions.
+ * What can be turned off by itself for comparison; each has its note in
+ * docs/internals/decisions.md.
  */
 public enum Optimization {
   /** Arrays and JDK objects that never leave their method are not checked: decisions.md. */

@@ -26,8 +26,7 @@ import dev.redflag.runtime.thread.ThreadState;
  * looked at they are plain reads.
  *
  * <p>A stamp is closed by the first look at it, or by the next stamp, unless a method keeps it for
- * another look; see docs/internals/decisions.md. Reads wait for all stamps that
- * are open.
+ * another look; see docs/internals/decisions.md. Reads wait for all stamps that are open.
  *
  * <p>This can hide a race: of a read under one lock's stamp with a write that another lock guards,
  * where the write comes later. It does not make that race safe.
