@@ -146,7 +146,7 @@ class DeepIT {
   void theTotalEndsATestThatWouldNeverEnd() throws IOException {
     Outcome outcome = redflag("deep --total 10s", "Endless");
 
-    assertThat(outcome.stderr()).containsPattern("ended during|twins did not reach 1 of 1 test");
+    assertThat(outcome.stderr()).containsPattern("ended during|Twins did not reach 1 of 1 test");
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
   }
 
