@@ -21,8 +21,10 @@ class CommandReferenceTest {
   private static final Path HELP = Path.of("src/test/resources/help.txt");
 
   private static String help(CommandLine command) {
-    command.parseArgs(
-        command.getCommandSpec().findOption("--help-all") == null ? "--help" : "--help-all");
+    var all = command.getCommandSpec().findOption("--help-all");
+    if (all != null) {
+      all.setValue(true);
+    }
     return command
         .getUsageMessage(CommandLine.Help.Ansi.OFF)
         .lines()

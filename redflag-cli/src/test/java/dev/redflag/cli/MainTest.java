@@ -41,7 +41,7 @@ class MainTest {
 
   @Test
   void helpOfRunHasEveryOption() {
-    assertThat(execute("run", "--help")).isZero();
+    assertThat(execute("run", "--help-all")).isZero();
     for (Option option : Option.values()) {
       boolean shown = option.place() != Option.Place.INTERNAL;
       assertThat(out.toString().contains("--" + option.key())).isEqualTo(shown);

@@ -162,7 +162,7 @@ class ReplayCommandTest {
     assertThat(err.toString())
         .startsWith("Redflag: ")
         .contains("known")
-        .hasLineCount(2)
+        .hasLineCount(3)
         .endsWith(
             "Redflag: the count leaves out 1 suppressed finding.\nRedflag: 0 findings in "
                 + trace
