@@ -63,7 +63,7 @@ class ScanCommandTest {
 
   @Test
   void candidatesFailOnlyOnRequest() {
-    assertThat(redflag(0, "scan ~"))
+    assertThat(redflag(0, "scan --verbose ~"))
         .doesNotContainIgnoringCase("race")
         .contains(
             "Candidate 1: Stored.hits",
@@ -73,6 +73,20 @@ class ScanCommandTest {
             "2 candidates (0 suppressed) in 1 class");
     assertThat(redflag(66, "scan --fail-on-candidates --thread-safe Stored,Typo ~"))
         .contains("Stored.plain", "'Typo' matches no scanned class");
+  }
+
+  @Test
+  void theConsoleShowsLikelyCandidatesAndAGateShowsAll() throws IOException {
+    assertThat(redflag(0, "scan --report ~/out ~"))
+        .contains("Candidate 1: Stored.hits (static field)", "also have 1 less likely one.")
+        .doesNotContain("Stored.free");
+    assertThat(JsonInput.read(directory.resolve("out/redflag.json")).openCandidates())
+        .extracting(Candidate::isLikely)
+        .containsExactly(true, false);
+    assertThat(directory.resolve("out/index.html"))
+        .content()
+        .containsSubsequence("and 1 less likely", "Stored.hits", "1 less likely or", "Stored.free");
+    assertThat(redflag(66, "scan --fail-on-candidates ~")).contains("Candidate 2: Stored.free");
   }
 
   @Test
@@ -129,7 +143,7 @@ class ScanCommandTest {
   void eachFormatSaysWhetherARunProvedACandidate() throws IOException {
     redflag(0, "scan --json ~/scan.json ~");
     redflag(0, "merge ~/all.session ~/scan.json " + RUN);
-    assertThat(redflag(0, "report ~/all.session"))
+    assertThat(redflag(0, "report --verbose ~/all.session"))
         .contains("Proved by finding ba986b1d63f98797", "Not proved. Next: write a test");
     redflag(0, "report --out ~/out --source-root ~ ~/all.session");
     assertThat(JsonInput.read(directory.resolve("out/redflag.json")).openCandidates())

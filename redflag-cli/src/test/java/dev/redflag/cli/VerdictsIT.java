@@ -108,7 +108,9 @@ class VerdictsIT {
             "Post$Desk.outbox",
             "Post.night",
             "Post.litres");
-    assertThat(outcome.stderr()).contains("Held in: Post.notes");
+    assertThat(outcome.stderr())
+        .contains("Held in: Post.notes", "lock that other instance")
+        .doesNotContain("torn-value");
     assertThat(outcome.status()).isEqualTo(66);
   }
 

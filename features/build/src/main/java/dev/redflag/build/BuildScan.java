@@ -59,7 +59,8 @@ public final class BuildScan {
 
   /** Returns the lines for the console. */
   public String text() {
-    return ScanText.of(run.scan(), modules.get(0).verbose())
+    boolean isGate = modules.stream().anyMatch(BuildOptions::failsOnCandidates);
+    return ScanText.of(run.scan(), isGate || modules.get(0).verbose())
         + new RunText(run, FailurePolicy.ALL).notices();
   }
 

@@ -195,8 +195,11 @@ final class CodeWalk {
           value instanceof ObjectPath path
               && !path.isRoot()
               && path.last().symbol.valueClass().equals("java/lang/String");
+      boolean decides = (value == Untracked.SET || value == Untracked.UNSET) && method.isSwitch(i);
       arguments[i] =
-          (isText || (value instanceof Untracked && !staysFresh)) ? Untracked.UNKNOWN : value;
+          (isText || (value instanceof Untracked && !staysFresh && !decides))
+              ? Untracked.UNKNOWN
+              : value;
     }
     return new Context(method, List.of(arguments), guards, timing);
   }

@@ -1,8 +1,8 @@
 package dev.redflag.scan;
 
-import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.JdkEffects;
@@ -12,13 +12,14 @@ import dev.redflag.scan.AccessLog.Manner;
 import dev.redflag.scan.AccessLog.Variable;
 import dev.redflag.scan.code.ScannedField;
 import dev.redflag.scan.code.ScannedMethod;
+import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
 /**
@@ -31,6 +32,7 @@ record Conflict(
     Variable variable, Cause cause, Side write, Side other, double certainty, double weight) {
   private static final double DOUBTFUL = 0.2;
   private static final double HARMLESS = 0.1;
+  private static final int LIKELY_SCORE = 50;
 
   /** Code treats such a constant specially, by conditions that the scan does not evaluate. */
   private static final Pattern SENTINEL = Pattern.compile("(.*_)?(EMPTY|NO|NONE|NULL|ZERO)(_.*)?");
@@ -258,41 +260,44 @@ record Conflict(
     return (write.equals(other) ? 0 : 1) - write.trace.depth() - other.trace.depth();
   }
 
-  private String fix(@Nullable String object) {
-    if (cause == Cause.READ_LOCK) {
-      return "take the write lock for this change";
-    } else if (cause == Cause.INSTANCE_LOCK) {
-      return "guard it with a static lock, or give each instance its own";
-    } else if (cause == Cause.NO_LOCK
-        || (cause == Cause.TASK && !write.manner.isLocked() && !other.manner.isLocked())
-        || pattern() == RaceClass.DOUBLE_CHECKED_LOCKING) {
-      return object == null
-          ? Advice.ofField(
-              pattern(), variable.path().isStatic && variable.path().fields.size() == 1)
-          : Advice.ofObject(object, pattern());
-    }
-    return other.handsOut()
-        ? "return a copy that is made under the lock"
-        : "hold the same lock at both accesses"
-            + ((object == null && !other.manner.isWrite()) ? ", or make the field volatile" : "");
-  }
-
-  Candidate describe(double share) {
+  Candidate describe(CodeWalk walk, double share) {
     ObjectPath path = variable.path();
     String object = variable.object() == null ? null : variable.object().replace('/', '.');
-
+    int score = (int) (score() * share);
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    if (isLikely(walk, score)) {
+      traits.add(Trait.LIKELY);
+    }
+    if (path.last().is(Opcodes.ACC_STATIC)) {
+      traits.add(Trait.STATIC);
+    }
     return new Candidate(
         path.last().toString(),
         object,
         path.fields.stream().map(ScannedField::toString).toList(),
         (path.isKnownShared || cause == Cause.TASK) ? null : path.rootClass.toString(),
         pattern(),
-        (int) (score() * share),
+        score,
         cause.reason,
-        fix(object),
+        new Repair(this, walk).advise(object),
         write.describe(),
         other.describe(),
         null,
-        null);
+        null,
+        traits);
+  }
+
+  /** A task or an annotation alone is too weak a sign of sharing. */
+  private boolean isLikely(CodeWalk walk, int score) {
+    ObjectPath path = variable.path();
+    Sign sign = walk.shared.signOf(path.rootClass);
+    boolean isShared =
+        path.isStatic
+            || (cause != Cause.NO_LOCK && cause != Cause.TASK)
+            || (path.isKnownShared
+                && (sign != Sign.DECLARED || walk.shared.isNamedByUser(path.rootClass)));
+    return isShared
+        && (pattern() == RaceClass.COLLECTION_MISUSE || pattern() == RaceClass.LOST_UPDATE)
+        && score >= LIKELY_SCORE;
   }
 }

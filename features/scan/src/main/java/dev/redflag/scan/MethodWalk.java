@@ -19,6 +19,7 @@ import dev.redflag.scan.code.ScannedMethod;
 import dev.redflag.scan.code.SharedClasses.Sign;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,16 @@ final class MethodWalk {
         guards = guards.publishing();
       }
     }
+    BitSet skipped = new BitSet(0);
+    for (int i = 0; i < method.arity; i++) {
+      if (isConstant(context.arguments().get(i))) {
+        skipped.or(method.stepsSkippedIf(i, context.arguments().get(i) == Untracked.SET));
+      }
+    }
     for (index = 0; index < values.length; index++) {
-      values[index] = evaluate(method.steps.get(index));
+      if (!skipped.get(index)) {
+        values[index] = evaluate(method.steps.get(index));
+      }
     }
     return new Exit(returned == Untracked.NULL ? Untracked.UNKNOWN : returned, atExit);
   }
@@ -152,8 +161,13 @@ final class MethodWalk {
             ? walk.code.find(step.symbol().owner())
             : null;
     return created != null
-        && (created.isAnonymous || walk.tasks.isTaskClass(created))
+        && (created.isAnonymous || runsConstructor(created))
         && !isSelf(step.operands().get(0));
+  }
+
+  /** Returns true for a named class whose objects are followed like anonymous ones. */
+  private boolean runsConstructor(@Nullable ScannedClass type) {
+    return walk.tasks.isTaskClass(type) || walk.entries.privateClasses.isCallback(type);
   }
 
   private boolean isSelf(Sources value) {
@@ -309,7 +323,7 @@ final class MethodWalk {
   private Referent call(CodeStep step) {
     List<Referent> arguments = operands(step);
     if (createsClosure(step)) {
-      if (walk.tasks.isTaskClass(walk.code.find(step.symbol().owner()))) {
+      if (runsConstructor(walk.code.find(step.symbol().owner()))) {
         new CallDispatch(at(step)).call(step, arguments);
       }
       Closure closure = closure(step, 1);
@@ -381,9 +395,27 @@ final class MethodWalk {
   private List<Referent> operands(CodeStep step) {
     List<Referent> operands = new ArrayList<>(step.operands().size());
     for (int i = 0; i < step.operands().size(); i++) {
-      operands.add(valueOf(step.operands().get(i)));
+      Sources operand = step.operands().get(i);
+      Referent constant = (i == 0 && step.isInstanceCall()) ? null : constantOf(operand);
+      operands.add(constant == null ? valueOf(operand) : constant);
     }
     return operands;
+  }
+
+  /** Returns a constant that may decide a branch in a callee, or null for any other value. */
+  private @Nullable Referent constantOf(Sources value) {
+    if (value.has(Sources.ONE)) {
+      return Untracked.SET;
+    } else if (value.has(Sources.ZERO) || value.ids().equals(List.of(Sources.NULL))) {
+      return Untracked.UNSET;
+    }
+    int parameter = value.ids().size() == 1 ? Sources.parameter(value.ids().get(0)) : -1;
+    Referent given = parameter >= 0 ? context.arguments().get(parameter) : Untracked.UNKNOWN;
+    return isConstant(given) ? given : null;
+  }
+
+  private static boolean isConstant(Referent value) {
+    return value == Untracked.SET || value == Untracked.UNSET;
   }
 
   private Referent first(CodeStep step) {
@@ -403,6 +435,9 @@ final class MethodWalk {
                     ? values[id]
                     : parameter >= 0 ? context.arguments().get(parameter) : Untracked.UNKNOWN);
       }
+    }
+    if (isConstant(value)) {
+      return Untracked.UNKNOWN;
     }
     return (value == Untracked.FRESH && isSelf(sources) && hasStartedOwnTask())
         ? walk.instanceOf(method.owner)

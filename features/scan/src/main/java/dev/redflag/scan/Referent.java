@@ -12,7 +12,11 @@ sealed interface Referent
     UNKNOWN,
     /** The current thread has created it. */
     FRESH,
-    NULL
+    NULL,
+    /** As an argument, the constant true. */
+    SET,
+    /** As an argument, the constant false, zero or null. */
+    UNSET
   }
 
   /** An iterator, view or wrapper of a shared collection, or the read lock of a shared lock. */

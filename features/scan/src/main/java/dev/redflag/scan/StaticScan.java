@@ -36,7 +36,9 @@ import org.objectweb.asm.Opcodes;
 
 /** Lists the candidates in compiled code. It loads and runs none of that code. */
 public final class StaticScan {
-  /** Each further candidate of one class ranks lower, so that no class fills the first ten. */
+  /**
+   * Each further candidate of one class ranks lower, so that no class fills the top of the list.
+   */
   private static final double REPETITION = 0.7;
 
   private StaticScan() {}
@@ -133,6 +135,7 @@ public final class StaticScan {
             path.last(),
             key ->
                 conflict.describe(
+                    walk,
                     0.5
                         + 0.5
                             * Math.pow(

@@ -2,10 +2,12 @@ package dev.redflag.scan;
 
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.Sources;
 import dev.redflag.instrument.roles.RoleFact;
 import dev.redflag.scan.code.Declaration;
+import dev.redflag.scan.code.EntryMethods;
 import dev.redflag.scan.code.ScannedClass;
 import dev.redflag.scan.code.ScannedCode;
 import dev.redflag.scan.code.ScannedField;
@@ -37,17 +39,22 @@ final class StoredCounters {
   private static final Pattern LOCKING_TEXT =
       Pattern.compile("(?i)for (no key )?update|SERIALIZABLE|UPDLOCK");
 
+  private static final Pattern REACTIVE =
+      Pattern.compile("Lreactor/|/mutiny/|/reactivex/|/reactivestreams/");
+
   private final ScannedCode code;
+  private final EntryMethods entries;
 
   private final Map<ScannedField, Candidate> found = new LinkedHashMap<>();
   private final Map<ScannedMethod, Boolean> locking = new HashMap<>();
 
-  private StoredCounters(ScannedCode code) {
-    this.code = code;
+  private StoredCounters(CodeWalk walk) {
+    code = walk.code;
+    entries = walk.entries;
   }
 
   static List<Candidate> in(CodeWalk walk) {
-    StoredCounters counters = new StoredCounters(walk.code);
+    StoredCounters counters = new StoredCounters(walk);
     List<ScannedMethod> handlers = new ArrayList<>();
     for (ScannedClass type : walk.code.classes()) {
       for (ScannedMethod method : type.methods.values()) {
@@ -97,15 +104,48 @@ final class StoredCounters {
     counters
         .entrySet()
         .removeIf(counter -> !isStored(counter.getValue().step().symbol().owner(), updated));
-    counters.forEach(
-        (field, trace) ->
-            found.merge(
-                field,
-                describe(field, use(field, trace), use(field, trace)),
-                (first, next) ->
-                    first.write().equals(first.other())
-                        ? describe(field, first.write(), next.write())
-                        : first));
+    counters.forEach((field, trace) -> add(field, use(field, trace), canRehearse(trace)));
+  }
+
+  /** The write of a candidate is one that a rehearsal can reach, if there is any. */
+  private void add(ScannedField field, Candidate.Use use, boolean canRehearse) {
+    Candidate known = found.get(field);
+    if (known == null) {
+      found.put(field, describe(field, use, use, canRehearse));
+      return;
+    }
+    boolean couldRehearse = !known.traits().contains(Trait.BEYOND_REHEARSAL);
+    if (canRehearse && !couldRehearse) {
+      found.put(field, describe(field, use, known.write(), true));
+    } else if (known.write().equals(known.other())) {
+      found.put(field, describe(field, known.write(), use, couldRehearse));
+    }
+  }
+
+  /** A rehearsal sees only what the call's own thread loads and stores through JDBC. */
+  private boolean canRehearse(CallTrace write) {
+    boolean isDocument =
+        code.ancestors(write.step().symbol().owner()).stream()
+            .anyMatch(type -> type.annotations.contains("Document"));
+    return !isDocument
+        && !isLoadedBeforeRequest(write, 0)
+        && write
+            .outwards()
+            .map(CallTrace::method)
+            .noneMatch(
+                method ->
+                    REACTIVE.matcher(method.symbol.descriptor()).find()
+                        || entries.roleOf(method).facts().contains(RoleFact.ASYNCHRONOUS));
+  }
+
+  /** Returns true if an operand of a step is an argument of the request's handler. */
+  private static boolean isLoadedBeforeRequest(CallTrace at, int operand) {
+    CallTrace caller = at.caller();
+    return at.step().kind() != CodeStep.Kind.LAMBDA
+        && at.step().operands().get(operand).ids().stream()
+            .map(Sources::parameter)
+            .anyMatch(
+                index -> index >= 0 && (caller == null || isLoadedBeforeRequest(caller, index)));
   }
 
   private boolean isUpdateByMapper(CodeStep step) {
@@ -237,7 +277,8 @@ final class StoredCounters {
         table == null ? field.owner.name.replaceAll(".*[/$]", "") : table);
   }
 
-  private static Candidate describe(ScannedField field, Candidate.Use one, Candidate.Use other) {
+  private static Candidate describe(
+      ScannedField field, Candidate.Use one, Candidate.Use other, boolean canRehearse) {
     return new Candidate(
         field.toString(),
         null,
@@ -250,6 +291,7 @@ final class StoredCounters {
         one,
         other,
         null,
-        null);
+        null,
+        canRehearse ? Set.of(Trait.LIKELY) : Set.of(Trait.LIKELY, Trait.BEYOND_REHEARSAL));
   }
 }

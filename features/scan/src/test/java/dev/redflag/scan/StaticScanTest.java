@@ -82,6 +82,7 @@ class StaticScanTest {
         "Tasks",
         "Starts",
         "Shapes",
+        "Decidable",
         "Rows"
       })
   void findsExactlyTheMarkedVariables(String name) throws Exception {

@@ -98,7 +98,7 @@ final class ScanCommand extends Subcommand {
       description = "Exit with 66 if a candidate is neither suppressed nor in the baseline.")
   private boolean failOnCandidates;
 
-  @Option(names = "--verbose", description = "Print all candidates, instead of the first ten.")
+  @Option(names = "--verbose", description = "Print all candidates, not only the likely ones.")
   private boolean verbose;
 
   @Parameters(
@@ -165,7 +165,7 @@ final class ScanCommand extends Subcommand {
       Run run = StaticScan.run(request(), known, Version.text());
       out.print(
           UseReport.text(known.uses(run).stream().filter(SuppressionUse::expired).toList(), false));
-      out.print(ScanText.of(run.scan(), verbose));
+      out.print(ScanText.of(run.scan(), verbose || failOnCandidates));
       out.print(new RunText(run, FailurePolicy.ALL).notices());
       out.flush();
       return run;

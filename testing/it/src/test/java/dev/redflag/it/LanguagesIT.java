@@ -119,7 +119,12 @@ class LanguagesIT {
     Path classes = compile(Language.KOTLIN, "Scanned.kt");
     Outcome scan =
         ForkedJvm.of(Jdk.running())
-            .run("-jar", "../../redflag-cli/target/redflag-cli.jar", "scan", classes.toString());
+            .run(
+                "-jar",
+                "../../redflag-cli/target/redflag-cli.jar",
+                "scan",
+                "--verbose",
+                classes.toString());
     String source = Files.readString(DRIVERS.resolve("kotlin/Scanned.kt"));
     assertThat(matches("Candidate \\d+: \\S+\\.(\\w+) ", scan.stdout()))
         .as(scan.stderr())

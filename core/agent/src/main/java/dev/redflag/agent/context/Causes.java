@@ -60,10 +60,25 @@ record Causes(ProgramClasses classes) {
     if (wait != null && finding.context().inTestCode()) {
       return withCause(finding, "a test does not wait for its thread", wait);
     }
-    Finding explained = finding.context().object() == null ? ofField(race, finding) : finding;
+    Finding explained =
+        finding.context().object() == null ? ofField(race, finding) : ofObject(race, finding);
     return wait == null
         ? explained
         : withFix(explained, wait + ". If the threads may overlap, " + Advice.of(explained));
+  }
+
+  private Finding ofObject(RaceRecord race, Finding finding) {
+    String holder = finding.context().holder();
+    boolean isOwnCollection =
+        finding.kind() == Finding.Kind.OBJECT
+            && finding.context().jar() == null
+            && finding.context().fix() == null
+            && Advice.dependsOnUse(finding.variable());
+    String fix =
+        (holder != null && isOwnCollection)
+            ? new WholeUse(classes, race, holder).advise(finding)
+            : null;
+    return fix == null ? finding : withFix(finding, fix);
   }
 
   private Finding ofField(RaceRecord race, Finding finding) {
@@ -93,6 +108,12 @@ record Causes(ProgramClasses classes) {
                   ? "use a ThreadLocal or"
                   : "give each thread its own instance, use")
               + " a local variable, or hold one lock from the write to the last use");
+    }
+    String ofUse = new WholeUse(classes, race, finding.variable()).advise(finding);
+    if (ofUse != null) {
+      // A long or a double is only the type of this variable, and not the cause of its race.
+      boolean misleads = finding.raceClass() == RaceClass.TORN_VALUE;
+      return withFix(misleads ? finding.withClass(RaceClass.UNORDERED, null) : finding, ofUse);
     }
     if (ADVISE_VOLATILE.contains(finding.raceClass()) && isUpdatedWithoutLock(race)) {
       return withFix(

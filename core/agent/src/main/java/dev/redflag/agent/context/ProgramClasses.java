@@ -75,6 +75,17 @@ final class ProgramClasses {
     return known.orElse(null);
   }
 
+  /** Returns the names of the loaded classes in the package of a class. */
+  List<String> loadedBeside(String className) {
+    if (stale) {
+      scan();
+    }
+    String prefix = className.substring(0, className.lastIndexOf('.') + 1);
+    return loaded.keySet().stream()
+        .filter(name -> name.startsWith(prefix) && name.indexOf('.', prefix.length()) < 0)
+        .toList();
+  }
+
   /** Returns true for a loaded class of the project. */
   boolean isOfProject(String className) {
     CodeLocation location = locationOf(className);

@@ -20,6 +20,7 @@ final class SourceTracker extends Interpreter<Sources> {
   private static final BasicValue ANY = BasicValue.REFERENCE_VALUE;
   private static final Sources EMPTY = Sources.of(1, List.of());
   private static final Sources ONE = new Sources(1, List.of(Sources.CONSTANT), Sources.ONE);
+  private static final Sources ZERO = new Sources(1, List.of(Sources.CONSTANT), Sources.ZERO);
 
   private final MethodNode method;
   private final int[] stepAt;
@@ -57,6 +58,8 @@ final class SourceTracker extends Interpreter<Sources> {
   public @Nullable Sources newOperation(AbstractInsnNode insn) throws AnalyzerException {
     if (insn.getOpcode() == Opcodes.ICONST_1) {
       return ONE;
+    } else if (insn.getOpcode() == Opcodes.ICONST_0) {
+      return ZERO;
     }
     int constant = insn.getOpcode() == Opcodes.ACONST_NULL ? Sources.NULL : Sources.CONSTANT;
     return of(SIZES.newOperation(insn), stepOr(insn, List.of(constant)));

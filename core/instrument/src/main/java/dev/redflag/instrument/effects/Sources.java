@@ -8,7 +8,7 @@ import org.objectweb.asm.tree.analysis.Value;
  * Where a value may come from. Copies, casts and arithmetic keep the sources of their operands.
  *
  * @param ids indexes of {@link CodeStep steps}, parameters, and the constants of this class
- * @param shape {@link #ONE}, {@link #SUM} or 0
+ * @param shape {@link #ZERO}, {@link #ONE}, {@link #SUM} or 0
  */
 public record Sources(int size, List<Integer> ids, int shape) implements Value {
   public static final int NULL = -1;
@@ -19,6 +19,9 @@ public record Sources(int size, List<Integer> ids, int shape) implements Value {
 
   /** The shape of a value that may be a sum or a difference. */
   public static final int SUM = 2;
+
+  /** The shape of the constant 0, which is also {@code false}. */
+  public static final int ZERO = 4;
 
   static final int OTHER = -3;
   private static final int FIRST_PARAMETER = -4;

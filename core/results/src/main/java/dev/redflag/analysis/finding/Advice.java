@@ -3,6 +3,7 @@ package dev.redflag.analysis.finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.runtime.race.SharedPath;
+import dev.redflag.runtime.race.VariableUse;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -11,17 +12,25 @@ import org.jspecify.annotations.Nullable;
 /** Says how to fix a finding, with advice that fits the type of the shared object. */
 @NullMarked
 public final class Advice {
-  private static final String LOCK = "guard every use, including iteration, with one lock";
+  private static final String LOCK =
+      "guard each whole use, such as a loop or a check and what depends on it, with one lock";
+  private static final String LOCK_LOOP =
+      "hold one lock around the whole loop and at every change; a synchronized wrapper does not protect a loop";
   private static final String OWN_INSTANCE =
       "create one instance per call, or keep one per thread in a ThreadLocal";
 
-  private record Rule(Pattern type, String fix) {
+  /**
+   * The advice for some classes.
+   *
+   * @param replacement the thread-safe form of a collection, which repairs only single steps
+   */
+  private record Rule(Pattern type, String fix, @Nullable String replacement) {
     static Rule of(String type, String fix) {
-      return new Rule(Pattern.compile(type), fix);
+      return new Rule(Pattern.compile(type), fix, null);
     }
 
     static Rule replace(String type, String by) {
-      return of("java\\.util\\.(" + type + ")(\\$.*)?", "use " + by + ", or " + LOCK);
+      return new Rule(Pattern.compile("java\\.util\\.(" + type + ")(\\$.*)?"), LOCK, by);
     }
   }
 
@@ -44,7 +53,7 @@ public final class Advice {
           Rule.replace("HashSet", "ConcurrentHashMap.newKeySet()"),
           Rule.replace("TreeSet", "a ConcurrentSkipListSet"),
           Rule.replace("LinkedHashSet|\\w*EnumSet", "Collections.synchronizedSet"),
-          Rule.replace("ArrayList", "a CopyOnWriteArrayList or Collections.synchronizedList"),
+          Rule.replace("ArrayList", "a CopyOnWriteArrayList"),
           Rule.replace("ArrayDeque|LinkedList", "a ConcurrentLinkedDeque or a BlockingQueue"),
           Rule.replace("PriorityQueue", "a PriorityBlockingQueue"),
           Rule.of(
@@ -187,13 +196,64 @@ public final class Advice {
     return pattern.repair();
   }
 
+  /** Returns the fix for a field if the usual one of its pattern would hide the bug, or null. */
+  public static @Nullable String ofField(RaceClass pattern, VariableUse use) {
+    boolean expectsCheck =
+        pattern == RaceClass.LAZY_INITIALIZATION || pattern == RaceClass.DOUBLE_CHECKED_LOCKING;
+    return (use == VariableUse.SINGLE_STEPS
+            || (use == VariableUse.CHECK_THEN_USE && (expectsCheck || pattern.benign())))
+        ? null
+        : ofUse(use);
+  }
+
   /** Returns the fix for a shared object of a class, or else the usual fix of a pattern. */
   public static String ofObject(String type, RaceClass pattern) {
-    for (Rule rule : RULES) {
-      if (rule.type().matcher(type).matches()) {
-        return rule.fix();
-      }
+    Rule rule = ruleOf(type);
+    return rule == null ? pattern.repair() : rule.fix();
+  }
+
+  /** Returns true for a collection, whose fix depends on how it is used. */
+  public static boolean dependsOnUse(String type) {
+    Rule rule = ruleOf(type);
+    return rule != null && rule.replacement() != null;
+  }
+
+  /**
+   * Returns the fix for a collection.
+   *
+   * @param type its class; null if the code has a lock for it, which it should keep
+   */
+  public static String ofCollection(@Nullable String type, VariableUse use) {
+    Rule rule = type == null ? null : ruleOf(type);
+    String by = rule == null ? null : rule.replacement();
+    if (use == VariableUse.SINGLE_STEPS) {
+      return by == null
+          ? "hold the same lock at both accesses"
+          : "use " + by + ", or guard every use with one lock";
     }
-    return pattern.repair();
+    boolean allowsLoops = by != null && !by.startsWith("Collections.");
+    return (use == VariableUse.LOOP && allowsLoops)
+        ? "use " + by + ", or " + LOCK_LOOP
+        : ofUse(use);
+  }
+
+  private static String ofUse(VariableUse use) {
+    return switch (use) {
+      case SINGLE_STEPS, UNCLEAR -> LOCK;
+      case LOOP -> LOCK_LOOP;
+      case CHECK_THEN_USE ->
+          "hold one lock from the check to the last use, and at every other access; making each single access safe is not enough";
+      case REPLACE_THEN_FILL ->
+          "fill a local object, and then assign it to a volatile field; other threads must not see it before it is complete";
+      case OTHER_INSTANCE ->
+          "the method uses the field of another instance under its own lock; lock that other instance for the access, and take the two locks one after the other";
+    };
+  }
+
+  private static @Nullable Rule ruleOf(String type) {
+    return RULES.stream()
+        .filter(rule -> rule.type().matcher(type).matches())
+        .findFirst()
+        .orElse(null);
   }
 }

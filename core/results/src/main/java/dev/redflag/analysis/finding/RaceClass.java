@@ -9,7 +9,7 @@ public enum RaceClass {
   COLLECTION_MISUSE(
       "collection-misuse",
       "an object that is not thread-safe is shared",
-      "give each thread its own instance, use a thread-safe class, or guard every use with one lock",
+      "give each thread its own instance, or guard each whole use with one lock",
       false),
   /** A reference is looked at without the lock that it is set under. */
   DOUBLE_CHECKED_LOCKING(

@@ -12,6 +12,7 @@ import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,21 @@ public record Candidate(
     Use write,
     Use other,
     @Nullable String suppression,
-    @Nullable String provedBy)
+    @Nullable String provedBy,
+    Set<Trait> traits)
     implements Result {
+
+  /** What else the scan knows about a candidate. */
+  public enum Trait {
+    /**
+     * Its sign of sharing, its pattern and its score are those of candidates that are often real.
+     */
+    LIKELY,
+    /** The variable is a static field. */
+    STATIC,
+    /** It is a stored counter that a rehearsal cannot prove. */
+    BEYOND_REHEARSAL
+  }
 
   /**
    * One access.
@@ -90,6 +104,12 @@ public record Candidate(
 
   public Candidate {
     sharedThrough = List.copyOf(sharedThrough);
+    traits = Set.copyOf(traits);
+  }
+
+  /** Returns true if the console shows this candidate by default. */
+  public boolean isLikely() {
+    return traits.contains(Trait.LIKELY) || provedBy != null;
   }
 
   /** Returns an id that depends only on the variable, and that no finding has. */
@@ -122,7 +142,8 @@ public record Candidate(
         write,
         other,
         newSuppression,
-        finding);
+        finding,
+        traits);
   }
 
   /** Returns this candidate with the finding that proves it, if any, and with that one's advice. */
@@ -141,7 +162,8 @@ public record Candidate(
             write,
             other,
             suppression,
-            finding.id());
+            finding.id(),
+            traits);
   }
 
   /**

@@ -37,6 +37,11 @@ public record Scan(
     return candidates.stream().filter(candidate -> !candidate.suppressed()).toList();
   }
 
+  /** Returns the likely candidates that nothing suppresses. */
+  public List<Candidate> likely() {
+    return open().stream().filter(Candidate::isLikely).toList();
+  }
+
   /** Returns this scan with each candidate replaced. */
   public Scan map(UnaryOperator<Candidate> change) {
     return new Scan(classes, candidates.stream().map(change).toList(), skipped, limited);

@@ -9,6 +9,7 @@ import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.ScanText;
 import dev.redflag.report.text.SharingText;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +45,7 @@ final class SharingSection {
       for (String remark : ScanText.remarks(scan, HtmlReport.A_PAGE)) {
         html.element("p", "Scan: " + remark);
       }
-      for (Candidate candidate : scan.candidates()) {
-        new ResultSection(sources, html).write(candidate);
-      }
+      writeCandidates(scan);
       untested.removeIf(
           type ->
               scan.open().stream()
@@ -69,6 +68,24 @@ final class SharingSection {
     for (Map.Entry<String, List<ProjectClass>> entry : packages.entrySet()) {
       writePackage(entry.getKey(), entry.getValue());
     }
+  }
+
+  private void writeCandidates(Scan scan) throws IOException {
+    for (Candidate candidate : scan.likely()) {
+      new ResultSection(sources, html).write(candidate);
+    }
+    List<Candidate> others =
+        scan.candidates().stream().filter(one -> one.suppressed() || !one.isLikely()).toList();
+    if (others.isEmpty()) {
+      return;
+    }
+    html.markup("<details class=\"package\"><summary>")
+        .text(Plural.of(others.size(), "less likely or suppressed candidate"))
+        .markup("</summary>\n");
+    for (Candidate candidate : others) {
+      new ResultSection(sources, html).write(candidate);
+    }
+    html.markup("</details>\n");
   }
 
   private void writeUntested(ProjectClass type) throws IOException {

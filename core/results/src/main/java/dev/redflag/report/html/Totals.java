@@ -68,11 +68,14 @@ final class Totals {
           false);
     }
     if (run.scan() != null) {
+      int likely = run.scan().likely().size();
+      int rest = run.openCandidates().size() - likely;
       tile(
           html,
           "sharing",
-          Integer.toString(run.openCandidates().size()),
-          "candidates of the scan",
+          Integer.toString(likely),
+          (likely == 1 ? "likely candidate" : "likely candidates")
+              + (rest == 0 ? "" : ", and " + rest + " less likely"),
           false);
     }
     Sharing sharing = run.coverage().sharing();

@@ -9,10 +9,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.text.ScanText;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,11 @@ public final class ScanJson {
       JsonReport.strings(out.name("sharedThrough"), c.sharedThrough());
       out.name("object").value(c.object()).name("threadSafe").value(c.undeclaredClass());
       out.name("class").value(c.pattern().key()).name("score").value(c.score());
+      out.name("likely")
+          .value(c.isLikely())
+          .name("static")
+          .value(c.traits().contains(Trait.STATIC));
+      out.name("beyondRehearsal").value(c.traits().contains(Trait.BEYOND_REHEARSAL));
       out.name("reason").value(c.reason()).name("fix").value(c.fix());
       out.name("suppressed").value(c.suppressed()).name("suppression").value(c.suppression());
       out.name("provedBy").value(c.provedBy());
@@ -91,7 +99,23 @@ public final class ScanJson {
         access(accesses.get(0)),
         access(accesses.get(1)),
         optional(o, "suppression"),
-        optional(o, "provedBy"));
+        optional(o, "provedBy"),
+        traits(o));
+  }
+
+  /** A release that did not write {@code likely} showed every candidate. */
+  private static Set<Trait> traits(JsonObject o) {
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    if (!o.has("likely") || JsonMembers.isSet(o, "likely")) {
+      traits.add(Trait.LIKELY);
+    }
+    if (JsonMembers.isSet(o, "static")) {
+      traits.add(Trait.STATIC);
+    }
+    if (JsonMembers.isSet(o, "beyondRehearsal")) {
+      traits.add(Trait.BEYOND_REHEARSAL);
+    }
+    return traits;
   }
 
   private static Candidate.Use access(JsonObject o) {

@@ -1,44 +1,48 @@
 package dev.redflag.report.text;
 
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The text about the candidates of a scan. It never calls one a race. */
 @NullMarked
 public final class ScanText {
-  private static final int SHOWN = 10;
+  private static final int SKIPPED_SHOWN = 10;
 
   private static final String MISSES =
       "the scan misses most races, because it sees only code that shows a sign of sharing. In libraries, it names about one in four of the fields that were later made thread-safe.";
 
   private ScanText() {}
 
-  /**
-   * Returns the first ten open candidates, or all, and then the remarks; nothing without a scan.
-   */
+  /** Returns the likely candidates, or all open ones, and the remarks; nothing without a scan. */
   public static String of(@Nullable Scan scan, boolean all) {
     if (scan == null) {
       return "";
     }
     StringBuilder out = new StringBuilder();
-    List<Candidate> open = scan.open();
-    int most = all ? Integer.MAX_VALUE : SHOWN;
-    for (int i = 0; i < Math.min(most, open.size()); i++) {
-      Candidate candidate = open.get(i);
+    List<Candidate> shown = all ? scan.open() : scan.likely();
+    for (int i = 0; i < shown.size(); i++) {
+      Candidate candidate = shown.get(i);
       String heading = "Candidate " + (i + 1) + ": " + title(candidate);
       out.append(ResultText.of(heading, describe(candidate))).append('\n');
     }
     List<String> lines = new ArrayList<>();
-    remarks(scan, most).forEach(remark -> lines.add("Redflag: " + remark));
-    if (open.size() > most) {
-      lines.add("Redflag: these are the first ten. The reports and the option verbose have all.");
+    remarks(scan, all ? Integer.MAX_VALUE : SKIPPED_SHOWN)
+        .forEach(remark -> lines.add("Redflag: " + remark));
+    int others = scan.open().size() - shown.size();
+    if (others > 0) {
+      lines.add(
+          "Redflag: "
+              + Plural.of(shown.size(), "likely candidate")
+              + " shown. The reports and the option verbose also have "
+              + Plural.of(others, "less likely one")
+              + ".");
     }
     return out + ResultText.join(lines);
   }
@@ -107,10 +111,12 @@ public final class ScanText {
 
   /** Returns the variable, and what it holds. */
   public static String title(Candidate candidate) {
-    return candidate.variable()
-        + " ("
-        + Objects.requireNonNullElse(candidate.object(), "field")
-        + ")";
+    boolean isStatic = candidate.traits().contains(Trait.STATIC);
+    String kind =
+        candidate.object() == null
+            ? (isStatic ? "static field" : "field")
+            : candidate.object() + (isStatic ? " in a static field" : "");
+    return candidate.variable() + " (" + kind + ")";
   }
 
   /** Returns a sentence with the finding that proved a candidate, or with the next step. */
@@ -124,7 +130,9 @@ public final class ScanText {
   public static String nextStep(Candidate candidate) {
     String write = shortName(candidate.write().entry());
     String other = shortName(candidate.other().entry());
-    if (candidate.write().table() != null) {
+    if (candidate.traits().contains(Trait.BEYOND_REHEARSAL)) {
+      return "send two requests to " + write + " at once, and check the stored value";
+    } else if (candidate.write().table() != null) {
       return "run a test of "
           + write
           + " with "

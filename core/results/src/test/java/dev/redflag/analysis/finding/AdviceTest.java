@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.Races;
 import dev.redflag.runtime.race.SharedPath;
+import dev.redflag.runtime.race.VariableUse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdviceTest {
   @ParameterizedTest
   @CsvSource({
-    "java.util.HashMap, ConcurrentHashMap",
-    "java.util.ArrayList$Itr, CopyOnWriteArrayList",
+    "java.util.HashMap, guard each whole use",
+    "java.util.ArrayList$Itr, guard each whole use",
     "java.text.SimpleDateFormat, DateTimeFormatter",
     "java.text.DecimalFormat, one instance per call",
     "javax.crypto.Mac, one instance per call",
@@ -21,6 +22,18 @@ class AdviceTest {
   })
   void fitsTheType(String type, String advice) {
     assertThat(Advice.of(Races.onObject(type, null, "a.B.m", "a.B.m"))).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "java.util.HashMap, SINGLE_STEPS, use a ConcurrentHashMap",
+    "java.util.ArrayList$Itr, LOOP, use a CopyOnWriteArrayList",
+    "java.util.LinkedHashMap, SINGLE_STEPS, use Collections.synchronizedMap",
+    "java.util.LinkedHashMap, LOOP, hold one lock around the whole loop",
+    "java.util.HashMap, CHECK_THEN_USE, hold one lock from the check"
+  })
+  void replacesACollectionOnlyIfThatRepairsItsUse(String type, VariableUse use, String advice) {
+    assertThat(Advice.ofCollection(type, use)).startsWith(advice);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +34,8 @@ class RowProofTest {
           USE,
           USE,
           null,
-          null);
+          null,
+          Set.of());
 
   @ParameterizedTest
   @CsvSource({

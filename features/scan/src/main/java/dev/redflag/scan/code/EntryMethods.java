@@ -35,6 +35,8 @@ public final class EntryMethods {
     ALONE
   }
 
+  public final PrivateClasses privateClasses;
+
   private final ScannedCode code;
   private final SharedClasses shared;
   private final TaskStarts tasks;
@@ -55,6 +57,7 @@ public final class EntryMethods {
     this.tasks = tasks;
     this.code = code;
     this.shared = shared;
+    privateClasses = new PrivateClasses(code);
 
     for (ScannedClass type : code.classes()) {
       if (code.inherits(type, RoleFact.EVENT_THREAD_TYPE::lists)) {
@@ -113,6 +116,7 @@ public final class EntryMethods {
     } else if (roleOf(method).isCalledByContainer()) {
       return true;
     } else if (method.is(Opcodes.ACC_PRIVATE)
+        || privateClasses.hides(type, method)
         || (shared.signOf(type) == Sign.LOCKS && lockedByClients.contains(method))) {
       return false;
     } else if (shared.signOf(type) == Sign.BEAN

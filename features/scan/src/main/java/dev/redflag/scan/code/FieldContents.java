@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.FieldNode;
 
 /** Finds out which objects the code stores in each field, and in the collection that it holds. */
@@ -191,8 +192,8 @@ public final class FieldContents {
     List<Sources> arguments =
         call.operands().subList(call.isInstanceCall() ? 1 : 0, call.operands().size());
     int threads = call.symbol().descriptor().startsWith("(II") ? 1 : 0; // The maximum is second.
-    if (call.symbol().descriptor().contains("IFZ")
-        && code.externalBase(owner).equals("java/util/LinkedHashMap")) {
+    if (code.externalBase(owner).equals("java/util/LinkedHashMap")
+        && mayChooseAccessOrder(call.symbol().descriptor(), arguments)) {
       into.traits.add(Trait.ACCESS_ORDER);
     } else if (name.equals("readLock")) {
       into.traits.add(Trait.READ_LOCK);
@@ -201,6 +202,17 @@ public final class FieldContents {
             || (arguments.size() > threads && arguments.get(threads).has(Sources.ONE)))) {
       into.traits.add(Trait.SINGLE_THREAD);
     }
+  }
+
+  /** The flag follows the capacity and the load factor, also in the constructor of a subclass. */
+  private static boolean mayChooseAccessOrder(String descriptor, List<Sources> arguments) {
+    Type[] types = Type.getArgumentTypes(descriptor);
+    for (int i = 1; i < types.length; i++) {
+      if (types[i - 1].equals(Type.FLOAT_TYPE) && types[i].equals(Type.BOOLEAN_TYPE)) {
+        return !arguments.get(i).has(Sources.ZERO);
+      }
+    }
+    return false;
   }
 
   /** Follows a constructor's parameter into its first few callers. */

@@ -20,6 +20,9 @@ public final class ScannedClass extends Declaration {
   public final Map<String, ScannedMethod> methods = new LinkedHashMap<>();
   public final boolean isAnonymous;
 
+  /** Whether it is a private or a local class, which only the code around it can name. */
+  final boolean isPrivate;
+
   /** The name of the top-level class that contains it. */
   public final String nest;
 
@@ -46,6 +49,11 @@ public final class ScannedClass extends Declaration {
         !is(Opcodes.ACC_ENUM)
             && node.innerClasses.stream()
                 .anyMatch(inner -> inner.innerName == null && inner.name.equals(node.name));
+    isPrivate =
+        node.innerClasses.stream()
+            .filter(inner -> inner.name.equals(node.name) && inner.innerName != null)
+            .anyMatch(
+                inner -> (inner.access & Opcodes.ACC_PRIVATE) != 0 || inner.outerName == null);
     supertypes.add(Objects.requireNonNullElse(node.superName, ""));
     supertypes.addAll(List.copyOf(node.interfaces));
     for (FieldNode field : node.fields) {
@@ -62,6 +70,14 @@ public final class ScannedClass extends Declaration {
       }
       methods.put(method.name + method.desc, new ScannedMethod(this, method, steps));
     }
+  }
+
+  /** Returns a new copy of the code of a method. */
+  MethodNode codeOf(ScannedMethod method) {
+    return parse(bytes).methods.stream()
+        .filter(node -> method.symbol.signature().equals(node.name + node.desc))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static ClassNode parse(byte[] bytes) {

@@ -3,7 +3,11 @@ package dev.redflag.scan.code;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.Sources;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodNode;
@@ -17,12 +21,37 @@ public final class ScannedMethod extends Declaration {
   /** The number of parameters, including the receiver. */
   public final int arity;
 
+  private final BitSet switches = new BitSet(0);
+  private @Nullable Map<Integer, BitSet> skipped;
+
   ScannedMethod(ScannedClass owner, MethodNode node, List<CodeStep> steps) {
     super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
     this.owner = owner;
     this.symbol = new CodeSymbol(owner.name, name, node.desc);
     this.steps = steps;
     this.arity = Type.getArgumentCount(node.desc) + (is(Opcodes.ACC_STATIC) ? 0 : 1);
+    ParameterTests.in(node).keySet().forEach(switches::set);
+    Type[] types = Type.getArgumentTypes(node.desc);
+    for (int i = 0; i < types.length; i++) {
+      if (types[i].equals(Type.BOOLEAN_TYPE)) {
+        switches.set(arity - types.length + i);
+      }
+    }
+  }
+
+  /** Returns true if a constant value of a parameter may decide a branch, here or in a callee. */
+  public boolean isSwitch(int parameter) {
+    return switches.get(parameter);
+  }
+
+  /** Returns the steps that do not run if a parameter is true, or if it is false, zero or null. */
+  public BitSet stepsSkippedIf(int parameter, boolean isSet) {
+    if (skipped == null) {
+      skipped = new HashMap<>();
+    }
+    return skipped.computeIfAbsent(
+        isSet ? parameter : ~parameter,
+        key -> ParameterTests.skippedSteps(owner.name, owner.codeOf(this), parameter, isSet));
   }
 
   /** Returns true for a constructor or a static initializer. */

@@ -92,6 +92,11 @@ public final class SharedClasses {
     return signs.getOrDefault(type, Sign.NONE);
   }
 
+  /** Returns true if the option {@code thread-safe} names a class. */
+  public boolean isNamedByUser(ScannedClass type) {
+    return design.isDeclared(type.name);
+  }
+
   /** Returns true if a container's proxy gives each request its own instance of a class. */
   public boolean hasScopedProxy(ScannedClass type) {
     return behindProxy.contains(type);

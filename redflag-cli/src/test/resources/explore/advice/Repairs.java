@@ -1,0 +1,1087 @@
+import static org.junit.jupiter.api.Assertions.*;
+
+import java.nio.ByteBuffer;
+import java.text.*;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.*;
+import java.util.concurrent.*;
+import java.util.concurrent.atomic.*;
+import java.util.concurrent.locks.*;
+import java.util.regex.*;
+import org.junit.jupiter.api.Test;
+
+/**
+ * One class per text of advice. The test "before" has the bug, and "after" follows the advice. A
+ * test "silenced" has a repair that only removes the data race, and must still fail.
+ */
+public class Repairs {
+  private static final Object LOCK = new Object();
+
+  static final class Box {
+    int value = 1;
+  }
+
+  static String key() {
+    return Thread.currentThread().getName();
+  }
+
+  static void locked(Runnable task) {
+    synchronized (LOCK) {
+      task.run();
+    }
+  }
+
+  static void twice(Runnable task) {
+    both(task, task);
+  }
+
+  static void both(Runnable first, Runnable second) {
+    Thread one = new Thread(first, "one");
+    Thread two = new Thread(second, "two");
+    one.start();
+    two.start();
+    try {
+      one.join();
+      two.join();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  // Fix: use a ConcurrentHashMap
+  public static class OfHashMap {
+    private final Map<String, Integer> broken = new HashMap<>();
+    private final Map<String, Integer> repaired = new ConcurrentHashMap<>();
+
+    @Test
+    void before() {
+      twice(() -> broken.put(key(), 1));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.put(key(), 1));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use a ConcurrentSkipListMap
+  public static class OfTreeMap {
+    private final Map<String, Integer> broken = new TreeMap<>();
+    private final Map<String, Integer> repaired = new ConcurrentSkipListMap<>();
+
+    @Test
+    void before() {
+      twice(() -> broken.put(key(), 1));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.put(key(), 1));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use Collections.synchronizedMap
+  public static class OfLinkedMap {
+    private final Map<String, Integer> broken = new LinkedHashMap<>();
+    private final Map<String, Integer> repaired =
+        Collections.synchronizedMap(new LinkedHashMap<>());
+
+    @Test
+    void before() {
+      twice(() -> broken.put(key(), 1));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.put(key(), 1));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: ConcurrentHashMap.newKeySet()
+  public static class OfHashSet {
+    private final Collection<String> broken = new HashSet<>();
+    private final Collection<String> repaired = ConcurrentHashMap.newKeySet();
+
+    @Test
+    void before() {
+      twice(() -> broken.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.add(key()));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use a ConcurrentSkipList
+  public static class OfTreeSet {
+    private final Collection<String> broken = new TreeSet<>();
+    private final Collection<String> repaired = new ConcurrentSkipListSet<>();
+
+    @Test
+    void before() {
+      twice(() -> broken.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.add(key()));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use Collections.synchronized
+  public static class OfLinkedSet {
+    private final Collection<String> broken = new LinkedHashSet<>();
+    private final Collection<String> repaired = Collections.synchronizedSet(new LinkedHashSet<>());
+
+    @Test
+    void before() {
+      twice(() -> broken.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.add(key()));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use a CopyOnWriteArrayList
+  public static class OfList {
+    private final Collection<String> broken = new ArrayList<>();
+    private final Collection<String> repaired = new CopyOnWriteArrayList<>();
+
+    @Test
+    void before() {
+      twice(() -> broken.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.add(key()));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use a ConcurrentLinkedDeque
+  public static class OfDeque {
+    private final Collection<String> broken = new ArrayDeque<>();
+    private final Collection<String> repaired = new ConcurrentLinkedDeque<>();
+
+    @Test
+    void before() {
+      twice(() -> broken.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.add(key()));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use a PriorityBlockingQueue
+  public static class OfPriorityQueue {
+    private final Collection<String> broken = new PriorityQueue<>();
+    private final Collection<String> repaired = new PriorityBlockingQueue<>();
+
+    @Test
+    void before() {
+      twice(() -> broken.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> repaired.add(key()));
+      assertEquals(2, repaired.size());
+    }
+  }
+
+  // Fix: use a CopyOnWriteArrayList, or hold one lock around the whole loop
+  public static class Loop {
+    private final List<String> broken = new ArrayList<>(List.of("a"));
+    private final List<String> wrapped =
+        Collections.synchronizedList(new ArrayList<>(List.of("a")));
+    private final List<String> copied = new CopyOnWriteArrayList<>(List.of("a"));
+    private final List<String> locked = new ArrayList<>(List.of("a"));
+
+    @Test
+    void before() {
+      both(
+          () -> broken.add("b"),
+          () -> {
+            for (String s : broken) {
+              Thread.yield();
+            }
+          });
+    }
+
+    @Test
+    void silenced() {
+      both(
+          () -> wrapped.add("b"),
+          () -> {
+            for (String s : wrapped) {
+              Thread.yield();
+            }
+          });
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> copied.add("b"),
+          () -> {
+            for (String s : copied) {
+              Thread.yield();
+            }
+          });
+      both(
+          () -> locked(() -> locked.add("b")),
+          () ->
+              locked(
+                  () -> {
+                    for (String s : locked) {
+                      Thread.yield();
+                    }
+                  }));
+    }
+  }
+
+  // Fix: hold one lock from the check to the last use
+  public static class TwoStepRead {
+    private final Map<String, String> broken = new HashMap<>(Map.of("a", "ann"));
+    private final Map<String, String> concurrent = new ConcurrentHashMap<>(Map.of("a", "ann"));
+    private final Map<String, String> repaired = new HashMap<>(Map.of("a", "ann"));
+
+    @Test
+    void before() {
+      both(
+          () -> locked(() -> broken.remove("a")),
+          () -> {
+            if (broken.containsKey("a")) {
+              broken.get("a").length();
+            }
+          });
+    }
+
+    @Test
+    void silenced() {
+      both(
+          () -> concurrent.remove("a"),
+          () -> {
+            if (concurrent.containsKey("a")) {
+              concurrent.get("a").length();
+            }
+          });
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> locked(() -> repaired.remove("a")),
+          () ->
+              locked(
+                  () -> {
+                    if (repaired.containsKey("a")) {
+                      repaired.get("a").length();
+                    }
+                  }));
+    }
+  }
+
+  // Fix: guard each whole use
+  public static class ClearThenFill {
+    private final List<String> broken = new ArrayList<>(List.of("a"));
+    private final List<String> copied = new CopyOnWriteArrayList<>(List.of("a"));
+    private final List<String> repaired = new ArrayList<>(List.of("a"));
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            broken.clear();
+            broken.add("a");
+          },
+          () -> assertTrue(broken.contains("a")));
+    }
+
+    @Test
+    void silenced() {
+      both(
+          () -> {
+            copied.clear();
+            copied.add("a");
+          },
+          () -> assertTrue(copied.contains("a")));
+    }
+
+    @Test
+    void after() {
+      both(
+          () ->
+              locked(
+                  () -> {
+                    repaired.clear();
+                    repaired.add("a");
+                  }),
+          () -> locked(() -> assertTrue(repaired.contains("a"))));
+    }
+  }
+
+  // Fix: fill a local object
+  public static class ReplaceThenFill {
+    private Properties broken = badges();
+    private volatile Properties visible = badges();
+    private volatile Properties repaired = badges();
+
+    static Properties badges() {
+      Properties badges = new Properties();
+      badges.put("guest", "valid");
+      return badges;
+    }
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            broken = new Properties();
+            broken.put("guest", "valid");
+          },
+          () -> assertTrue(broken.containsKey("guest")));
+    }
+
+    @Test
+    void silenced() {
+      both(
+          () -> {
+            visible = new Properties();
+            visible.put("guest", "valid");
+          },
+          () -> assertTrue(visible.containsKey("guest")));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = badges(), () -> assertTrue(repaired.containsKey("guest")));
+    }
+  }
+
+  // Fix: hold one lock from the check to the last use
+  public static class NullCheck {
+    private String broken = "ann";
+    private volatile String visible = "ann";
+    private String repaired = "ann";
+
+    @Test
+    void before() {
+      both(() -> broken = null, () -> assertTrue(broken == null || broken.length() == 3));
+    }
+
+    @Test
+    void silenced() {
+      both(() -> visible = null, () -> assertTrue(visible == null || visible.length() == 3));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> locked(() -> repaired = null),
+          () -> locked(() -> assertTrue(repaired == null || repaired.length() == 3)));
+    }
+  }
+
+  // Fix: lock that other instance
+  public static class Tank {
+    private double litres;
+
+    synchronized void fill() {
+      litres += 1;
+      litres += 1;
+    }
+
+    synchronized void pourIn(Tank other) {
+      litres += other.litres;
+    }
+
+    void pourInRepaired(Tank other) {
+      double poured;
+      synchronized (other) {
+        poured = other.litres;
+      }
+      synchronized (this) {
+        litres += poured;
+      }
+    }
+
+    @Test
+    void before() {
+      Tank target = new Tank();
+      both(this::fill, () -> target.pourIn(this));
+      assertNotEquals(1, target.litres);
+    }
+
+    @Test
+    void after() {
+      Tank target = new Tank();
+      both(
+          () -> {
+            fill();
+            pourInRepaired(target);
+          },
+          () -> target.pourInRepaired(this));
+      assertEquals(0, target.litres % 2);
+    }
+  }
+
+  // Fix: DateTimeFormatter
+  public static class OfDateFormat {
+    private final DateFormat broken = new SimpleDateFormat("yyyy");
+    private final DateTimeFormatter repaired = DateTimeFormatter.ofPattern("yyyy");
+
+    @Test
+    void before() {
+      twice(() -> broken.format(new Date(0)));
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals("1970", repaired.format(LocalDate.EPOCH)));
+    }
+  }
+
+  // Fix: immutable classes of java.time
+  public static class OfDate {
+    private final Date broken = new Date(0);
+    private final LocalDate repaired = LocalDate.EPOCH;
+
+    @Test
+    void before() {
+      twice(() -> broken.setTime(key().hashCode()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals(1971, repaired.plusYears(1).getYear()));
+    }
+  }
+
+  // Fix: create a Matcher for each call
+  public static class OfMatcher {
+    private final Pattern pattern = Pattern.compile("[a-z]+");
+    private final Matcher broken = pattern.matcher("");
+
+    @Test
+    void before() {
+      twice(() -> assertTrue(broken.reset(key()).matches()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertTrue(pattern.matcher(key()).matches()));
+    }
+  }
+
+  // Fix: its own generator from split()
+  public static class OfRandom {
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    @Test
+    void before() {
+      twice(() -> random.nextInt());
+    }
+
+    @Test
+    void after() {
+      both(random.split()::nextInt, random.split()::nextInt);
+    }
+  }
+
+  // Fix: its own duplicate() or slice()
+  public static class OfBuffer {
+    private final ByteBuffer buffer = ByteBuffer.allocate(2);
+
+    @Test
+    void before() {
+      twice(() -> buffer.put((byte) 1));
+    }
+
+    @Test
+    void after() {
+      ByteBuffer low = buffer.slice(0, 1);
+      ByteBuffer high = buffer.slice(1, 1);
+      both(() -> low.put((byte) 1), () -> high.put((byte) 1));
+      assertEquals(0x101, buffer.getShort());
+    }
+  }
+
+  // Fix: its own builder
+  public static class OfBuilder {
+    private final StringBuilder broken = new StringBuilder();
+
+    @Test
+    void before() {
+      twice(() -> assertEquals(key(), broken.append(key()).toString()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals(key(), new StringBuilder().append(key()).toString()));
+    }
+  }
+
+  // Fix: create one instance per call
+  public static class OfNumberFormat {
+    private final NumberFormat broken = new DecimalFormat("0");
+
+    @Test
+    void before() {
+      twice(() -> broken.format(1));
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals("1", new DecimalFormat("0").format(1)));
+    }
+  }
+
+  // Fix: give each thread its own instance, or guard each whole use
+  public static class OfBitSet {
+    private final BitSet broken = new BitSet();
+    private final BitSet repaired = new BitSet();
+
+    @Test
+    void before() {
+      twice(() -> broken.flip(1));
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(() -> repaired.flip(1)));
+    }
+  }
+
+  // Fix: do the whole update under one lock, or use an atomic class
+  public static class LostUpdate {
+    private int broken;
+    private volatile int visible;
+    private final AtomicInteger repaired = new AtomicInteger();
+
+    @Test
+    void before() {
+      twice(() -> broken++);
+      assertEquals(2, broken);
+    }
+
+    @Test
+    void silenced() {
+      twice(() -> visible++);
+      assertEquals(2, visible);
+    }
+
+    @Test
+    void after() {
+      twice(repaired::incrementAndGet);
+      assertEquals(2, repaired.get());
+    }
+  }
+
+  // Fix: hold one lock from the check to the last use
+  public static class Limit {
+    private int broken = 1;
+    private final AtomicInteger atomic = new AtomicInteger(1);
+    private int repaired = 1;
+
+    @Test
+    void before() {
+      twice(
+          () -> {
+            if (broken > 0) {
+              broken--;
+            }
+          });
+      assertEquals(0, broken);
+    }
+
+    @Test
+    void silenced() {
+      twice(
+          () -> {
+            if (atomic.get() > 0) {
+              atomic.decrementAndGet();
+            }
+          });
+      assertEquals(0, atomic.get());
+    }
+
+    @Test
+    void after() {
+      twice(
+          () ->
+              locked(
+                  () -> {
+                    if (repaired > 0) {
+                      repaired--;
+                    }
+                  }));
+      assertEquals(0, repaired);
+    }
+  }
+
+  // Fix: make the field volatile
+  public static class Flag {
+    private boolean broken;
+    private volatile boolean repaired;
+
+    @Test
+    void before() {
+      both(
+          () -> broken = true,
+          () -> {
+            while (!broken) {
+              Thread.yield();
+            }
+          });
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> repaired = true,
+          () -> {
+            while (!repaired) {
+              Thread.yield();
+            }
+          });
+    }
+  }
+
+  // Fix: or guard it and the data that depends on it
+  public static class SameValue {
+    private int broken;
+    private volatile int repaired;
+
+    @Test
+    void before() {
+      both(() -> broken = 1, () -> broken = 1);
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = 1, () -> repaired = 1);
+    }
+  }
+
+  // Fix: make the field volatile, or guard it with one lock
+  public static class Torn {
+    private long broken;
+    private volatile long repaired;
+
+    @Test
+    void before() {
+      both(() -> broken = -key().length(), () -> String.valueOf(broken));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = -key().length(), () -> String.valueOf(repaired));
+    }
+  }
+
+  // Fix: make it final, volatile or thread-local
+  public static class Static {
+    private static int broken;
+    private static volatile int repaired;
+
+    @Test
+    void before() {
+      both(() -> broken = key().length(), () -> String.valueOf(broken));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = key().length(), () -> String.valueOf(repaired));
+    }
+  }
+
+  // Fix: or make the field volatile if no access depends on another
+  public static class Unordered {
+    private int broken;
+    private volatile int repaired;
+
+    @Test
+    void before() {
+      both(() -> broken = key().length(), () -> String.valueOf(broken));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = key().length(), () -> String.valueOf(repaired));
+    }
+  }
+
+  // Fix: give each thread its own range or array
+  public static class Element {
+    private final int[] broken = new int[1];
+    private final AtomicIntegerArray repaired = new AtomicIntegerArray(1);
+
+    @Test
+    void before() {
+      both(() -> broken[0] = 1, () -> broken[0] = 2);
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired.set(0, 1), () -> repaired.set(0, 2));
+    }
+  }
+
+  // Fix: or under one lock that readers also take
+  public static class Lazy {
+    private Box broken;
+    private Box repaired;
+
+    Box broken() {
+      if (broken == null) {
+        broken = new Box();
+      }
+      return broken;
+    }
+
+    synchronized Box repaired() {
+      if (repaired == null) {
+        repaired = new Box();
+      }
+      return repaired;
+    }
+
+    @Test
+    void before() {
+      twice(this::broken);
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertSame(repaired(), repaired()));
+    }
+  }
+
+  // Fix: make the field volatile, or
+  public static class DoubleChecked {
+    private Box broken;
+    private volatile Box repaired;
+
+    Box broken() {
+      if (broken == null) {
+        synchronized (this) {
+          if (broken == null) {
+            broken = new Box();
+          }
+        }
+      }
+      return broken;
+    }
+
+    Box repaired() {
+      if (repaired == null) {
+        synchronized (this) {
+          if (repaired == null) {
+            repaired = new Box();
+          }
+        }
+      }
+      return repaired;
+    }
+
+    @Test
+    void before() {
+      twice(this::broken);
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals(1, repaired().value));
+    }
+  }
+
+  // Fix: publish the object through a volatile or final field
+  public static class Publication {
+    private Box broken;
+    private volatile Box repaired;
+
+    static void check(Box box) {
+      assertTrue(box == null || box.value == 1);
+    }
+
+    @Test
+    void before() {
+      both(
+          () -> broken = new Box(),
+          () -> {
+            Box box;
+            while ((box = broken) == null) {
+              Thread.yield();
+            }
+            check(box);
+          });
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = new Box(), () -> check(repaired));
+    }
+  }
+
+  // Fix: keep it in a local variable
+  public static class ResetByEachCall {
+    private int row;
+
+    int broken() {
+      row = 0;
+      for (int i = 0; i < 2; i++) {
+        row++;
+      }
+      return row;
+    }
+
+    int repaired() {
+      int own = 0;
+      for (int i = 0; i < 2; i++) {
+        own++;
+      }
+      return own;
+    }
+
+    @Test
+    void before() {
+      twice(() -> assertEquals(2, broken()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals(2, repaired()));
+    }
+  }
+
+  // Fix: each replaces what another has stored
+  public static class OwnObjects {
+    private Object broken;
+    private final ThreadLocal<Object> repaired = new ThreadLocal<>();
+
+    @Test
+    void before() {
+      twice(() -> broken = new Object());
+    }
+
+    @Test
+    void after() {
+      twice(
+          () -> {
+            Object own = new Object();
+            repaired.set(own);
+            assertSame(own, repaired.get());
+          });
+    }
+  }
+
+  // Fix: volatile alone is not enough
+  public static class UpdatedElsewhere {
+    private int broken;
+    private final AtomicInteger repaired = new AtomicInteger();
+
+    @Test
+    void before() {
+      broken++;
+      both(() -> broken = key().length(), () -> String.valueOf(broken));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired.set(1), repaired::incrementAndGet);
+      assertNotEquals(0, repaired.get());
+    }
+  }
+
+  // Fix: write the field before you send or hand over the object
+  public static class HandOver {
+    private final BlockingQueue<Box> queue = new LinkedBlockingQueue<>();
+
+    void receive() {
+      Box box;
+      while ((box = queue.poll()) == null) {
+        Thread.yield();
+      }
+      assertEquals(2, box.value);
+    }
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            Box box = new Box();
+            queue.add(box);
+            box.value = key().length() / 2 + 1;
+          },
+          this::receive);
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            Box box = new Box();
+            box.value = 2;
+            queue.add(box);
+          },
+          this::receive);
+    }
+  }
+
+  // Fix: start the thread or register the object last
+  public static class Constructor {
+    static final class Worker extends Thread {
+      int limit;
+
+      Worker(boolean startsEarly) {
+        if (startsEarly) {
+          start();
+        }
+        limit = 3;
+      }
+
+      @Override
+      public void run() {
+        assertEquals(3, limit);
+      }
+    }
+
+    @Test
+    void before() throws InterruptedException {
+      new Worker(true).join();
+    }
+
+    @Test
+    void after() throws InterruptedException {
+      Worker worker = new Worker(false);
+      worker.start();
+      worker.join();
+    }
+  }
+
+  // Fix: (scan) take the write lock
+  public static class ReadLock {
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private int broken;
+    private int repaired;
+
+    public void count() {
+      lock.readLock().lock();
+      broken++;
+      lock.readLock().unlock();
+    }
+
+    public void countRepaired() {
+      lock.writeLock().lock();
+      repaired++;
+      lock.writeLock().unlock();
+    }
+
+    @Test
+    void before() {
+      twice(this::count);
+      assertEquals(2, broken);
+    }
+
+    @Test
+    void after() {
+      twice(this::countRepaired);
+      assertEquals(2, repaired);
+    }
+  }
+
+  // Fix: (scan) guard it with a static lock
+  public static class InstanceLock {
+    private static int broken;
+    private static int repaired;
+
+    public synchronized int next() {
+      return broken++;
+    }
+
+    public static synchronized int nextRepaired() {
+      return repaired++;
+    }
+
+    @Test
+    void before() {
+      twice(() -> new InstanceLock().next());
+    }
+
+    @Test
+    void after() {
+      int start = nextRepaired();
+      twice(InstanceLock::nextRepaired);
+      assertEquals(start + 3, nextRepaired());
+    }
+  }
+
+  // Fix: (scan) return a copy that is made under the lock
+  public static class LiveList {
+    private final List<String> names = new ArrayList<>();
+
+    public synchronized void add() {
+      names.add("a");
+    }
+
+    public synchronized List<String> names() {
+      return names;
+    }
+
+    public synchronized List<String> copy() {
+      return new ArrayList<>(names);
+    }
+
+    @Test
+    void before() {
+      both(this::add, () -> names().toArray());
+    }
+
+    @Test
+    void after() {
+      both(this::add, () -> copy().toArray());
+    }
+  }
+
+  // Fix: (scan) hold the same lock at both accesses
+  public static class MissingLock {
+    private final Map<String, String> prices = new HashMap<>();
+
+    public synchronized void publish() {
+      prices.put("a", "1");
+    }
+
+    public String quote(String item) {
+      return prices.get(item);
+    }
+
+    public synchronized String quoteRepaired(String item) {
+      return prices.get(item);
+    }
+
+    @Test
+    void before() {
+      both(this::publish, () -> quote("a"));
+    }
+
+    @Test
+    void after() {
+      both(this::publish, () -> quoteRepaired("a"));
+    }
+  }
+}
