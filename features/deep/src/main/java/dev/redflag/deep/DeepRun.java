@@ -12,6 +12,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.Version;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -129,7 +130,7 @@ public final class DeepRun {
       finished.add(run);
     }
     return run.openCandidates().stream()
-        .filter(Entries::isLikely)
+        .filter(Candidate::isLikely)
         .flatMap(candidate -> candidate.accesses().stream())
         .map(access -> MethodMarks.of(access.method()))
         .collect(Collectors.toSet());

@@ -41,7 +41,7 @@ final class Entries {
     results.addAll(run.rowRaces());
     RaceGroup.of(run.findings()).forEach(group -> results.add(leadOf(group)));
     run.candidates().stream()
-        .filter(c -> isLikely(c) && c.provedBy() == null)
+        .filter(c -> c.isLikely() && c.provedBy() == null)
         .forEach(results::add);
     results.removeIf(result -> !policy.shows(result));
     results.sort(Comparator.comparing(Entries::strengthOf).thenComparing(Entries::isMinor));
@@ -59,10 +59,6 @@ final class Entries {
 
   private static Finding leadOf(RaceGroup group) {
     return group.findings().stream().min(Comparator.comparing(Entries::strengthOf)).orElseThrow();
-  }
-
-  static boolean isLikely(Candidate candidate) {
-    return candidate.score() >= 50;
   }
 
   static Strength strengthOf(Result result) {
