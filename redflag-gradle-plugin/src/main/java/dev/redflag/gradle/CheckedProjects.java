@@ -238,7 +238,7 @@ final class CheckedProjects {
           .set(ProjectSettings.of(project, member.extension(), writingBaseline, isDeep));
       List<File> results = new ArrayList<>();
       for (Task task : graph.getAllTasks()) {
-        if (task instanceof Test && task.getProject().equals(project) && task.getEnabled()) {
+        if (task instanceof Test test && task.getProject().equals(project) && task.getEnabled()) {
           File directory = resultsOf(project, task).get().getAsFile();
           results.add(directory);
           if (!task.getName().equals("test") || hasTests(project)) {
@@ -250,7 +250,7 @@ final class CheckedProjects {
             task.doNotTrackState("Each run can add races to the baseline");
           }
           if (isDeep) {
-            RepeatedTask.allowRepetition((Test) task);
+            RepeatedTask.allowRepetition(test);
           }
         }
       }

@@ -45,6 +45,7 @@ final class SarifResult {
     return new SarifResult(result, sources).tree();
   }
 
+  @SuppressWarnings("EnumOrdinal") // The report lists its rules in the order of the constants.
   private JsonObject tree() {
     JsonObject tree = new JsonObject();
     JsonObject fingerprints = new JsonObject();
