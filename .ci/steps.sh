@@ -69,13 +69,14 @@ integration_tests() {
   selected_tests -pl "$modules" -am -Dtest=none -Dit.test="$tests" "$@"
 }
 
-# Runs the unit tests of rehearsals on all databases, and these integration tests.
+# Runs the unit tests of rehearsals on all databases, and these integration tests. Further arguments go to Maven.
 rows_tests() {
-  local postgres
+  local tests=$1 postgres
+  shift
   postgres=$(postgres_programs)
   install_mariadb
   selected_tests -pl redflag-dist -am -P full,databases -Djdk.scope=running \
-    -Dtest='*RehearsalTest' -Dit.test="$1" -Dredflag.postgres="$postgres"
+    -Dtest='*RehearsalTest' -Dit.test="$tests" -Dredflag.postgres="$postgres" "$@"
 }
 
 duration() {

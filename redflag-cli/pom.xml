@@ -98,6 +98,8 @@
               <skip>${maven.test.skip}</skip>
               <artifactItems>
                 <artifactItem><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><outputDirectory>${frameworks}/h2</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.3</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
                 <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.20.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>opentelemetry.jar</destFileName></artifactItem>
                 <artifactItem><groupId>co.elastic.apm</groupId><artifactId>elastic-apm-agent</artifactId><version>1.55.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>elastic.jar</destFileName></artifactItem>
                 <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.13</version><classifier>runtime</classifier><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>jacoco.jar</destFileName></artifactItem>
@@ -217,7 +219,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${excluded} | ${full.excluded}</excludedGroups>
+          <excludedGroups>${excluded} | ${full.excluded} | ${databases.excluded}</excludedGroups>
         </configuration>
       </plugin>
     </plugins>

@@ -2,6 +2,7 @@ package java.redflag;
 
 import dev.redflag.runtime.mode.rows.RowEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
+import java.lang.reflect.Method;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,15 @@ public final class RowHook {
     RowEvents to = events;
     if (to != null) {
       to.beforeHandler(handlerMethod, arguments);
+    }
+  }
+
+  /** See {@link RowEvents#beforeResource}. */
+  public static void beforeResource(
+      Method method, @Nullable Object resource, @Nullable Object @Nullable [] arguments) {
+    RowEvents to = events;
+    if (to != null) {
+      to.beforeResource(method, resource, arguments == null ? new Object[0] : arguments);
     }
   }
 

@@ -140,4 +140,60 @@ class RowReportsTest {
     assertThat(Suppressions.read(List.of(file)).applyTo(runOf(PROVED)).openRowRaces().isEmpty())
         .isEqualTo(covers);
   }
+
+  private static RowRace withCause(String method, String table, RowRace.Cause cause) {
+    return new RowRace(
+        method,
+        table,
+        RowPattern.EXTRA_ROW,
+        "test",
+        "",
+        PROVED.steps(),
+        List.of(),
+        cause,
+        null,
+        null);
+  }
+
+  @Test
+  void extraRowsInAnUnreadTableComeLastWithTheLineThatSuppressesThem() throws Exception {
+    RowRace log =
+        withCause(
+            "a.First.drop",
+            "journal",
+            new RowRace.Cause(List.of("trail"), "journal", true, "lock it"));
+    Run run = runOf(log, SUSPECTED, PROVED);
+    JsonReport.write(run, directory.resolve("run.json"));
+
+    assertThat(JsonInput.read(directory.resolve("run.json")).rowRaces())
+        .containsExactly(PROVED, SUSPECTED, log);
+    assertThat(new RunText(run, FailurePolicy.ALL).blocks())
+        .contains("same reason: trail.", "\n  Rows *@journal\n", "Fix: lock it.");
+    Path file = Files.writeString(directory.resolve("races.txt"), "Rows *@journal");
+    assertThat(Suppressions.read(List.of(file)).applyTo(run).openRowRaces())
+        .containsExactly(PROVED, SUSPECTED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Rows a.B.refund@journal, true",
+    "Rows a.B.refund@account, true",
+    "Rows *@journal, false"
+  })
+  void aRaceOnSeveralTablesKeepsTheIdAndTheLineOfOneOfThem(String line, boolean covers)
+      throws Exception {
+    RowRace race =
+        withCause(
+            "a.B.refund",
+            "account",
+            new RowRace.Cause(List.of("journal"), "journal", false, "lock it"));
+    RowRace alone =
+        withCause(
+            "a.B.refund", "journal", new RowRace.Cause(List.of(), "journal", false, "lock it"));
+    Path file = Files.writeString(directory.resolve("races.txt"), line);
+
+    assertThat(race.id()).isEqualTo(alone.id());
+    assertThat(Suppressions.read(List.of(file)).applyTo(runOf(race)).openRowRaces().isEmpty())
+        .isEqualTo(covers);
+  }
 }

@@ -3,6 +3,7 @@ package dev.redflag.cli.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.FrameworkJars;
@@ -11,11 +12,15 @@ import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
+import dev.redflag.testkit.postgres.PostgresServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,12 +38,14 @@ class RowsIT {
   private static final String JUPITER =
       "org.junit.platform.console.ConsoleLauncher execute --disable-ansi-colors -c office.DeskTests$";
 
+  private static final String DEPOT = JUPITER.replace("office.Desk", "depot.Depot");
+
   @TempDir static Path classes;
   @TempDir Path directory;
 
   private static String classPath() throws IOException {
     List<String> parts = new ArrayList<>(List.of(classes.toString(), ANNOTATIONS.toString()));
-    for (String framework : List.of("junit6", "testng7", "mockito", "h2")) {
+    for (String framework : List.of("junit6", "testng7", "mockito", "h2", "jdbc")) {
       parts.add(FrameworkJars.of(framework));
     }
     return String.join(File.pathSeparator, parts);
@@ -46,7 +53,10 @@ class RowsIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    List<Path> files = List.of(SOURCES.resolve("Desk.java"), SOURCES.resolve("DeskTests.java"));
+    List<Path> files =
+        Stream.of("Desk", "DeskTests", "Depot", "DepotTests")
+            .map(name -> SOURCES.resolve(name + ".java"))
+            .toList();
     Javac.compile(Jdk.running(), files, classes, "-g", "-nowarn", "-proc:none", "-cp", classPath());
   }
 
@@ -136,5 +146,70 @@ class RowsIT {
     String url = "-Durl=jdbc:h2:./office;WRITE_DELAY=0 ";
     assertStatus(run("--rows", url + JUPITER + "Dying"), 9);
     assertStatus(run("--quiet", url + JUPITER + "AfterDeath"), 0);
+  }
+
+  private Map<String, String> notRehearsed() throws IOException {
+    return report().rehearsals().notRehearsed().stream()
+        .collect(Collectors.toMap(Rehearsals.Entry::name, Rehearsals.Entry::reason));
+  }
+
+  @Test
+  void correctProgramsStayUnharmedAndEachWriterIsCountedOrNamed() throws IOException {
+    Outcome outcome = run("--rows --fail-on project", DEPOT + "Correct");
+
+    assertStatus(outcome, 0);
+    assertThat(outcome.stdout()).contains("6 tests successful");
+    assertThat(outcome.stderr())
+        .doesNotContain("RACE ON ROWS")
+        .contains("rehearsed 4 writing methods.");
+    assertThat(notRehearsed())
+        .containsOnly(
+            Map.entry("depot.Depot$LazyPool.tryToTake", "its rehearsed call changes no row"),
+            Map.entry("depot.Depot.takeInTask", "it uses the database in another thread"),
+            Map.entry(
+                "depot.Depot.takeThrough",
+                "it reaches the database through a library or a call that Redflag cannot follow"),
+            Map.entry(
+                "depot.Depot.takeInThread",
+                "it is no handler of Spring MVC or JAX-RS, and no test calls it in the test's own thread"));
+  }
+
+  @Test
+  void aTestWithoutRehearsalStaysFailedUnlessAnEarlierOneExplainsIt() throws IOException {
+    Outcome outcome = run("--rows", DEPOT + "Failing");
+
+    assertStatus(outcome, 1);
+    assertThat(outcome.stdout())
+        .contains("1 tests successful", "1 tests aborted", "1 tests failed");
+    assertThat(outcome.stderr())
+        .contains(
+            "#bCountsRehearsedCalls has failed",
+            "#aIssues has changed fields of depot.Depot$Numbered");
+  }
+
+  @Test
+  void aRehearsalThatWasNotUndoneStopsAllOthersAndFailsTheRun() throws IOException {
+    Outcome outcome = run("--rows", DEPOT + "Damaging");
+
+    assertStatus(outcome, 70);
+    assertThat(outcome.stderr()).contains("may have changed the database", "ended early (stock)");
+    assertThat(notRehearsed())
+        .containsEntry("depot.Depot$Numbered.issue", "an earlier rehearsal could not be undone");
+  }
+
+  @Test
+  @Tag("databases")
+  void copyIsNeverRehearsed(@TempDir Path data) throws IOException {
+    try (PostgresServer server = PostgresServer.start(data)) {
+      Outcome outcome =
+          run(
+              "--rows",
+              "-Durl=" + server.url() + "?user=" + PostgresServer.USER + ' ' + DEPOT + "Copying");
+
+      assertThat(outcome.stdout()).contains("1 tests successful");
+      assertThat(notRehearsed())
+          .hasSize(2)
+          .allSatisfy((method, reason) -> assertThat(reason).contains("other than JDBC"));
+    }
   }
 }

@@ -5,8 +5,9 @@ import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.suppress.Suppressions;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ public final class RehearsalLog {
   private final Runnable save;
   private final Set<String> methods = new HashSet<>();
   private final List<RowRace> races = new ArrayList<>();
-  private final Set<Rehearsals.Entry> notRehearsed = new LinkedHashSet<>();
+  private final Map<String, Rehearsals.Entry> notRehearsed = new LinkedHashMap<>();
   private final List<Rehearsals.Entry> unfinished = new ArrayList<>();
   private boolean hasBegun;
 
@@ -48,9 +49,9 @@ public final class RehearsalLog {
     methods.add(method);
   }
 
-  /** Adds a method that was not rehearsed, with a clause that says why. */
+  /** Adds a method that was not rehearsed, with a clause that says why. The latest one counts. */
   public synchronized void addNotRehearsed(String method, String reason) {
-    notRehearsed.add(new Rehearsals.Entry(method, reason));
+    notRehearsed.put(method, new Rehearsals.Entry(method, reason));
   }
 
   /** Notes a failure that is reported as a skip, and returns the message of that skip. */
@@ -66,10 +67,15 @@ public final class RehearsalLog {
     return !methods.isEmpty();
   }
 
+  public synchronized boolean hasUnrehearsedMethod() {
+    return !notRehearsed.isEmpty();
+  }
+
   /** Returns the results so far, or null without the option. */
   synchronized @Nullable Rehearsals summary() {
     return hasBegun
-        ? new Rehearsals(List.copyOf(methods), races, List.copyOf(notRehearsed), unfinished)
+        ? new Rehearsals(
+            List.copyOf(methods), races, List.copyOf(notRehearsed.values()), unfinished)
         : null;
   }
 }

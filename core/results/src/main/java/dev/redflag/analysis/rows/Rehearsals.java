@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The results of a run with the option {@code rows}.
  *
  * @param methods the writing methods that were rehearsed
- * @param races one for each method and table, the proved ones first
- * @param notRehearsed the methods whose rehearsals all had to stop
+ * @param races one for each method and table; the proved ones first, and those on unread tables
+ *     last
+ * @param notRehearsed the methods that wrote or could not be rehearsed, and were never compared
  * @param unfinished the tests that failed after a rehearsal, and are reported as skipped
  */
 public record Rehearsals(
@@ -39,7 +40,11 @@ public record Rehearsals(
     }
     methods = List.copyOf(rehearsed);
     races =
-        byName.values().stream().sorted(Comparator.comparing(race -> !race.isProved())).toList();
+        byName.values().stream()
+            .sorted(
+                Comparator.comparing((RowRace race) -> race.cause().isUnread())
+                    .thenComparing(race -> !race.isProved()))
+            .toList();
     notRehearsed =
         notRehearsed.stream()
             .filter(method -> !rehearsed.contains(method.name))
@@ -49,7 +54,9 @@ public record Rehearsals(
   }
 
   private static boolean isStronger(RowRace one, RowRace other) {
-    return one.isProved() && !other.isProved();
+    return one.isProved() == other.isProved()
+        ? other.cause().isUnread() && !one.cause().isUnread()
+        : one.isProved();
   }
 
   /** Returns these results with each race replaced. */

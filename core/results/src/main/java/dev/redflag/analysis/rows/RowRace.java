@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param difference sentences that compare the two results
  * @param steps the statements of the overlapping calls, in the order of their execution
  * @param notes sentences about the circumstances
+ * @param cause how the table relates to the calls' check, and to other tables
  * @param doubt why the race is only suspected, as a clause; null if it is proved
  * @param suppression the id of the suppression that covers it, or {@code baseline}
  */
@@ -27,6 +28,7 @@ public record RowRace(
     String difference,
     List<Step> steps,
     List<String> notes,
+    Cause cause,
     @Nullable String doubt,
     @Nullable String suppression)
     implements Result {
@@ -46,6 +48,44 @@ public record RowRace(
     }
   }
 
+  /**
+   * The check that lets both calls pass.
+   *
+   * @param otherTables the tables that differ for the same reason
+   * @param idTable the table from which the id is derived: the race's own, or one of the others
+   * @param isUnread whether the race leaves only extra rows, in tables that neither call reads
+   * @param fix the repair, as a clause
+   */
+  public record Cause(List<String> otherTables, String idTable, boolean isUnread, String fix) {
+    public Cause {
+      otherTables = List.copyOf(otherTables);
+    }
+  }
+
+  /** Creates a race on one table, to which the usual repair of its pattern applies. */
+  public RowRace(
+      String method,
+      String table,
+      RowPattern pattern,
+      String test,
+      String difference,
+      List<Step> steps,
+      List<String> notes,
+      @Nullable String doubt,
+      @Nullable String suppression) {
+    this(
+        method,
+        table,
+        pattern,
+        test,
+        difference,
+        steps,
+        notes,
+        new Cause(List.of(), table, false, pattern.fix()),
+        doubt,
+        suppression);
+  }
+
   public RowRace {
     difference = Printable.wellFormed(difference);
     steps = List.copyOf(steps);
@@ -55,10 +95,10 @@ public record RowRace(
     }
   }
 
-  /** Returns an id that depends only on the method and the table. */
+  /** Returns an id that depends only on the method and on one of the tables. */
   @Override
   public String id() {
-    return FindingId.hash("rows", method, table);
+    return FindingId.hash("rows", method, cause.idTable);
   }
 
   /** Returns the name by which a baseline lists this race. */
@@ -77,7 +117,7 @@ public record RowRace(
 
   @Override
   public RowRace withSuppression(@Nullable String other) {
-    return new RowRace(method, table, pattern, test, difference, steps, notes, doubt, other);
+    return new RowRace(method, table, pattern, test, difference, steps, notes, cause, doubt, other);
   }
 
   @Override
@@ -112,7 +152,7 @@ public record RowRace(
 
   @Override
   public String fix() {
-    return pattern.fix();
+    return cause.fix;
   }
 
   @Override
@@ -123,7 +163,7 @@ public record RowRace(
   @Override
   public List<String> namesOf(NameKind kind) {
     return switch (kind) {
-      case ROWS -> List.of(name(), method);
+      case ROWS -> List.of(name(), method, method + '@' + cause.idTable);
       case METHOD -> List.of(method);
       case CLASS -> List.of(className());
       case FINDING -> List.of(id());

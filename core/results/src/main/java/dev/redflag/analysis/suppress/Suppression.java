@@ -20,6 +20,12 @@ public record Suppression(NameKind kind, String name, boolean unwatched, Stanza 
     return switch (kind) {
       case ANNOTATION -> stanza.id().equals(result.suppression()); // seen where the code ran
       case FINDING -> result.namesOf(kind).contains(name);
+      // A line that ignores a log for all methods must not hide a race that also writes to that
+      // log.
+      case ROWS ->
+          result.namesOf(kind).stream()
+              .limit(name.startsWith("*@") ? 1 : Long.MAX_VALUE)
+              .anyMatch(this::matches);
       default -> result.namesOf(kind).stream().anyMatch(this::matches);
     };
   }

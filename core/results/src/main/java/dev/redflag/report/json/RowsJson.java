@@ -52,7 +52,9 @@ public final class RowsJson {
     out.name("doubt").value(race.doubt());
     out.name("suppressed").value(race.suppressed()).name("suppression").value(race.suppression());
     out.name("class").value(race.pattern().key()).name("test").value(race.test());
-    out.name("difference").value(race.difference()).name("fix").value(race.pattern().fix());
+    out.name("difference").value(race.difference()).name("fix").value(race.fix());
+    JsonReport.strings(out.name("otherTables"), race.cause().otherTables());
+    out.name("idTable").value(race.cause().idTable()).name("unread").value(race.cause().isUnread());
     JsonReport.strings(out.name("notes"), race.notes());
     out.name("steps").beginArray();
     for (RowRace.Step step : race.steps()) {
@@ -100,6 +102,11 @@ public final class RowsJson {
                         text(step, "location")))
             .toList(),
         strings(o, "notes"),
+        new RowRace.Cause(
+            o.has("otherTables") ? strings(o, "otherTables") : List.of(),
+            text(o, o.has("idTable") ? "idTable" : "table"),
+            o.has("unread") && o.get("unread").getAsBoolean(),
+            text(o, "fix")),
         optional(o, "doubt"),
         optional(o, "suppression"));
   }

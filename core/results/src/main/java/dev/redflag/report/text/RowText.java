@@ -28,6 +28,17 @@ public final class RowText {
     if (race.doubt() != null) {
       lines.add("Only suspected, because " + race.doubt() + ".");
     }
+    if (!race.cause().otherTables().isEmpty()) {
+      lines.add(
+          "Other tables that differ for the same reason: "
+              + String.join(", ", race.cause().otherTables())
+              + ".");
+    }
+    if (race.cause().isUnread()) {
+      lines.add(
+          "Neither call reads this table. If it is only a log, this suppression ignores it for all methods:");
+      lines.add("  Rows *@" + race.table());
+    }
     lines.addAll(race.notes());
     lines.addAll(List.of("Fix: " + race.fix() + ".", "Finding: " + race.id()));
     return new Description(

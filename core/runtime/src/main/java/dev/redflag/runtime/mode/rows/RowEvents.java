@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.rows;
 
+import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the calls of instrumented code for the option {@code rows}. */
@@ -19,6 +20,9 @@ public interface RowEvents {
 
   /** Spring MVC is about to call a handler method. This method never throws. */
   void beforeHandler(Object handlerMethod, @Nullable Object[] arguments);
+
+  /** Jersey or RESTEasy is about to call a resource method. This method never throws. */
+  void beforeResource(Method method, @Nullable Object resource, @Nullable Object[] arguments);
 
   /**
    * A method of a driver, a data source, a connection or a statement starts.

@@ -38,7 +38,7 @@ final class Attempts {
   private static int limitOf(Rehearsal.Extent extent) {
     return switch (extent) {
       case STOPPED -> 1;
-      case READ_ONLY -> 3;
+      case READ_ONLY, PARTIAL -> 3;
       case COMPLETE -> 5;
       case THREW -> 20;
     };

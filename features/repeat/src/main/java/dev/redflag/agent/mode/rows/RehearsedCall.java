@@ -1,12 +1,15 @@
 package dev.redflag.agent.mode.rows;
 
 import dev.redflag.agent.lifecycle.Debugger;
+import dev.redflag.agent.mode.rows.call.ProgramState;
 import dev.redflag.agent.mode.rows.call.ServiceCall;
 import dev.redflag.agent.mode.rows.jdbc.CallOutcome;
 import dev.redflag.agent.mode.rows.jdbc.Execution;
 import dev.redflag.agent.mode.rows.jdbc.JdbcGate;
 import dev.redflag.agent.mode.rows.jdbc.Loan;
+import dev.redflag.agent.mode.rows.jdbc.Race;
 import dev.redflag.agent.mode.rows.jdbc.Rehearsal;
+import dev.redflag.agent.mode.rows.jdbc.TestTransaction;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.roots.Roots;
 import dev.redflag.agent.mode.twins.round.Hidden;
@@ -17,6 +20,8 @@ import dev.redflag.runtime.thread.TestCase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,18 +59,29 @@ final class RehearsedCall implements Execution.Subject {
   /**
    * The end of a rehearsal.
    *
-   * @param stopReason why it could not go on, as a clause
+   * @param reason why it is not complete, as a clause; empty if it is
+   * @param changedHolders the objects and classes of the project whose fields it has changed
+   * @param usedKeys the tables whose next keys it has used up
+   * @param damage what shows that it may not have been undone, as a clause
    */
-  record Result(Rehearsal.Extent extent, List<RowRace> races, @Nullable String stopReason) {}
+  record Result(
+      Rehearsal.Extent extent,
+      List<RowRace> races,
+      String reason,
+      List<Object> changedHolders,
+      List<String> usedKeys,
+      @Nullable String damage) {}
 
   /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
   Result run() {
     try {
       call.prepare();
     } catch (RuntimeException | LinkageError e) {
-      return new Result(Rehearsal.Extent.THREW, List.of(), null);
+      String reason = "its preparation " + CallOutcome.of(e).text();
+      return new Result(Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), null);
     }
-    Loan loan = setting.gate.begin();
+    Optional<ProgramState> before = Hidden.get(() -> Optional.of(call.state()), Optional.empty());
+    Loan loan = setting.gate.begin(Hidden.get(call::relation, TestTransaction.SEPARATE));
     Rehearsal.Result result;
     try {
       result = setting.threads.aside(test, () -> Rehearsal.run(loan, this));
@@ -74,19 +90,30 @@ final class RehearsedCall implements Execution.Subject {
       Hidden.run(() -> group.races.judge(test));
     }
     String stopReason = loan.stopReason();
-    return stopReason == null
-        ? new Result(result.extent(), result.races().stream().map(this::describe).toList(), null)
-        : new Result(Rehearsal.Extent.STOPPED, List.of(), stopReason);
+    boolean usesSequences = setting.gate.hasUsedSequence();
+    return new Result(
+        stopReason == null ? result.extent() : Rehearsal.Extent.STOPPED,
+        stopReason == null ? result.races().stream().map(this::describe).toList() : List.of(),
+        stopReason == null ? result.reason() : stopReason,
+        Hidden.get(() -> before.map(ProgramState::changedHolders).orElse(List.of()), List.of()),
+        result.inserted().entrySet().stream()
+            .filter(table -> table.getValue() || usesSequences)
+            .map(Map.Entry::getKey)
+            .toList(),
+        loan.damage());
   }
 
-  private RowRace describe(Rehearsal.Race race) {
+  private RowRace describe(Race race) {
     List<String> notes = new ArrayList<>();
+
     if (race.isBeforeCommit() || call.isSynchronizedInTransaction()) {
       notes.add(RELEASED_EARLY);
     }
     boolean constraintHelps =
         race.pattern() == RowPattern.EXTRA_ROW || race.pattern() == RowPattern.DUPLICATE_VALUE;
-    if (constraintHelps && setting.gate.hasGeneratedSchema()) {
+    if (constraintHelps
+        && race.cause().fix().contains("unique")
+        && setting.gate.hasGeneratedSchema()) {
       notes.add(GENERATED_SCHEMA);
     }
     String doubt =
@@ -101,6 +128,7 @@ final class RehearsedCall implements Execution.Subject {
         race.difference(),
         race.steps(),
         notes,
+        race.cause(),
         race.doubt() == null ? doubt : race.doubt(),
         null);
   }

@@ -117,7 +117,7 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
       String name = method.getDeclaringClass().getSimpleName() + '.' + method.getName();
       group.mockedLock = ServiceCall.LOCK_NAMES.matcher(name).matches() ? name : group.mockedLock;
     }
-    return part.handlers.computeIfAbsent(settings, key -> CommonMocks.copyOf(handler));
+    return part.handlers.computeIfAbsent(settings, key -> CommonMocks.unobservedCopyOf(handler));
   }
 
   @Override

@@ -2,15 +2,16 @@ package dev.redflag.agent.mode.rows;
 
 import dev.redflag.agent.mode.rows.call.DatabaseReach;
 import dev.redflag.agent.mode.rows.call.ServiceCall;
-import dev.redflag.agent.mode.rows.jdbc.Rehearsal;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rehearsing;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
+import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.mode.rows.CallWeaver;
 import dev.redflag.runtime.mode.rows.RowEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
@@ -20,6 +21,7 @@ import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.RunningTests;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +41,8 @@ final class Rehearser implements RowEvents, Rehearsing {
   private final CodeRoles roles;
   private final UnsupportedStacks stacks;
   private final RehearsalLog log;
+  private final UncomparedWriters writers;
+  private final Aftereffects aftereffects;
   private final TestFailures tests;
   private final Attempts attempts = new Attempts();
   private final Set<String> excluded = ConcurrentHashMap.newKeySet();
@@ -47,18 +51,23 @@ final class Rehearser implements RowEvents, Rehearsing {
   private final ReentrantLock turn = new ReentrantLock();
 
   private volatile boolean hasRehearsed;
+  private volatile boolean hasDoneDamage;
 
   Rehearser(
       Options options,
       RehearsedCall.Setting setting,
       UnsupportedStacks stacks,
       RehearsalLog log,
+      UncomparedWriters writers,
+      Aftereffects aftereffects,
       TestFailures tests) {
     this.options = options;
     this.setting = setting;
     this.roles = setting.rounds().roles();
     this.stacks = stacks;
     this.log = log;
+    this.writers = writers;
+    this.aftereffects = aftereffects;
     this.tests = tests;
   }
 
@@ -82,13 +91,23 @@ final class Rehearser implements RowEvents, Rehearsing {
 
   @Override
   public void beforeHandler(Object handlerMethod, @Nullable Object[] arguments) {
+    offerOfRequest(() -> ServiceCall.ofHandler(roles, handlerMethod, arguments));
+  }
+
+  @Override
+  public void beforeResource(
+      Method method, @Nullable Object resource, @Nullable Object[] arguments) {
+    offerOfRequest(() -> ServiceCall.ofResource(roles, method, resource, arguments));
+  }
+
+  private void offerOfRequest(Supplier<@Nullable ServiceCall> call) {
     Work work = Threads.current().history.work;
     TestCase test =
         (work != null && work.isCertain() && work.test().isRunningTest())
             ? work.test()
             : RunningTests.sole();
     if (test != null) {
-      offer(test, '@' + test.name(), () -> ServiceCall.ofHandler(roles, handlerMethod, arguments));
+      offer(test, '@' + test.name(), call);
     }
   }
 
@@ -111,17 +130,24 @@ final class Rehearser implements RowEvents, Rehearsing {
 
   /** Takes the turn if it returns a call. */
   private @Nullable Chosen choose(TestCase test, String site, @Nullable ServiceCall call) {
-    if (call == null
-        || !attempts.allows(call.name(), site)
-        || excluded.contains(methodOf(test.name()))
-        || options.twins().excludes(test.name())
-        || !call.mayWriteConcurrently()
-        || isInsideMainCode()) {
+    if (call == null) {
       return null;
     }
+    writers.onCall(call);
+    aftereffects.onCall(test, call);
+    if (!attempts.allows(call.name(), site)) {
+      return null;
+    }
+    String declined = whyDeclined(test, call);
+    if (declined != null) {
+      writers.onDeclined(call.name(), declined);
+      return null;
+    }
+
     String obstacle = stacks.obstacle();
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
+      writers.onIncomplete(call.name(), obstacle);
       log.addNotRehearsed(call.name(), obstacle);
       return null;
     }
@@ -130,9 +156,22 @@ final class Rehearser implements RowEvents, Rehearsing {
     if (work != null && work.source() == Work.Source.TEST) {
       turn.lock();
     } else if (!turn.tryLock()) {
+      writers.onDeclined(call.name(), "its request arrived during another rehearsal");
       return null;
     }
     return new Chosen(call, test, site);
+  }
+
+  private @Nullable String whyDeclined(TestCase test, ServiceCall call) {
+    if (hasDoneDamage) {
+      return "an earlier rehearsal could not be undone";
+    } else if (excluded.contains(methodOf(test.name())) || options.twins().excludes(test.name())) {
+      return "its tests are excluded";
+    }
+    String reason = call.whyNoCandidate();
+    return (reason == null && isInsideMainCode())
+        ? "main code is already running when the test calls it"
+        : reason;
   }
 
   /** Returns true if main code has called the test back. A request passes filters of main code. */
@@ -142,15 +181,17 @@ final class Rehearser implements RowEvents, Rehearsing {
             frames ->
                 frames
                     .map(StackWalker.StackFrame::getClassName)
-                    .takeWhile(name -> !name.equals(CallWeaver.HANDLER_METHOD))
+                    .takeWhile(name -> !CallWeaver.invokesHandlers(name))
                     .anyMatch(roles::isMain));
   }
 
   private void rehearse(Chosen chosen) {
     try {
-      hasRehearsed = true;
-      RehearsedCall.Result result = new RehearsedCall(setting, chosen.call, chosen.test).run();
-      Hidden.run(() -> record(chosen, result));
+      if (!hasDoneDamage) { // The test may have waited for the turn of such a rehearsal.
+        hasRehearsed = true;
+        RehearsedCall.Result result = new RehearsedCall(setting, chosen.call, chosen.test).run();
+        Hidden.run(() -> record(chosen, result));
+      }
     } catch (RuntimeException | Error e) {
       Faults.caught("the rehearsal of ", chosen.call.name(), e);
     } finally {
@@ -161,14 +202,27 @@ final class Rehearser implements RowEvents, Rehearsing {
   private void record(Chosen chosen, RehearsedCall.Result result) {
     String method = chosen.call.name();
     attempts.add(method, chosen.site, result.extent());
-    if (result.stopReason() != null) {
-      log.addNotRehearsed(method, result.stopReason());
-    } else if (result.extent() == Rehearsal.Extent.COMPLETE) {
-      log.addRehearsed(method);
+    aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
+    switch (result.extent()) {
+      case COMPLETE -> log.addRehearsed(method);
+      case STOPPED, PARTIAL -> {
+        writers.onIncomplete(method, result.reason());
+        log.addNotRehearsed(method, result.reason());
+      }
+      case THREW, READ_ONLY -> writers.onIncomplete(method, result.reason());
     }
+    if (result.damage() != null) {
+      hasDoneDamage = true;
+      RunNotices.add(
+          Notice.Kind.INCOMPLETE,
+          ("the rehearsal of %s may have changed the database, because %s. Redflag has stopped all rehearsals."
+                  + " Check the data. Unless another process has changed it at the same time, exclude %s with not-twinned.")
+              .formatted(method, result.damage(), chosen.test.name()));
+    }
+
     for (RowRace found : result.races()) {
       RowRace race = log.add(found);
-      if (race.isProved()) {
+      if (race.isProved() && !race.cause().isUnread()) {
         attempts.close(method);
       }
       if (options.reporting().policy().fails(race)) {
@@ -182,18 +236,9 @@ final class Rehearser implements RowEvents, Rehearsing {
               + " in "
               + chosen.test.name()
               + " has ended: "
-              + describe(result.extent())
+              + (result.reason().isEmpty() ? "it is complete" : result.reason())
               + ".");
     }
-  }
-
-  private static String describe(Rehearsal.Extent extent) {
-    return switch (extent) {
-      case THREW -> "the call threw before it committed a write";
-      case READ_ONLY -> "the call committed no write";
-      case STOPPED -> "it could not go on";
-      case COMPLETE -> "it is complete";
-    };
   }
 
   /** Returns the name of a test without the parameters of its invocation. */
@@ -242,7 +287,34 @@ final class Rehearser implements RowEvents, Rehearsing {
   }
 
   @Override
+  public boolean explainsFailure() {
+    Work work = Threads.current().history.work;
+    return hasRehearsed
+        && (work == null
+            || Hidden.get(
+                () ->
+                    aftereffects.isRehearsed(work.test())
+                        || aftereffects.earlierCauseOf(work.test()) != null,
+                false));
+  }
+
+  @Override
   public String excuse(String test, Throwable failure) {
-    return log.addUnfinished(test, failure);
+    Work work = Threads.current().history.work;
+    String message = log.addUnfinished(test, failure);
+    Hidden.run(
+        () -> {
+          String cause =
+              (work == null || aftereffects.isRehearsed(work.test()))
+                  ? null
+                  : aftereffects.earlierCauseOf(work.test());
+          if (cause != null) {
+            RunNotices.add(
+                Notice.Kind.WARNING,
+                "%s has failed with %s, although none of its calls was rehearsed. It is reported as skipped, because %s. Check it in a run without the option rows."
+                    .formatted(test, failure.getClass().getSimpleName(), cause));
+          }
+        });
+    return message;
   }
 }

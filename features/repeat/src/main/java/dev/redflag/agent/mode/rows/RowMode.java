@@ -6,6 +6,7 @@ import dev.redflag.agent.mode.rows.jdbc.DatabaseHosts;
 import dev.redflag.agent.mode.rows.jdbc.JdbcGate;
 import dev.redflag.agent.mode.twins.TwinMode;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
@@ -39,13 +40,26 @@ public final class RowMode implements Feature {
     this.roles = rounds.roles();
     this.log = context.rehearsals();
     RehearsedThreads threads = new RehearsedThreads(rounds);
-    JdbcGate gate = new JdbcGate(new DatabaseHosts(options.twins().rowHosts()), threads);
+    UncomparedWriters writers = new UncomparedWriters(roles, log);
+    Aftereffects aftereffects = new Aftereffects();
+    JdbcGate gate =
+        new JdbcGate(
+            new DatabaseHosts(options.twins().rowHosts()),
+            threads,
+            table ->
+                Hidden.run(
+                    () -> {
+                      writers.onWrite();
+                      aftereffects.onInsert(table);
+                    }));
     Rehearser rehearser =
         new Rehearser(
             options,
             new RehearsedCall.Setting(rounds, threads, gate, threadLocalOwners, options.values()),
             stacks,
             log,
+            writers,
+            aftereffects,
             context.tests());
     log.begin();
     rounds.setRehearsing(rehearser);
@@ -61,11 +75,14 @@ public final class RowMode implements Feature {
 
   private void checkRun() {
     String gap = stacks.gap();
-    if (!log.hasRehearsedMethod()) {
+    if (!log.hasRehearsedMethod() && gap == null && log.hasUnrehearsedMethod()) {
+      RunNotices.nothingChecked(
+          "no writing method was rehearsed. The summary names the methods that wrote, with the reasons.");
+    } else if (!log.hasRehearsedMethod()) {
       RunNotices.nothingChecked(
           "no writing method was rehearsed"
               + (gap == null ? "" : ", because " + gap)
-              + ". The option rows needs a test that calls a service or a controller, which then writes to a database through JDBC.");
+              + ". The option rows needs a test that calls a service, a controller or a resource, which then writes to a database through JDBC.");
     }
     if (gap != null) {
       RunNotices.add(Notice.Kind.WARNING, "races on rows may be missed, because " + gap + ".");
@@ -76,8 +93,8 @@ public final class RowMode implements Feature {
   public void requestHooks(Definition definition, ReceivedClass received) {
     String name = definition.className();
     stacks.onClassLoad(name, received.reader.getInterfaces());
-    if (name.equals(CallWeaver.HANDLER_METHOD)) {
-      CallWeaver.weaveHandlerMethod(received);
+    if (CallWeaver.invokesHandlers(name)) {
+      CallWeaver.weaveInvoker(name, received);
     } else if (roles.isMain(name) || roles.isTest(name)) {
       weaveProject(definition, received);
     }
@@ -112,7 +129,7 @@ public final class RowMode implements Feature {
   public void reportFailure(String className, Throwable error) {
     if (jdbcClasses.contains(className)) {
       stacks.onUninstrumented(className);
-    } else if (roles.isTest(className) || className.equals(CallWeaver.HANDLER_METHOD)) {
+    } else if (roles.isTest(className) || CallWeaver.invokesHandlers(className)) {
       Faults.caught("the instrumentation of ", className, error);
     }
   }

@@ -166,14 +166,15 @@ public final class TwinSelection {
     return mark == null ? "" : mark.annotationType().getName();
   }
 
-  /** Returns true if twins or rehearsals have made the tests' own failures meaningless. */
+  /** Returns true if twins or rehearsals may have turned failures of tests into skips. */
   public boolean skipsFailures() {
-    return options.all() || rehearsalsBeforeFailure() != null;
+    Rehearsing rehearsing = rounds.rehearsing();
+    return options.all() || (rehearsing != null && rehearsing.hasRehearsed());
   }
 
   /** Returns true if a failure of the current thread's test is to be reported as a skip. */
   public boolean excuses(Throwable failure) {
-    return skipsFailures()
+    return (options.all() || rehearsalsBeforeFailure() != null)
         && decided.get() != Mode.STRICT
         && !(failure instanceof RaceFailure)
         && !(failure instanceof TestExtension.NotRun);
@@ -188,7 +189,7 @@ public final class TwinSelection {
   /** Returns the rehearsals if they, and not twins, may have made the current test fail. */
   private @Nullable Rehearsing rehearsalsBeforeFailure() {
     Rehearsing rehearsing = rounds.rehearsing();
-    return (rehearsing != null && rehearsing.hasRehearsed() && decided.get() != Mode.LENIENT)
+    return (rehearsing != null && rehearsing.explainsFailure() && decided.get() != Mode.LENIENT)
         ? rehearsing
         : null;
   }

@@ -19,8 +19,14 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Reports the calls that may be rehearsed, before they are made. Its hooks add no branch. */
 public final class CallWeaver {
   /** The class through which Spring MVC calls each handler, with or without a server. */
-  public static final String HANDLER_METHOD =
+  private static final String HANDLER_METHOD =
       "org.springframework.web.method.support.InvocableHandlerMethod";
+
+  /** The classes in which Jersey and RESTEasy call each resource method by reflection. */
+  private static final Prefixes RESOURCE_INVOKERS =
+      Prefixes.of(
+          "org.glassfish.jersey.server.model.internal.ResourceMethodInvocationHandlerFactory",
+          "org.jboss.resteasy.core.MethodInjectorImpl");
 
   static final String HOOK = "java/redflag/RowHook";
 
@@ -32,10 +38,17 @@ public final class CallWeaver {
 
   private CallWeaver() {}
 
-  /** Requests the hook of {@link #HANDLER_METHOD}. */
-  public static void weaveHandlerMethod(ReceivedClass received) {
+  /** Returns true for a class through which a web framework calls the handlers of requests. */
+  public static boolean invokesHandlers(String className) {
+    return className.equals(HANDLER_METHOD) || RESOURCE_INVOKERS.match(className);
+  }
+
+  /** Requests the hooks of a class that {@linkplain #invokesHandlers invokes handlers}. */
+  public static void weaveInvoker(String className, ReceivedClass received) {
     for (MethodCode code : received.methods(MethodHooks.Layer.OUTER)) {
-      if (code.method.name.equals("doInvoke")
+      if (!className.equals(HANDLER_METHOD)) {
+        weaveReflectiveCalls(code);
+      } else if (code.method.name.equals("doInvoke")
           && code.method.desc.startsWith("([Ljava/lang/Object;)")) {
         code.atEntry(
             new VarInsnNode(Opcodes.ALOAD, 0),
@@ -45,6 +58,27 @@ public final class CallWeaver {
                 HOOK,
                 "beforeHandler",
                 "(Ljava/lang/Object;[Ljava/lang/Object;)V"));
+      }
+    }
+  }
+
+  private static void weaveReflectiveCalls(MethodCode code) {
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof MethodInsnNode call
+          && call.owner.equals("java/lang/reflect/Method")
+          && call.name.equals("invoke")) {
+        int local = code.firstOperand();
+        code.below(
+            call,
+            new Type[] {OBJECT, OBJECT, OBJECT}, // method, resource, arguments
+            new VarInsnNode(Opcodes.ALOAD, local),
+            new VarInsnNode(Opcodes.ALOAD, local + 1),
+            new VarInsnNode(Opcodes.ALOAD, local + 2),
+            new MethodInsnNode(
+                Opcodes.INVOKESTATIC,
+                HOOK,
+                "beforeResource",
+                "(Ljava/lang/reflect/Method;Ljava/lang/Object;[Ljava/lang/Object;)V"));
       }
     }
   }

@@ -56,7 +56,15 @@ public final class JdbcWeaver {
               "getTransactionIsolation(",
               "setReadOnly(",
               "setSchema(",
-              "setCatalog("));
+              "setCatalog(",
+              "unwrap("),
+          // PostgreSQL's driver writes through these classes without a statement.
+          "org/postgresql/copy/CopyManager",
+          Prefixes.of("copyIn(", "copyDual("),
+          "org/postgresql/largeobject/LargeObjectManager",
+          Prefixes.of("create", "delete(", "unlink("),
+          "org/postgresql/largeobject/LargeObject",
+          Prefixes.of("write(", "truncate"));
 
   /** By class, the interfaces of JDBC that it implements. */
   private final Map<String, Set<String>> interfaces = new ConcurrentHashMap<>();
@@ -93,6 +101,9 @@ public final class JdbcWeaver {
 
   private Set<String> interfacesOf(ClassReader file, ClassFiles files) {
     Set<String> found = new TreeSet<>();
+    if (METHODS.containsKey(file.getClassName())) {
+      found.add(file.getClassName());
+    }
     for (String type : file.getInterfaces()) {
       found.addAll(interfacesOf(type, files));
     }

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.mode.twins.round.ObjectFields;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.instrument.roles.SharedByDesign.Intent;
 import dev.redflag.runtime.thread.Prefixes;
@@ -78,6 +79,8 @@ final class ArgumentCopies {
   private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
   private int depth;
 
+  final OwnSessions sessions = new OwnSessions();
+
   ArgumentCopies(CodeRoles roles) {
     this.roles = roles;
   }
@@ -99,6 +102,18 @@ final class ArgumentCopies {
     } finally {
       depth--;
     }
+  }
+
+  /** Returns a copy of a thread-local value, in which each session of the project is a new one. */
+  @Nullable Object ofThreadLocal(Object value) {
+    if (OwnSessions.isSession(value)) {
+      return sessions.replace(value);
+    }
+    boolean holdsSession =
+        value.getClass().getClassLoader() != null
+            && ObjectFields.referencesOf(value.getClass()).stream()
+                .anyMatch(field -> OwnSessions.isSession(ObjectFields.get(value, field)));
+    return (holdsSession && !copies.containsKey(value)) ? copyFields(value) : of(value);
   }
 
   private @Nullable Object copy(Object value) {
@@ -143,7 +158,10 @@ final class ArgumentCopies {
     boolean canChange = !ObjectFields.areFinal(value.getClass());
     for (Field field : ObjectFields.referencesOf(value.getClass())) {
       Object part = ObjectFields.get(value, field);
-      Object partCopy = of(part);
+      Object partCopy =
+          (part != null && !LAZY.match(value.getClass().getName()) && OwnSessions.isSession(part))
+              ? sessions.replace(part)
+              : of(part);
       canChange |= partCopy != part;
       ObjectFields.set(copy, field, partCopy);
     }

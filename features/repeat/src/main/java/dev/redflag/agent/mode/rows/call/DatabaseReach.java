@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.LibraryObjects;
+import dev.redflag.agent.mode.twins.round.ObjectFields;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.thread.Prefixes;
 import java.lang.reflect.Proxy;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,18 @@ public final class DatabaseReach {
           "org.eclipse.persistence.internal.jpa.EntityManagerImpl",
           "org.apache.ibatis.session.defaults.DefaultSqlSession");
 
+  /** The calls that use another connection than that of a transaction which Spring has open. */
+  private static final Pattern OWN_TRANSACTION =
+      Pattern.compile(
+          "(java\\.sql\\.DriverManager|.*DataSource)\\.getConnection\\(.*"
+              + "|.*\\.(createEntityManager|open(Stateless)?Session|setPropagationBehavior\\w*)\\(.*");
+
+  /** The calls that answer a request of JAX-RS, or consume its body. */
+  private static final Pattern EXCHANGE =
+      Pattern.compile(
+          ".*\\.(\\w*ServletResponse|AsyncResponse|SseEventSink|EntityPart|multipart\\.\\w+)\\..*"
+              + "|.*Request\\w*\\.(getInputStream|getReader|getParts?|getEntityStream|readEntity|startAsync)\\(.*");
+
   private static final int MAX_METHODS = 3_000;
   private static final int MAX_ELEMENTS = 50;
 
@@ -79,6 +93,15 @@ public final class DatabaseReach {
 
   /** Whether it calls a transactional method on an object that no container has prepared. */
   boolean bypassesTransaction;
+
+  /** Whether it may start a transaction beside one that is open. */
+  boolean startsOwnTransaction;
+
+  /** Whether it answers the current request itself, or reads its body. */
+  boolean usesExchange;
+
+  /** The classes whose code it runs, and the objects that this code knows. */
+  final Set<Object> holders = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private DatabaseReach(Predicate<Class<?>> isFollowed) {
     this.isFollowed = isFollowed;
@@ -121,6 +144,8 @@ public final class DatabaseReach {
         ObjectFields.referencesOf(self.getClass())
             .forEach(field -> addValue(known, ObjectFields.get(self, field)));
       }
+      holders.add(code.owner());
+      holders.addAll(known);
       pending.add(new Visit(code, self, List.copyOf(known)));
     }
   }
@@ -145,6 +170,11 @@ public final class DatabaseReach {
         boolean isJdk = call.owner().startsWith("java.") && !ACCESS.match(call.owner());
         Class<?> owner = isJdk ? null : load(call.owner(), visit.code.owner());
         if (owner != null) {
+          if (!isFollowed.test(owner)) {
+            String name = call.owner() + '.' + call.signature();
+            startsOwnTransaction |= OWN_TRANSACTION.matcher(name).matches();
+            usesExchange |= EXCHANGE.matcher(name).matches();
+          }
           follow(visit, call, owner);
         }
       }
@@ -185,6 +215,10 @@ public final class DatabaseReach {
     MethodCalls code = MethodCalls.find(target.getClass(), call.signature(), isFollowed);
     if (code != null) {
       add(code, target, List.of());
+      startsOwnTransaction |=
+          target != receiver
+              && SpringTransactions.suspends(
+                  SpringTransactions.declaredOn(code.owner(), call.signature()));
       bypassesTransaction |=
           target == receiver
               && target != visit.self
@@ -197,6 +231,7 @@ public final class DatabaseReach {
       Object session = Objects.requireNonNullElse(Reflective.field(behind, "sqlSession"), behind);
       holdsSession |= SESSIONS.stream().anyMatch(type -> Proxies.isA(session, type));
       usesDatabase |= extendsAccess(behind.getClass());
+      startsOwnTransaction |= SpringTransactions.suspends(behind);
     }
   }
 

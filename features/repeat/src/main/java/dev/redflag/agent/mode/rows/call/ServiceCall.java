@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.rows.jdbc.CallOutcome;
+import dev.redflag.agent.mode.rows.jdbc.TestTransaction;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.ThreadMocks;
@@ -31,6 +32,13 @@ public final class ServiceCall {
   public static final Pattern LOCK_NAMES =
       Pattern.compile("(?i).*((?<![bc])lock|redis|mutex|semaphore|ifabsent|idempoten).*");
 
+  /** Who makes a call. */
+  private enum Entry {
+    TEST,
+    SPRING_MVC,
+    JAX_RS
+  }
+
   private final CodeRoles roles;
   private final @Nullable Object receiver;
   private final @Nullable Object target;
@@ -38,10 +46,11 @@ public final class ServiceCall {
   private final Method method;
   private final MethodCalls code;
   private final List<@Nullable Object> arguments;
-  private final boolean isHandler;
+  private final Entry entry;
   private final @Nullable Annotation transactional;
   private final SpringTransactions spring = SpringTransactions.ofCurrentThread();
   private @Nullable DatabaseReach reach;
+  private OwnSessions sessions = new OwnSessions();
 
   private ServiceCall(
       CodeRoles roles,
@@ -50,7 +59,7 @@ public final class ServiceCall {
       Method method,
       MethodCalls code,
       @Nullable Object[] arguments,
-      boolean isHandler) {
+      Entry entry) {
     this.roles = roles;
     this.receiver = receiver;
     this.target = receiver == null ? null : Proxies.targetOf(receiver);
@@ -58,7 +67,7 @@ public final class ServiceCall {
     this.method = method;
     this.code = code;
     this.arguments = Arrays.asList(arguments);
-    this.isHandler = isHandler;
+    this.entry = entry;
     this.transactional = SpringTransactions.declaredOn(code.owner(), signatureOf(method));
   }
 
@@ -69,7 +78,7 @@ public final class ServiceCall {
       Class<?> owner,
       String signature,
       @Nullable Object[] arguments) {
-    return of(roles, receiver, owner, signature, arguments, false);
+    return of(roles, receiver, owner, signature, arguments, Entry.TEST);
   }
 
   /** Returns the call of Spring's {@code HandlerMethod}, or null if that is not main code. */
@@ -77,7 +86,15 @@ public final class ServiceCall {
       CodeRoles roles, Object handlerMethod, @Nullable Object[] arguments) {
     Method method = (Method) Reflective.get(handlerMethod, "getMethod");
     Object bean = Reflective.get(handlerMethod, "getBean");
-    return of(roles, bean, method.getDeclaringClass(), signatureOf(method), arguments, true);
+    return of(
+        roles, bean, method.getDeclaringClass(), signatureOf(method), arguments, Entry.SPRING_MVC);
+  }
+
+  /** Returns the call of a resource method of JAX-RS, or null if that is not main code. */
+  public static @Nullable ServiceCall ofResource(
+      CodeRoles roles, Method method, @Nullable Object resource, @Nullable Object[] arguments) {
+    return of(
+        roles, resource, method.getDeclaringClass(), signatureOf(method), arguments, Entry.JAX_RS);
   }
 
   private static @Nullable ServiceCall of(
@@ -86,7 +103,7 @@ public final class ServiceCall {
       Class<?> owner,
       String signature,
       @Nullable Object[] arguments,
-      boolean isHandler) {
+      Entry entry) {
     Object target = receiver == null ? null : Proxies.targetOf(receiver);
     Class<?> type = target == null ? owner : target.getClass();
     MethodCalls code =
@@ -102,7 +119,7 @@ public final class ServiceCall {
     while (!roles.isMain(named.getName())) {
       named = Objects.requireNonNull(named.getSuperclass());
     }
-    return new ServiceCall(roles, receiver, named, method, code, arguments, isHandler);
+    return new ServiceCall(roles, receiver, named, method, code, arguments, entry);
   }
 
   private static @Nullable Method methodOf(Class<?> owner, String signature) {
@@ -124,6 +141,18 @@ public final class ServiceCall {
     return type.getName() + '.' + method.getName();
   }
 
+  /** Returns true if a request makes the call. */
+  public boolean isHandler() {
+    return entry != Entry.TEST;
+  }
+
+  /** Returns the names that the method has in stack traces, including that in its proxy. */
+  public List<String> frameNames() {
+    return Stream.of(code.owner(), receiver == null ? type : receiver.getClass())
+        .map(owner -> owner.getName() + '.' + method.getName())
+        .toList();
+  }
+
   /** Returns a stack frame for the last line of the method. */
   public String frame() {
     return code.frame();
@@ -142,13 +171,16 @@ public final class ServiceCall {
     return reach;
   }
 
-  /** Returns true if the method may write to a database, in two threads at once. */
-  public boolean mayWriteConcurrently() {
-    if ((transactional != null && SpringTransactions.isReadOnly(transactional))
-        || ThreadMocks.ofCurrentThread().includes(type)
-        || !(reach().usesDatabase || (transactional != null && !isBuiltByHand()))) {
-      return false;
+  /** Returns why the method seems not to write concurrently, as a clause, or null if it may. */
+  public @Nullable String whyNoCandidate() {
+    if (transactional != null && SpringTransactions.isReadOnly(transactional)) {
+      return "its transaction is declared read-only";
+    } else if (ThreadMocks.ofCurrentThread().includes(type)) {
+      return "the test mocks its class";
+    } else if (!(reach().usesDatabase || (transactional != null && !isBuiltByHand()))) {
+      return "it reaches the database through a library or a call that Redflag cannot follow";
     }
+
     ClassLoader loader = code.owner().getClassLoader();
     MethodRole.Purpose purpose =
         new MethodPurposes(new ClassFiles.OfLoader(loader), roles.readerOf(loader).facts)
@@ -157,13 +189,43 @@ public final class ServiceCall {
                 method.getName(),
                 Type.getMethodDescriptor(method))
             .purpose();
-    return purpose != MethodRole.Purpose.LIFECYCLE && purpose != MethodRole.Purpose.SERIAL;
+    return (purpose == MethodRole.Purpose.LIFECYCLE || purpose == MethodRole.Purpose.SERIAL)
+        ? "the application does not call it concurrently"
+        : null;
+  }
+
+  /** Returns the objects of the project that the call can reach, and the classes of its code. */
+  public List<Object> holders() {
+    return reach().holders.stream()
+        .filter(
+            holder -> {
+              Class<?> owner = holder instanceof Class<?> given ? given : holder.getClass();
+              return roles.isMain(owner.getName()) || roles.isTest(owner.getName());
+            })
+        .toList();
+  }
+
+  /** Returns the present state of the call's {@link #holders}. */
+  public ProgramState state() {
+    return new ProgramState(holders());
+  }
+
+  /** Returns how the call relates to the test's transaction. Ask for an {@link #obstacle} first. */
+  public TestTransaction relation() {
+    if (!spring.isActive() && !sessions.joinsTransaction()) {
+      return TestTransaction.SEPARATE;
+    }
+    return (reach().startsOwnTransaction || SpringTransactions.suspends(transactional))
+        ? TestTransaction.PARTLY_JOINED
+        : TestTransaction.JOINED;
   }
 
   /** Returns why repeating the call could do harm, as a clause, or null if it cannot. */
   public @Nullable String obstacle(Collection<String> threadLocalOwners) {
     if (reach().holdsSession) {
       return "it keeps one session of JPA or MyBatis, which would remember the rehearsed rows";
+    } else if (entry == Entry.JAX_RS && reach().usesExchange) {
+      return "it reads the body of its request, or writes its response, by itself";
     } else if (ThreadMocks.areUnreadable()) {
       return "Redflag cannot see the static mocks of this Mockito version or mock maker";
     }
@@ -171,6 +233,7 @@ public final class ServiceCall {
       ArgumentCopies copies = new ArgumentCopies(roles);
       arguments.forEach(copies::of);
       ThreadContext.capture(threadLocalOwners, copies);
+      sessions = copies.sessions;
       return null;
     } catch (ArgumentCopies.NotRepeatable e) {
       return e.getMessage();
@@ -213,6 +276,7 @@ public final class ServiceCall {
   public void prepare() {
     Memory.U.ensureClassInitialized(type);
     spring.flush();
+    sessions.flushReplaced();
   }
 
   /**
@@ -224,7 +288,7 @@ public final class ServiceCall {
     ArgumentCopies copies = new ArgumentCopies(roles);
     @Nullable Object[] own = arguments.stream().map(copies::of).toArray();
     ThreadContext context = ThreadContext.capture(threadLocalOwners, copies);
-    boolean isInView = isHandler && spring.opensSessionInView();
+    boolean isInView = entry == Entry.SPRING_MVC && spring.opensSessionInView();
     return () -> {
       Hidden.run(context::bind);
       try {
@@ -233,21 +297,11 @@ public final class ServiceCall {
                 ? spring.transactional(receiver)
                 : receiver;
         Supplier<@Nullable Object> call = () -> Reflective.invoke(method, service, own);
-        return outcomeOf(isInView ? spring.callInView(call) : call.get());
+        return copies.sessions.around(
+            () -> Outcomes.of(isInView ? spring.callInView(call) : call.get()));
       } catch (Throwable thrown) {
         return CallOutcome.of(thrown);
       }
     };
-  }
-
-  /** Only a result that usually tells success from refusal distinguishes two outcomes. */
-  private static CallOutcome outcomeOf(@Nullable Object result) {
-    if (result != null && Proxies.isA(result, "org.springframework.http.ResponseEntity")) {
-      int status = (Integer) Reflective.get(Reflective.get(result, "getStatusCode"), "value");
-      return status < 400
-          ? new CallOutcome(true, "returns")
-          : new CallOutcome(false, "answers with the status " + status);
-    }
-    return new CallOutcome(true, result instanceof Boolean ? "returns " + result : "returns");
   }
 }

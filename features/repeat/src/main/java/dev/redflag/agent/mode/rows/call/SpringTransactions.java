@@ -62,6 +62,16 @@ record SpringTransactions(
         .orElse(null);
   }
 
+  /** Returns true for an annotation or a template that suspends a transaction which is open. */
+  static boolean suspends(@Nullable Object definition) {
+    boolean isDefinition =
+        definition instanceof Annotation
+            || Proxies.isA(
+                definition, "org.springframework.transaction.support.DefaultTransactionDefinition");
+    return isDefinition
+        && String.valueOf(definition).matches("(?s).*(REQUIRES_NEW|NOT_SUPPORTED).*");
+  }
+
   static boolean isReadOnly(Annotation transactional) {
     return Reflective.declared(transactional.annotationType(), "readOnly", 0) != null
         && Reflective.get(transactional, "readOnly").equals(true);

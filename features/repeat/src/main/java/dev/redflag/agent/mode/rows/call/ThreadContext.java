@@ -2,6 +2,9 @@ package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.twins.round.LibraryObjects;
 import dev.redflag.agent.mode.twins.round.ThreadMocks;
+import dev.redflag.agent.tests.Reflective;
+import java.lang.ref.Reference;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the calling thread has bound for one rehearsed call: its user, request and locale, the
- * project's own thread-local values, and its static mocks. It holds no transaction.
+ * project's own thread-local values, and its static mocks. It holds no transaction and no session
+ * of that thread.
  */
 record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMocks mocks) {
   private static final List<String> HOLDERS =
@@ -19,6 +23,11 @@ record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMo
           "org.springframework.security.core.context.ThreadLocalSecurityContextHolderStrategy",
           "org.springframework.web.context.request.RequestContextHolder",
           "org.springframework.context.i18n.LocaleContextHolder");
+
+  private static final List<String> RESTEASY_HOLDERS =
+      List.of(
+          "org.jboss.resteasy.core.ResteasyContext",
+          "org.jboss.resteasy.spi.ResteasyProviderFactory");
 
   private static final List<String> RESOURCES =
       List.of(
@@ -38,11 +47,42 @@ record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMo
             constant -> {
               if (constant instanceof ThreadLocal<?> local
                   && local.get() != null
-                  && RESOURCES.stream().noneMatch(type -> Proxies.isA(local.get(), type))) {
-                values.put((ThreadLocal<Object>) local, copies.of(local.get()));
+                  && !isUnusable(local.get())) {
+                values.put((ThreadLocal<Object>) local, copies.ofThreadLocal(local.get()));
               }
             });
-    return new ThreadContext(values, ThreadMocks.ofCurrentThread().snapshot());
+    addRequestScopes(values);
+    return new ThreadContext(values, ThreadMocks.ofCurrentThread().unobservedSnapshot());
+  }
+
+  private static boolean isUnusable(Object value) {
+    return !OwnSessions.isSession(value)
+        && RESOURCES.stream().anyMatch(type -> Proxies.isA(value, type));
+  }
+
+  /** Adds the variables through which the proxies in a JAX-RS resource find the current request. */
+  @SuppressWarnings("unchecked") // Each value returns to the variable that it came from.
+  private static void addRequestScopes(Map<ThreadLocal<Object>, @Nullable Object> values) {
+    for (String holder : RESTEASY_HOLDERS) {
+      for (Object constant : LibraryObjects.staticsOf(holder)) {
+        if (Reflective.field(constant, "local") instanceof ThreadLocal<?> local
+            && local.get() instanceof List<?> stack) {
+          values.put((ThreadLocal<Object>) local, new ArrayList<>(stack));
+        }
+      }
+    }
+    // Jersey's variable is in no static field.
+    Object locals = Reflective.field(Thread.currentThread(), "threadLocals");
+    if (locals != null && Reflective.field(locals, "table") instanceof Object[] table) {
+      for (Object slot : table) {
+        if (slot instanceof Reference<?> entry && entry.get() instanceof ThreadLocal<?> local) {
+          Object value = local.get();
+          if (Proxies.isA(value, "org.glassfish.jersey.process.internal.RequestContext")) {
+            values.put((ThreadLocal<Object>) local, value);
+          }
+        }
+      }
+    }
   }
 
   /** Binds the context to the current thread. The hooks are off. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +25,13 @@ final class Caller {
     }
   }
 
+  /** A statement without its values. */
+  record Write(String shape, Sql.Kind kind) {
+    boolean inserts() {
+      return kind == Sql.Kind.INSERT || kind == Sql.Kind.UPSERT;
+    }
+  }
+
   final int number;
   final Execution execution;
   final Thread thread;
@@ -33,14 +40,16 @@ final class Caller {
   final Map<Object, Transaction> transactions =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
-  /** The tables into which the call has inserted, and all that it has written, with a commit. */
-  final Set<Table> inserted = new HashSet<>();
+  /** By table, the statements with which the call has changed rows and committed that. */
+  final Map<Table, Set<Write>> written = new LinkedHashMap<>();
 
-  final Set<Table> written = new LinkedHashSet<>();
+  /** The conditions of all statements with which the call has asked for a lock. */
+  final Set<String> conditions = new HashSet<>();
 
   /** The queries since the call's last commit of a write. */
   final List<Command> queries = new ArrayList<>();
 
+  int loggedSteps;
   volatile CallOutcome outcome = CallOutcome.UNFINISHED;
   volatile boolean hasEnded;
 
@@ -82,8 +91,15 @@ final class Caller {
     }
   }
 
-  /** Returns true if the call has uncommitted writes, or holds locks in the database. */
+  /** Returns the uncommitted writes and the locks of each transaction that has any. */
+  List<HeldLocks> heldLocks() {
+    return allTransactions().stream()
+        .map(Transaction::held)
+        .filter(held -> !held.isEmpty())
+        .toList();
+  }
+
   boolean holdsLocks() {
-    return allTransactions().stream().anyMatch(Transaction::holdsLocks);
+    return !heldLocks().isEmpty();
   }
 }

@@ -14,9 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param named the patterns of the hosts that the user has allowed
  */
 public record DatabaseHosts(List<String> named) {
+  /** Stands for the host of a URL that does not show where the database is. */
+  static final String UNKNOWN = "unknown";
+
   private static final Pattern EMBEDDED =
       Pattern.compile(
-          "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!https?:|hsqls?:)|derby:(?!//)|sqlite:|duckdb:).*");
+          "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!https?:|hsqls?:)|derby:(?!//)|sqlite:|duckdb:(?!md:|motherduck:)).*");
   private static final Pattern AUTHORITY =
       Pattern.compile("jdbc:[\\w:-]+?:(?:@?//|@)(?:[^/?;]*@)?([^/?;]*)(.*)");
   private static final Pattern LOOPBACK =
@@ -26,21 +29,28 @@ public record DatabaseHosts(List<String> named) {
   private static final Pattern HOST_PARAMETER =
       Pattern.compile("[?&;](?:pghost|host|servername|failoverpartner)=([^&;]*)");
 
+  /** With one of these parameters, the driver may connect to any host. */
+  private static final Pattern DETOUR =
+      Pattern.compile("[?&;](socketfactory\\w*|service|socksproxyhost|cloudsqlinstance|dnssrv)=");
+
   /** Returns a host of a JDBC URL that is not allowed, or null if the database may be used. */
   @Nullable String refusedHostOf(String url) {
     String lower = url.toLowerCase(Locale.ROOT);
     Matcher authority = AUTHORITY.matcher(lower);
     if (EMBEDDED.matcher(lower).matches()) {
       return null;
-    } else if (!authority.matches()) {
-      return isAllowed("unknown") ? null : "unknown";
+    } else if (!authority.matches() || DETOUR.matcher(lower).find()) {
+      return isAllowed(UNKNOWN) ? null : UNKNOWN;
     }
+    List<String> inParameters =
+        HOST_PARAMETER.matcher(authority.group(2)).results().map(match -> match.group(1)).toList();
     return Stream.concat(
-            Stream.of(authority.group(1)),
-            HOST_PARAMETER.matcher(authority.group(2)).results().map(match -> match.group(1)))
+            Stream.of(authority.group(1))
+                .filter(hosts -> !hosts.isEmpty() || inParameters.isEmpty()),
+            inParameters.stream())
         .flatMap(hosts -> Stream.of(hosts.split(",", -1)))
         .map(address -> address.replaceFirst("(?<!:):\\d+(:\\w+)?$", ""))
-        .map(host -> host.isEmpty() ? "localhost" : host)
+        .map(host -> host.isEmpty() ? UNKNOWN : host)
         .filter(host -> !isAllowed(host))
         .findFirst()
         .orElse(null);

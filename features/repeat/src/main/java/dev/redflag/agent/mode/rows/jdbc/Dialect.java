@@ -14,6 +14,8 @@ enum Dialect {
   /** MySQL, and MariaDB without {@code innodb_snapshot_isolation}. */
   INNODB,
   INNODB_WITH_SNAPSHOT_ISOLATION,
+  SQLITE,
+
   /** A database whose readers may take locks, and wait for writers. */
   OTHER;
 
@@ -33,6 +35,7 @@ enum Dialect {
     return switch (connection.getMetaData().getDatabaseProductName()) {
       case "H2" -> H2;
       case "PostgreSQL" -> POSTGRESQL;
+      case "SQLite" -> SQLITE;
       case "MySQL", "MariaDB" ->
           firstRow(connection, "show variables like 'innodb_snapshot_isolation'").contains("ON")
               ? INNODB_WITH_SNAPSHOT_ISOLATION
@@ -43,9 +46,9 @@ enum Dialect {
 
   /** Returns what an isolation level of {@link Connection} means in this database. */
   Isolation isolationAt(int level) {
-    if (level <= Connection.TRANSACTION_READ_COMMITTED) {
+    if (level <= Connection.TRANSACTION_READ_COMMITTED && this != SQLITE) {
       return Isolation.READ_COMMITTED;
-    } else if (level >= Connection.TRANSACTION_SERIALIZABLE || this == OTHER) {
+    } else if (level >= Connection.TRANSACTION_SERIALIZABLE || !hasIndependentReaders()) {
       return Isolation.SERIALIZABLE;
     }
     return this == INNODB ? Isolation.STALE_QUERIES : Isolation.SNAPSHOT;
@@ -56,17 +59,37 @@ enum Dialect {
     return this == POSTGRESQL;
   }
 
-  /** Returns true unless the storage engine of a table ignores a rollback. */
-  boolean canRollBack(Connection connection, Table table) throws SQLException {
-    if (this != INNODB && this != INNODB_WITH_SNAPSHOT_ISOLATION) {
-      return true;
+  boolean isInnoDb() {
+    return this == INNODB || this == INNODB_WITH_SNAPSHOT_ISOLATION;
+  }
+
+  /** Returns true if readers and writers never wait for each other, and writers lock only rows. */
+  boolean hasIndependentReaders() {
+    return this != SQLITE && this != OTHER;
+  }
+
+  /** Returns true if a rollback to a savepoint does not release the locks taken since then. */
+  boolean keepsLocks() {
+    return isInnoDb() || this == SQLITE;
+  }
+
+  /** Returns true if a statement that fails may hold a lock until the commit. */
+  boolean locksAfterError() {
+    return this != H2 && this != POSTGRESQL;
+  }
+
+  /** Returns true if a statement that finds no row may hold a lock until the commit. */
+  boolean locksWithoutRow(int level) {
+    return !hasIndependentReaders()
+        || (isInnoDb() && level > Connection.TRANSACTION_READ_COMMITTED);
+  }
+
+  /** Returns how a connection writes its strings. */
+  Quoting quotingOf(Connection connection) throws SQLException {
+    if (!isInnoDb()) {
+      return this == SQLITE ? Quoting.SQLITE : Quoting.STANDARD;
     }
-    String query =
-        "select t.engine from information_schema.tables t"
-            + " join information_schema.engines e on e.engine = t.engine"
-            + " where e.transactions <> 'YES' and lower(t.table_name) = ?"
-            + " and (t.table_schema = database() or lower(concat(t.table_schema, '.', t.table_name)) = ?)";
-    return firstRow(connection, query, table.name(), table.qualifiedName()).isEmpty();
+    return Quoting.ofMySql(firstRow(connection, "select @@sql_mode").get(0));
   }
 
   /** Returns the values in the first row of a query's result, or none if it has no row. */

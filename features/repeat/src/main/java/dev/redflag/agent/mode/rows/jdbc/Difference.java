@@ -4,9 +4,14 @@ import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.text.Plural;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,107 +21,165 @@ import org.jspecify.annotations.Nullable;
  *
  * @param column empty if the number of rows differs, or only the outcome of the calls
  * @param before the values that the calls have replaced, or the number of rows
+ * @param once what one call alone leaves
+ * @param duplicates the values that only the overlapping calls give to several rows
  */
 record Difference(
     Table table,
     RowPattern pattern,
     String column,
     List<String> before,
+    List<String> once,
     List<String> inTurn,
     List<String> overlapping,
+    List<String> duplicates,
     boolean isNumeric) {
   private static final int SHOWN_VALUES = 3;
 
   /** Compares two executions. The tables must be as they were before both. */
   static List<Difference> between(Execution overlap, Execution inTurn) throws SQLException {
-    Set<Table> tables = overlap.written();
-    tables.addAll(inTurn.written());
-    // A write that finds no row only in the overlap is a version check or a conditional update.
-    boolean metCondition =
-        overlap.misses.entrySet().stream()
-            .anyMatch(miss -> miss.getValue() > inTurn.misses.getOrDefault(miss.getKey(), 0));
-    List<Difference> differences = new ArrayList<>();
-    for (Table table : tables) {
-      TableImage before = overlap.read(table);
-      Images images =
-          new Images(
-              table,
-              before,
-              inTurn.afterFirst.getOrDefault(table, before),
-              inTurn.afterBoth.getOrDefault(table, before),
-              overlap.afterBoth.getOrDefault(table, before));
-      boolean bothInserted =
-          overlap.first.inserted.contains(table) && overlap.second.inserted.contains(table);
-      if (bothInserted && images.overlapping.rows() > images.inTurn.rows()) {
-        differences.add(images.ofRows(RowPattern.EXTRA_ROW));
-      } else if (!metCondition) {
-        differences.addAll(images.ofValues());
-      }
+    if (overlap.evidence.failsMoreThan(inTurn.evidence)) {
+      return List.of();
     }
+    boolean metCondition = overlap.evidence.missesMoreThan(inTurn.evidence);
     boolean onlyOverlapSucceeds =
         overlap.first.outcome.equals(inTurn.first.outcome)
-            && overlap.second.outcome.equals(inTurn.first.outcome)
             && !inTurn.second.outcome.equals(inTurn.first.outcome);
-    if (onlyOverlapSucceeds && !metCondition) {
-      overlap.first.written.stream()
-          .filter(overlap.second.written::contains)
-          .limit(1)
-          .map(
-              table ->
-                  new Difference(
-                      table, RowPattern.BOTH_SUCCEED, "", List.of(), List.of(), List.of(), false))
-          .forEach(differences::add);
+    List<Difference> differences = new ArrayList<>();
+    for (Table table : overlap.written()) {
+      // A call that was refused makes other writes than the one that was not.
+      Set<Caller.Write> ofBoth = new HashSet<>(overlap.first.written.getOrDefault(table, Set.of()));
+      ofBoth.retainAll(overlap.second.written.getOrDefault(table, Set.of()));
+      TableImage.Change unchanged = table.image().unchanged;
+      Changes changes =
+          new Changes(
+              table,
+              inTurn.afterOne.getOrDefault(table, unchanged),
+              inTurn.afterBoth.getOrDefault(table, unchanged),
+              overlap.afterBoth.getOrDefault(table, unchanged));
+      boolean bothInserted = ofBoth.stream().anyMatch(Caller.Write::inserts);
+      if (bothInserted && changes.overlapping.rows() > changes.inTurn.rows()) {
+        differences.add(changes.ofRows(RowPattern.EXTRA_ROW));
+      } else if (!ofBoth.isEmpty() && !metCondition) {
+        differences.addAll(overlap.loan.inspect(table.database(), changes::ofValues));
+        if (onlyOverlapSucceeds) {
+          differences.add(changes.ofRows(RowPattern.BOTH_SUCCEED));
+        }
+      }
     }
     return differences;
   }
 
-  /** One table before any call, after one call, and after each execution. */
-  private record Images(
-      Table table, TableImage before, TableImage once, TableImage inTurn, TableImage overlapping) {
+  /** What one call, and each execution, has done to a table. */
+  private record Changes(
+      Table table,
+      TableImage.Change once,
+      TableImage.Change inTurn,
+      TableImage.Change overlapping) {
 
     Difference ofRows(RowPattern pattern) {
       return new Difference(
-          table, pattern, "", rowsOf(before), rowsOf(inTurn), rowsOf(overlapping), true);
+          table,
+          pattern,
+          "",
+          rowsOf(table.image().unchanged),
+          rowsOf(once),
+          rowsOf(inTurn),
+          rowsOf(overlapping),
+          List.of(),
+          true);
     }
 
-    private static List<String> rowsOf(TableImage image) {
-      return List.of(Integer.toString(image.rows()));
+    private static List<String> rowsOf(TableImage.Change change) {
+      return List.of(Integer.toString(change.rows()));
     }
 
-    List<Difference> ofValues() {
+    List<Difference> ofValues() throws SQLException {
       if (overlapping.rows() != inTurn.rows()) {
         return List.of(ofRows(RowPattern.LOST_UPDATE));
       }
-      List<Difference> differences = new ArrayList<>();
-      for (String column : before.columns().keySet()) {
-        RowPattern pattern = overlapping.agreesWith(inTurn, column) ? null : patternOf(column);
-        if (pattern != null) {
-          differences.add(
-              new Difference(
-                  table,
-                  pattern,
-                  column,
-                  before.valuesNotIn(once, column),
-                  inTurn.valuesNotIn(before, column),
-                  overlapping.valuesNotIn(before, column),
-                  before.numeric().contains(column)));
-        }
-      }
-      return differences;
+      table.image().readRemovedRows(List.of(once, inTurn, overlapping));
+      return IntStream.range(0, table.image().columns.size())
+          .mapToObj(this::ofColumn)
+          .filter(Objects::nonNull)
+          .toList();
     }
 
-    /** Returns null for a column that has a new value after every call, such as a key. */
-    private @Nullable RowPattern patternOf(String column) {
-      if (overlapping.rows() > before.rows()) {
-        long distinct = Set.copyOf(overlapping.valuesNotIn(before, column)).size();
-        return distinct < Set.copyOf(inTurn.valuesNotIn(before, column)).size()
-            ? RowPattern.DUPLICATE_VALUE
-            : null;
-      } else if (overlapping.agreesWith(once, column)) {
-        return RowPattern.LOST_UPDATE;
+    private @Nullable Difference ofColumn(int index) {
+      TableImage image = table.image();
+      Map<String, Integer> ofOne = image.effectOf(once, index);
+      Map<String, Integer> ofTurns = image.effectOf(inTurn, index);
+      Map<String, Integer> ofOverlap = image.effectOf(overlapping, index);
+      List<String> duplicates =
+          overlapping.rows() > image.unchanged.rows()
+              ? duplicatesIn(index, ofOverlap, ofTurns)
+              : List.of();
+      List<String> replaced = valuesOf(ofOne, -1);
+      RowPattern pattern;
+      if (!duplicates.isEmpty()) {
+        pattern = RowPattern.DUPLICATE_VALUE;
+      } else if (ofOverlap.equals(ofTurns)
+          || (overlapping.removed().isEmpty() && inTurn.removed().isEmpty())) {
+        return null; // New rows may rightly have new values, such as keys.
+      } else {
+        pattern = ofTurns.equals(ofOne) ? RowPattern.REPEATED_UPDATE : RowPattern.LOST_UPDATE;
       }
-      return inTurn.agreesWith(once, column) ? RowPattern.REPEATED_UPDATE : null;
+      TableImage.Column column = image.columns.get(index);
+      return new Difference(
+          table,
+          pattern,
+          column.name(),
+          replaced,
+          valuesOf(ofOne, 1),
+          valuesOf(ofTurns, 1),
+          valuesOf(ofOverlap, 1),
+          duplicates,
+          column.isNumeric());
     }
+
+    private List<String> duplicatesIn(
+        int column, Map<String, Integer> ofOverlap, Map<String, Integer> ofTurns) {
+      Set<String> seen = new HashSet<>();
+      return overlapping.added().stream()
+          .map(row -> row.get(column))
+          .filter(value -> !seen.add(value))
+          .filter(
+              value ->
+                  ofOverlap.getOrDefault(value, 0) > Math.max(0, ofTurns.getOrDefault(value, 0)))
+          .distinct()
+          .sorted()
+          .toList();
+    }
+  }
+
+  /**
+   * Returns the values that an effect adds, or removes if the sign is negative, with repetitions.
+   */
+  private static List<String> valuesOf(Map<String, Integer> effect, int sign) {
+    return effect.entrySet().stream()
+        .flatMap(
+            value ->
+                Collections.nCopies(Math.max(0, sign * value.getValue()), value.getKey()).stream())
+        .toList();
+  }
+
+  /**
+   * Returns true if the call that ended first in an overlap has left other values than the first
+   * call in turn. Both have read the same rows, so these values have another source.
+   */
+  boolean dependsOnMemory(Execution overlap) throws SQLException {
+    TableImage.Change alone = overlap.afterOne.get(table);
+    if (alone == null || column.isEmpty()) {
+      return alone != null && !Changes.rowsOf(alone).equals(once);
+    }
+    TableImage image = table.image();
+    int index = image.columns.stream().map(TableImage.Column::name).toList().indexOf(column);
+    return overlap.loan.inspect(
+        table.database(),
+        () -> {
+          image.readRemovedRows(List.of(alone));
+          return !valuesOf(image.effectOf(alone, index), 1).equals(once);
+        });
   }
 
   /** Returns the sentences that compare the two executions. */

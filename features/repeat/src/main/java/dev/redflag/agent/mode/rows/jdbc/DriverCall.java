@@ -5,9 +5,9 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Work that uses a real connection. */
-interface DriverCall {
-  @Nullable Object run() throws SQLException;
+/** Calls drivers by reflection. */
+final class DriverCall {
+  private DriverCall() {}
 
   /** Calls a method of a JDBC interface. Its exceptions pass unchanged. */
   static @Nullable Object invoke(Object target, Method method, @Nullable Object[] arguments)

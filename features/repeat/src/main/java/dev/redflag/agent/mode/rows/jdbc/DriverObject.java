@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 record DriverObject(Object real, VirtualConnection connection, @Nullable Statement statement)
     implements InvocationHandler {
+  /** Through such an interface, a call could write or commit unnoticed. */
+  static final String OWN_INTERFACE = "it uses an interface of the driver other than JDBC";
+
   private static final Set<String> ROW_UPDATES = Set.of("insertRow", "updateRow", "deleteRow");
 
   /** Returns a proxy with one interface of JDBC. */
@@ -31,7 +35,12 @@ record DriverObject(Object real, VirtualConnection connection, @Nullable Stateme
       case "hashCode" -> System.identityHashCode(proxy);
       case "toString" -> "rehearsed " + proxy.getClass().getInterfaces()[0].getSimpleName();
       case "unwrap" ->
-          (arguments[0] instanceof Class<?> type && type.isInstance(proxy)) ? proxy : null;
+          (arguments[0] instanceof Class<?> type
+                  && type.getPackageName().equals("java.sql")
+                  && type.isInstance(proxy))
+              ? proxy
+              : null;
+
       default -> null;
     };
   }
@@ -44,11 +53,14 @@ record DriverObject(Object real, VirtualConnection connection, @Nullable Stateme
     if (ROW_UPDATES.contains(method.getName())) {
       throw connection.loan.stop("it writes through a result set");
     }
-    return answer == null ? HookSwitch.withoutHooks(() -> call(method, arguments)) : answer;
+    return answer == null ? Hidden.call(() -> call(method, arguments)) : answer;
   }
 
   /** Calls the real object, and wraps what it returns. The hooks are off. */
   @Nullable Object call(Method method, @Nullable Object[] arguments) throws SQLException {
+    if (method.getName().equals("unwrap")) {
+      throw connection.loan.stop(OWN_INTERFACE);
+    }
     synchronized (connection.database) {
       return wrap(method.getReturnType(), DriverCall.invoke(real, method, unwrap(arguments)));
     }

@@ -1,9 +1,14 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.analysis.rows.RowRace;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +30,9 @@ public final class Execution {
    * is not far if the first holds a lock of the program. The first may release that lock before it
    * commits, and the second would then read the old rows. So the first call's queries are executed
    * once more before it writes, and the second call may take those answers until the commit.
+   *
+   * The first call may also pause with new rows that it has not committed. Such an execution counts
+   * only if no statement of the second call could see those rows, or would wait for their locks.
    */
 
   /** What an execution needs to know about the rehearsed method. */
@@ -42,10 +50,16 @@ public final class Execution {
     boolean hasTimeLimits();
   }
 
-  /** A step for the report, and its text if it is a query that the report may leave out. */
-  record Logged(RowRace.Step step, String query) {}
+  /** A step for the report, and what it reads if it is a query. */
+  record Logged(RowRace.Step step, @Nullable Reach query) {}
 
-  private static final int MAX_LOGGED = 2_000;
+  /** A query of the first call before its pause. */
+  record Check(Command command, Reach reach) {}
+
+  static final String INSIDE_WRITES =
+      "it reads after a write of the same transaction, where two calls on one connection cannot overlap";
+
+  private static final int MAX_LOGGED = 1_000;
   private static final int NEVER = -1;
 
   final Loan loan;
@@ -54,46 +68,49 @@ public final class Execution {
   final Caller second;
   final List<Logged> log = new ArrayList<>();
 
-  /** By statement, how often an update or a delete has found no row. */
-  final Map<String, Integer> misses = new HashMap<>();
+  final Evidence evidence = new Evidence();
+  final PausePoints pausePoints;
+  final List<Check> checks = new ArrayList<>();
 
-  /** The tables that were written, after the first call if they run in turn, and after both. */
-  final Map<Table, TableImage> afterFirst = new HashMap<>();
+  /** What one call alone has done to the tables, and what both have done. */
+  final Map<Table, TableImage.Change> afterOne = new HashMap<>();
 
-  final Map<Table, TableImage> afterBoth = new HashMap<>();
-
-  /** Whether a call has written after reading rows that its snapshot would not have had. */
-  boolean hasLeftSnapshot;
+  final Map<Table, TableImage.Change> afterBoth = new HashMap<>();
 
   /** Whether the second call has read while the first had released a lock but not committed. */
   boolean hasReadBeforeCommit;
 
   private final Subject subject;
-  private final int pauseAt;
+
   private final Map<Object, Command.Answer> answers = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Boolean> lastCommit = CompletableFuture.completedFuture(true);
-  private int pausePoints;
-  private boolean hasReadBeforePause;
-  private boolean wasRefused;
+  private boolean isBesideNewRows;
+
+  /** The result sets of the first call, in a database where an open one keeps writers out. */
+  private final List<ResultSet> cursors = new ArrayList<>();
 
   private Execution(Loan loan, Subject subject, int pauseAt) {
     this.loan = loan;
     this.subject = subject;
-    this.pauseAt = pauseAt;
+    this.pausePoints = new PausePoints(pauseAt);
     this.schedule = new CallSchedule(loan, subject.hasTimeLimits());
     this.first = new Caller(1, this, subject.newCall());
     this.second = new Caller(2, this, subject.newCall());
   }
 
   /**
-   * Overlaps two calls, and rolls them back. If the first call does not pause, there is no second.
+   * Overlaps two calls, and rolls them back. If the first call neither pauses nor writes, there is
+   * no second.
    *
-   * @param pauseAt the index of the first call's {@linkplain #pausePoints pause point}
+   * @param pauseAt the index of one of the first call's {@link PausePoints}
+   * @param readsAfterOne whether to read the tables that only the second call has written, when it
+   *     has ended
    * @throws SQLException if the rehearsal was stopped
    */
-  static Execution overlapping(Loan loan, Subject subject, int pauseAt) throws SQLException {
+  static Execution overlapping(Loan loan, Subject subject, int pauseAt, boolean readsAfterOne)
+      throws SQLException {
     Execution execution = new Execution(loan, subject, pauseAt);
-    execution.play(execution::overlap);
+    execution.play(() -> execution.overlap(readsAfterOne));
     return execution;
   }
 
@@ -107,7 +124,7 @@ public final class Execution {
   private void play(SqlSupplier<Boolean> calls) throws SQLException {
     try {
       if (calls.get()) {
-        readTables(afterBoth);
+        readTables(written(), afterBoth);
       }
     } finally {
       for (Caller caller : List.of(first, second)) {
@@ -122,27 +139,39 @@ public final class Execution {
   }
 
   /** Returns true if the tables are worth reading. */
-  private boolean overlap() throws SQLException {
+  private boolean overlap(boolean readsAfterOne) throws SQLException {
     first.thread.start();
     give(first, null);
-    if (first.hasEnded) {
+    if (first.hasEnded && first.written.isEmpty()) {
       join(first);
       second.hasEnded = true;
       return false;
     }
+    Set<Table> ofFirst = new HashSet<>(first.written.keySet());
+    first.allTransactions().forEach(transaction -> ofFirst.addAll(transaction.writtenTables()));
     second.thread.start();
+    give(second, first);
+    if (readsAfterOne && second.hasEnded) {
+      readTables(
+          second.written.keySet().stream().filter(table -> !ofFirst.contains(table)).toList(),
+          afterOne);
+    }
+
     while (!first.hasEnded || !second.hasEnded) {
-      give(second, first);
       give(first, second);
+      give(second, first);
     }
     join(first);
     join(second);
+    if (!pausePoints.excludes(second.conditions)) {
+      evidence.addGap(INSIDE_WRITES);
+    }
     return mayDiffer();
   }
 
   private boolean alternate() throws SQLException {
     for (Caller caller : List.of(first, second)) {
-      readTables(afterFirst);
+      readTables(written(), afterOne);
       caller.thread.start();
       while (!caller.hasEnded) {
         give(caller, null);
@@ -153,7 +182,7 @@ public final class Execution {
   }
 
   private void give(Caller caller, @Nullable Caller rival) throws SQLException {
-    HookSwitch.withoutHooks(
+    Hidden.call(
         () -> {
           schedule.run(caller, rival != null && !rival.hasEnded);
           return true;
@@ -178,42 +207,35 @@ public final class Execution {
     }
   }
 
-  private void readTables(Map<Table, TableImage> images) throws SQLException {
-    for (Table table : written()) {
-      images.put(table, read(table));
+  private void readTables(Collection<Table> tables, Map<Table, TableImage.Change> changes)
+      throws SQLException {
+    for (Table table : tables) {
+      changes.put(table, loan.inspect(table.database(), () -> table.image().readChange()));
     }
-  }
-
-  TableImage read(Table table) throws SQLException {
-    TableImage image = table.database().read(table);
-    if (image == null) {
-      throw loan.stop("a table that it writes has more than " + TableImage.MAX_ROWS + " rows");
-    }
-    return image;
   }
 
   /** Returns the tables in which a call has committed a write. */
   Set<Table> written() {
-    Set<Table> tables = new LinkedHashSet<>(first.written);
-    tables.addAll(second.written);
+    Set<Table> tables = new LinkedHashSet<>(first.written.keySet());
+    tables.addAll(second.written.keySet());
     return tables;
   }
 
   /**
-   * Returns the number of places at which the first call could pause: before its first lock, and
-   * before the first lock of each later transaction that follows a query.
+   * Returns false if the overlap was equivalent to calls in turn, or if the database or the program
+   * has refused one call.
    */
-  int pausePoints() {
-    return pausePoints;
+  boolean mayDiffer() {
+    return pausePoints.hasPaused()
+        && !evidence.wasRefused()
+        && first.outcome.succeeded()
+        && first.outcome.equals(second.outcome)
+        && !Collections.disjoint(first.written.keySet(), second.written.keySet());
   }
 
-  /** Returns false if the overlap was equivalent to calls in turn, or the database prevented it. */
-  boolean mayDiffer() {
-    return hasReadBeforePause
-        && !wasRefused
-        && first.outcome.succeeded()
-        && second.outcome.succeeded()
-        && !written().isEmpty();
+  /** Returns true if the first call has paused with rows that it had not committed. */
+  boolean isBesideNewRows() {
+    return isBesideNewRows;
   }
 
   private Caller otherThan(Caller caller) {
@@ -223,44 +245,53 @@ public final class Execution {
   /**
    * Waits until a call may execute a statement. The call must then leave the schedule.
    *
-   * @param query the statement if it takes no lock
-   * @param hidesWrites whether the other call could still read the old rows afterwards
-   * @return the answer to use, if the query must not see the other call's uncommitted writes
+   * @return the answer to use, if a query must not see the other call's uncommitted writes
    */
-  Command.@Nullable Answer enter(Caller caller, @Nullable Command query, boolean hidesWrites)
+  Command.@Nullable Answer enter(Transaction transaction, Command command, boolean locks)
       throws SQLException {
+    Caller caller = transaction.caller;
     Caller other = otherThan(caller);
-    boolean isFirstLock = query == null && !caller.holdsLocks();
-    boolean pauses = isFirstLock && caller.equals(first) && reachesPause();
+    boolean pauses =
+        locks && caller.equals(first) && pausePoints.tryPause(command.sql(), caller.heldLocks());
     if (pauses) {
+      isBesideNewRows = caller.holdsLocks();
+      checkCursors();
       schedule.pass(caller);
     }
+    // Calls that share a connection see each other's uncommitted writes in production too.
+    boolean mayTakeAnswer = !locks && !other.transactions.containsKey(transaction.connection);
     schedule.enter(
-        caller, () -> !other.holdsLocks() || (query != null && answers.containsKey(query.key())));
-    if (pauses && hidesWrites && !other.hasEnded) {
-      prepareAnswers();
-    } else if (query != null && other.holdsLocks()) {
+        caller,
+        () ->
+            !other.holdsLocks()
+                || isBesideNewRows
+                || (mayTakeAnswer && answers.containsKey(command.key())));
+    if (isBesideNewRows) {
+      return null;
+    } else if (pauses && !other.hasEnded) {
+      if (!transaction.state.autoCommit && transaction.database.dialect.hasIndependentReaders()) {
+        prepareAnswers();
+      }
+    } else if (other.holdsLocks()) {
       hasReadBeforeCommit = true;
-      return answers.remove(query.key());
+      return answers.remove(command.key());
     }
     return null;
   }
 
-  private boolean reachesPause() {
-    boolean hasRead = first.queries.stream().anyMatch(query -> query.sql().kind() == Sql.Kind.READ);
-    if (pausePoints > 0 && !hasRead) {
-      return false;
+  private void checkCursors() throws SQLException {
+    for (ResultSet cursor : cursors) {
+      if (!cursor.isClosed()) {
+        evidence.addDoubt("a result set is still open, which may keep other writers out of SQLite");
+      }
     }
-    boolean pauses = pausePoints++ == pauseAt;
-    hasReadBeforePause |= pauses && hasRead;
-    return pauses;
   }
 
   private void prepareAnswers() {
     for (Command query : first.queries) {
       SqlSupplier<Command.Answer> again = query.again();
       try {
-        if (again != null) {
+        if (again != null && !query.sql().locks()) {
           answers.put(query.key(), again.get());
         }
       } catch (SQLException e) {
@@ -277,31 +308,73 @@ public final class Execution {
     schedule.enter(caller, () -> true);
   }
 
-  /** Records a statement or a batch that has succeeded. */
-  void onResult(Caller caller, List<Command> commands, Command.Answer answer) throws SQLException {
-    long[] counts = VirtualStatement.updateCountsOf(answer);
-    for (int i = 0; i < commands.size(); i++) {
-      Command command = commands.get(i);
-      Sql sql = command.sql();
-      if (sql.writes() && i < counts.length && counts[i] == 0) {
-        misses.merge(sql.bare(), 1, Integer::sum);
-      } else if (sql.kind() == Sql.Kind.LOCK) {
-        HookSwitch.withHooks(lastCommit::join); // A row lock may also protect the program's state.
-      } else if (!sql.locks()) {
-        caller.queries.add(command);
-      }
-      if (sql.kind() != Sql.Kind.VALUE) {
-        addStep(
-            caller,
-            command.text(subject.showsValues()),
-            sql.kind() == Sql.Kind.READ ? sql.bare() : "");
+  /** Checks that a statement would run alike on a second connection. */
+  void beforeStatement(Transaction transaction, Command command, Reach reach) throws SQLException {
+    Caller caller = transaction.caller;
+    if (reach.locks()) {
+      caller.conditions.add(HeldLocks.conditionOf(transaction.database, command));
+    }
+    if (isBesideNewRows && !evidence.wasRefused()) {
+      for (HeldLocks held : otherThan(caller).heldLocks()) {
+        if (caller.equals(first) || !held.isInvisibleTo(command.sql(), reach, loan)) {
+          evidence.addGap(INSIDE_WRITES);
+          evidence.refuse();
+        }
       }
     }
   }
 
-  /** Records that the database has refused a statement, or would have at a stricter level. */
-  void onFailure() {
-    wasRefused = true;
+  /**
+   * Records a statement that has succeeded.
+   *
+   * @param count the number of rows that it has written or locked; negative if that is unknown
+   * @param locks whether it holds a lock now
+   */
+  void onResult(Transaction transaction, Command command, Reach reach, long count, boolean locks)
+      throws SQLException {
+    Caller caller = transaction.caller;
+    Sql sql = command.sql();
+    evidence.addResult(sql, reach, count, transaction.database.dialect);
+    if (sql.inserts() && count == 0) {
+      refuseBesideNewRows(caller);
+    }
+    boolean reads = !locks && (sql.kind() != Sql.Kind.VALUE || !reach.function().isEmpty());
+    if (locks && !sql.writes()) {
+      Hidden.reveal(lastCommit::join); // A row lock may also protect the program's state.
+    } else if (!locks) {
+      caller.queries.add(command);
+    }
+    if (reads && caller.equals(first)) {
+      pausePoints.onRead();
+      if (!pausePoints.hasPaused() && checks.size() < MAX_LOGGED) {
+        checks.add(new Check(command, reach));
+      }
+    }
+    if (reads || locks) {
+      addStep(caller, command, reads ? reach : null);
+    }
+  }
+
+  /** Notes the results that a statement has handed to the program. */
+  void onAnswer(Caller caller, Command.Answer answer, LentDatabase database) {
+    if (database.dialect == Dialect.SQLITE
+        && caller.equals(first)
+        && answer.result() instanceof ResultSet cursor) {
+      cursors.add(cursor);
+    }
+  }
+
+  /** Records that the database has refused a statement. */
+  void onFailure(Caller caller, Sql sql) {
+    evidence.addFailure(sql);
+    refuseBesideNewRows(caller);
+  }
+
+  /** An insert that meets an uncommitted key would wait for the other call's commit. */
+  private void refuseBesideNewRows(Caller caller) {
+    if (otherThan(caller).holdsLocks()) {
+      evidence.refuse();
+    }
   }
 
   void onCommit(Caller caller, Set<Table> tables, boolean isImplicit) throws SQLException {
@@ -309,17 +382,28 @@ public final class Execution {
     caller.queries.clear();
     otherThan(caller).allTransactions().forEach(other -> other.onOtherCommit(tables));
     CompletableFuture<Boolean> commit = new CompletableFuture<>();
-    HookSwitch.withHooks(() -> commit.complete(true));
+    Hidden.reveal(() -> commit.complete(true));
     lastCommit = commit;
     if (!isImplicit) {
-      addStep(caller, "commit", "");
+      addStep(caller, "commit", null);
     }
   }
 
-  /** Adds a step to the report, given its text if it is a query that the report may leave out. */
-  void addStep(Caller caller, String sql, String query) {
-    if (log.size() < MAX_LOGGED) {
+  private void addStep(Caller caller, Command command, @Nullable Reach query) {
+    if (hasRoomFor(caller)) {
+      addStep(caller, command.text(subject.showsValues()), query);
+    }
+  }
+
+  /** Adds a step to the report, given what it reads if it is a query. */
+  void addStep(Caller caller, String sql, @Nullable Reach query) {
+    if (hasRoomFor(caller)) {
+      caller.loggedSteps++;
       log.add(new Logged(new RowRace.Step(caller.number, sql, subject.location()), query));
     }
+  }
+
+  private static boolean hasRoomFor(Caller caller) {
+    return caller.loggedSteps < MAX_LOGGED;
   }
 }

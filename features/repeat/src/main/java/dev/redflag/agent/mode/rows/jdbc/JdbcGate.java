@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.reflect.Method;
 import java.redflag.RowHook;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -43,13 +45,15 @@ public final class JdbcGate {
       Pattern.compile(
           ".*(\\.<clinit>|\\.JdbcIsolationDelegate\\.\\w+|\\.DefaultSingletonBeanRegistry\\.getSingleton)");
 
-  private static final Pattern SCHEMA_GENERATOR =
-      Pattern.compile(
-          "org\\.(hibernate\\.tool|eclipse\\.persistence\\.tools\\.schemaframework)\\..*");
+  /** How a pool prepares or checks a connection. It reads no table, and calls no function. */
+  private static final Pattern CONNECTION_CHECK =
+      Sql.keywords(
+          "\\s*(/\\* ping \\*/\\s*)?((select|values)\\s+1(\\s+from\\s+dual)?|(set|show)\\s[^;(]*)?[\\s;]*");
 
   private final DatabaseHosts hosts;
   private final Rehearsers rehearsers;
-  private final OpenTransactions transactions = new OpenTransactions();
+  private final ProgramStatements program;
+  private final RunningWrites runningWrites = new RunningWrites();
   private final Map<String, Optional<Method>> methods = new ConcurrentHashMap<>();
 
   /** The threads that use real connections on behalf of a rehearsal. */
@@ -57,9 +61,15 @@ public final class JdbcGate {
 
   private volatile @Nullable Loan current;
   private volatile boolean hasSeenConnection;
-  private volatile boolean hasGeneratedSchema;
 
-  public JdbcGate(DatabaseHosts hosts, Rehearsers rehearsers) {
+  /**
+   * Creates the gate.
+   *
+   * @param onWrite is called by each thread that writes outside a rehearsal, with the name of the
+   *     table for an insert, and else with an empty text
+   */
+  public JdbcGate(DatabaseHosts hosts, Rehearsers rehearsers, Consumer<String> onWrite) {
+    this.program = new ProgramStatements(onWrite);
     this.hosts = hosts;
     this.rehearsers = rehearsers;
   }
@@ -71,19 +81,26 @@ public final class JdbcGate {
 
   /** Returns true if a persistence framework has created tables from the program's classes. */
   public boolean hasGeneratedSchema() {
-    return hasGeneratedSchema;
+    return program.hasGeneratedSchema;
+  }
+
+  /** Returns true if the program has taken a value from a sequence. */
+  public boolean hasUsedSequence() {
+    return program.hasUsedSequence;
   }
 
   /**
    * Starts a rehearsal in the current thread, which must {@link #end} it. There is one at a time.
    */
-  public Loan begin() {
+  public Loan begin(TestTransaction relation) {
     direct.add(Thread.currentThread());
-    Loan loan =
-        new Loan(
-            hosts,
-            transactions.ofCurrentThread().stream().filter(JdbcGate::isInTransaction).toList());
+    List<Connection> ofTest =
+        program.transactions.ofCurrentThread().stream()
+            .filter(ProgramStatements::isInTransaction)
+            .toList();
+    Loan loan = new Loan(hosts, ofTest, relation, program.transactions::isEmpty);
     current = loan;
+    Hidden.run(runningWrites::awaitOthers);
     return loan;
   }
 
@@ -92,19 +109,12 @@ public final class JdbcGate {
     try {
       loan.end();
     } finally {
+      program.hasUsedSequence = program.hasUsedSequence || loan.hasUsedSequence;
       direct.remove(Thread.currentThread());
       synchronized (this) {
         current = null;
         notifyAll();
       }
-    }
-  }
-
-  private static boolean isInTransaction(Connection connection) {
-    try {
-      return !connection.isClosed() && !connection.getAutoCommit();
-    } catch (SQLException | RuntimeException e) {
-      return false;
     }
   }
 
@@ -118,13 +128,13 @@ public final class JdbcGate {
     if (Threads.current().inRuntime) {
       return RowHook.PROCEED;
     }
-    return HookSwitch.withoutHooks(
+    return Hidden.call(
         () -> {
           Caller caller = Caller.current();
           if (direct.contains(Thread.currentThread())) {
             return RowHook.PROCEED;
           } else if (caller == null) {
-            observe(receiver, signature.substring(0, signature.indexOf('(')), arguments);
+            observe(receiver, nameOf(signature), arguments);
             return RowHook.PROCEED;
           }
           return divert(caller.execution.loan, receiver, signature, arguments);
@@ -135,9 +145,14 @@ public final class JdbcGate {
       Loan loan, Object receiver, String signature, @Nullable Object[] arguments)
       throws SQLException {
     if (isOnStack(ONE_TIME_CODE) && !isLent(loan, receiver)) {
+      if (receiver instanceof Connection real) {
+        program.onConnectionCall(real, nameOf(signature), arguments);
+      }
       return RowHook.PROCEED;
     } else if (receiver instanceof Statement) {
       throw loan.stop("it uses a statement that was created before the call");
+    } else if (isOwnInterface(receiver)) {
+      throw loan.stop(DriverObject.OWN_INTERFACE);
     }
     Method method = methods.computeIfAbsent(signature, JdbcGate::find).orElse(null);
     if (method == null || !method.getDeclaringClass().isInstance(receiver)) {
@@ -151,6 +166,10 @@ public final class JdbcGate {
     Loan.Source source = loan.open(List.of(receiver, Arrays.asList(arguments)), opener);
     hasSeenConnection = true;
     return new VirtualConnection(loan, source, opener).visible;
+  }
+
+  private static String nameOf(String signature) {
+    return signature.substring(0, signature.indexOf('('));
   }
 
   private static Optional<Method> find(String signature) {
@@ -169,7 +188,7 @@ public final class JdbcGate {
           rehearsers.outside(
               () ->
                   Objects.requireNonNull(
-                      HookSwitch.withHooks(() -> DriverCall.invoke(source, method, arguments))));
+                      Hidden.reveal(() -> DriverCall.invoke(source, method, arguments))));
     } catch (SQLException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
@@ -181,58 +200,76 @@ public final class JdbcGate {
     }
   }
 
+  private static boolean isOwnInterface(Object receiver) {
+    return !(receiver instanceof Connection
+        || receiver instanceof Statement
+        || receiver instanceof DataSource
+        || receiver instanceof Driver);
+  }
+
   /** Handles a call by a thread that makes no rehearsed call. */
   private void observe(Object receiver, String method, @Nullable Object[] arguments)
       throws SQLException {
-    if (!(receiver instanceof Connection) && !(receiver instanceof Statement)) {
+    if (receiver instanceof DataSource || receiver instanceof Driver) {
       return;
     }
     hasSeenConnection = true;
     String text = (arguments.length > 0 && arguments[0] instanceof String sql) ? sql : null;
-    Loan loan = current;
-    if (rehearsers.includeCurrentThread() && mayWrite(text)) {
-      throw new SQLException("Redflag has refused a write by a task that a rehearsed call started");
-    } else if (loan != null
-        && (method.equals("commit") || mayWrite(text) || isLent(loan, receiver))) {
+    if (rehearsers.includeCurrentThread() && !(receiver instanceof Connection)) {
+      admitOfTask(text, current);
+    }
+    boolean mayChange =
+        isOwnInterface(receiver)
+            || program.mayCommit(receiver, method)
+            || program.mayChange(method, text);
+    if (mayChange) {
+      runningWrites.add(method); // A rehearsal that starts now sees this, or is seen below.
+    }
+    for (Loan loan = current;
+        loan != null && (mayChange || isLent(loan, receiver));
+        loan = current) {
+      runningWrites.remove();
       awaitEnd(loan);
+      runningWrites.add(method);
     }
+
     if (receiver instanceof Connection connection) {
-      follow(connection, method, arguments);
-    } else if (text != null && text.stripLeading().regionMatches(true, 0, "create table", 0, 12)) {
-      hasGeneratedSchema = hasGeneratedSchema || isOnStack(SCHEMA_GENERATOR);
+      program.onConnectionCall(connection, method, arguments);
+    } else if (receiver instanceof Statement statement) {
+      program.onExecution(statement, method, text);
+    } else {
+      program.onOwnInterface(receiver);
     }
   }
 
-  private void follow(Connection connection, String method, @Nullable Object[] arguments)
-      throws SQLException {
-    boolean ends =
-        switch (method) {
-          case "commit", "close", "abort" -> true;
-          case "rollback" -> arguments.length == 0;
-          case "setAutoCommit" -> Boolean.TRUE.equals(arguments[0]);
-          default -> false;
-        };
-    if (ends) {
-      transactions.remove(connection);
-    } else if ((method.startsWith("prepare") || method.equals("createStatement"))
-        && Boolean.TRUE.equals(HookSwitch.withHooks(() -> isInTransaction(connection)))) {
-      transactions.add(connection);
+  /** Even a query may write, so a task may only open and check connections, as a pool does. */
+  private static void admitOfTask(@Nullable String text, @Nullable Loan loan) throws SQLException {
+    if ((text != null && CONNECTION_CHECK.matcher(text).matches()) || isInsideDriver()) {
+      return;
+    } else if (loan != null) {
+      loan.hasRefusedTask = true;
     }
+    throw new SQLException(
+        "Redflag has refused a statement of a task that a rehearsed call started");
   }
 
-  private static boolean mayWrite(@Nullable String text) {
-    Sql sql = text == null ? null : Sql.of(text);
-    return sql != null && (sql.writes() || sql.kind() == Sql.Kind.OTHER);
+  private static boolean isInsideDriver() {
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(
+            frames ->
+                frames.anyMatch(
+                    frame ->
+                        Driver.class.isAssignableFrom(frame.getDeclaringClass())
+                            || (Connection.class.isAssignableFrom(frame.getDeclaringClass())
+                                && frame.getMethodName().matches("<init>|isValid"))));
   }
 
   private static boolean isLent(Loan loan, Object receiver) {
-    try {
-      Object connection =
-          receiver instanceof Statement statement ? statement.getConnection() : receiver;
-      return connection instanceof Connection real && loan.uses(real);
-    } catch (SQLException e) {
-      return false; // The statement is closed.
-    }
+    Object connection =
+        receiver instanceof Statement statement
+            ? ProgramStatements.connectionOf(statement)
+            : receiver;
+    return connection instanceof Connection real && loan.uses(real);
   }
 
   private synchronized void awaitEnd(Loan loan) {
@@ -249,7 +286,7 @@ public final class JdbcGate {
     }
   }
 
-  private static boolean isOnStack(Pattern method) {
+  static boolean isOnStack(Pattern method) {
     return StackWalker.getInstance()
         .walk(
             frames ->

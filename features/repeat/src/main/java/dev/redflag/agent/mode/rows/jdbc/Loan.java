@@ -1,12 +1,15 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.text.Excerpt;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The real connections of one rehearsal, one per database. Safe for use by several threads. */
@@ -14,22 +17,40 @@ public final class Loan {
   /** A database, and the settings with which the program's connections to it start. */
   record Source(LentDatabase database, boolean autoCommit, int isolation) {}
 
+  static final String LEAVES_LOCKS =
+      "it starts a second transaction, which would wait for locks that the database keeps in the first after a rollback";
+
   private final DatabaseHosts hosts;
   private final List<Connection> ofTest;
+  private final TestTransaction relation;
+  private final BooleanSupplier isProgramIdle;
+
   private final Map<Object, Source> sources = new ConcurrentHashMap<>();
   private final List<LentDatabase> databases = new CopyOnWriteArrayList<>();
   private volatile @Nullable String stopReason;
   private volatile boolean isOver;
+
+  /** Whether a task that a call has started was refused a statement. */
+  volatile boolean hasRefusedTask;
+
+  volatile boolean hasUsedSequence;
 
   /**
    * Creates a loan without a connection.
    *
    * @param ofTest the connections on which the test has an open transaction, the preferred one
    *     first
+   * @param isProgramIdle whether no thread has an open transaction
    */
-  Loan(DatabaseHosts hosts, List<Connection> ofTest) {
+  Loan(
+      DatabaseHosts hosts,
+      List<Connection> ofTest,
+      TestTransaction relation,
+      BooleanSupplier isProgramIdle) {
     this.hosts = hosts;
     this.ofTest = ofTest;
+    this.relation = relation;
+    this.isProgramIdle = isProgramIdle;
   }
 
   /** Returns the source with this key, and opens a real connection at its first use. */
@@ -53,14 +74,20 @@ public final class Loan {
   Source borrow(Connection kept) throws SQLException {
     check();
     Source known = sources.get(kept);
-    return known == null ? add(kept, kept, LentDatabase.Origin.BORROWED) : known;
+    LentDatabase.Origin origin =
+        isProgramIdle.getAsBoolean() ? LentDatabase.Origin.IDLE : LentDatabase.Origin.BORROWED;
+    return known == null ? add(kept, kept, origin) : known;
   }
 
   private synchronized Source add(Object key, Connection connection, LentDatabase.Origin origin)
       throws SQLException {
     check();
     String host = hosts.refusedHostOf(String.valueOf(connection.getMetaData().getURL()));
-    if (host != null) {
+    if (DatabaseHosts.UNKNOWN.equals(host)) {
+      throw stop(
+          "the database's URL does not show its host, and the option row-hosts does not name "
+              + Excerpt.quoted(host));
+    } else if (host != null) {
       throw stop(
           "the database's host " + Excerpt.quoted(host) + " is not named in the option row-hosts");
     } else if (!connection.getMetaData().supportsSavepoints()) {
@@ -81,14 +108,30 @@ public final class Loan {
         return database;
       }
     }
-    LentDatabase lent = null;
-    for (Connection withTestData : ofTest) {
-      if (lent == null && LentDatabase.addressOf(withTestData).equals(address)) {
-        lent = new LentDatabase(withTestData, address, LentDatabase.Origin.BORROWED);
+    Connection withTestData = null;
+    for (Connection candidate : ofTest) {
+      if (withTestData == null && LentDatabase.addressOf(candidate).equals(address)) {
+        withTestData = candidate;
       }
     }
-    lent = lent == null ? new LentDatabase(connection, address, origin) : lent;
+    if (withTestData != null
+        && relation != TestTransaction.JOINED
+        && Dialect.of(withTestData).keepsLocks()) {
+      if (relation == TestTransaction.PARTLY_JOINED) {
+        throw stop(LEAVES_LOCKS);
+      }
+      withTestData = null; // The real call would wait for the locks that a rehearsal left there.
+    }
+    LentDatabase lent =
+        withTestData == null
+            ? new LentDatabase(connection, address, origin)
+            : new LentDatabase(withTestData, address, LentDatabase.Origin.BORROWED);
     databases.add(lent);
+    try {
+      lent.begin();
+    } catch (SQLException e) {
+      throw stop("the database refused a savepoint");
+    }
     return lent;
   }
 
@@ -110,6 +153,19 @@ public final class Loan {
     return new SQLException("Redflag has stopped this rehearsal, because " + stopReason);
   }
 
+  /** Runs the rehearsal's own queries. Their failure stops it, and never reaches the program. */
+  <T> T inspect(LentDatabase database, SqlSupplier<T> queries) throws SQLException {
+    check();
+    try {
+      return Hidden.call(() -> database.execute(queries));
+    } catch (TableImage.TooLarge e) {
+      throw stop(String.valueOf(e.getMessage()));
+    } catch (SQLException e) {
+      throw stop(
+          "the database refused to show a table that it uses (SQLSTATE " + e.getSQLState() + ")");
+    }
+  }
+
   /** Returns why the rehearsal was stopped, as a clause, or null if it was not. */
   public @Nullable String stopReason() {
     return stopReason;
@@ -120,6 +176,15 @@ public final class Loan {
     if (stopReason != null || isOver) {
       throw stop("it has ended");
     }
+  }
+
+  /** Returns what shows that the rehearsal may not have been undone, as a clause, or null. */
+  public @Nullable String damage() {
+    return databases.stream()
+        .map(LentDatabase::damage)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   boolean isOver() {
@@ -142,6 +207,10 @@ public final class Loan {
       } catch (SQLException | RuntimeException e) {
         stop("its connection failed (" + e.getClass().getSimpleName() + ")");
       }
+    }
+    String damage = damage();
+    if (damage != null) {
+      stopReason = damage;
     }
   }
 }

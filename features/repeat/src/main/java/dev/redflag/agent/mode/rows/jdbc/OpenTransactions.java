@@ -14,7 +14,7 @@ final class OpenTransactions {
   /** The latest use comes first. A pool's wrapper therefore follows the driver's connection. */
   private final Deque<Use> uses = new ArrayDeque<>();
 
-  /** Notes that the current thread creates a statement in a transaction. */
+  /** Notes that the current thread uses a connection in a transaction. */
   synchronized void add(Connection connection) {
     remove(connection);
     uses.addFirst(
@@ -24,6 +24,15 @@ final class OpenTransactions {
   /** Notes that a transaction has ended. */
   synchronized void remove(Connection connection) {
     uses.removeIf(use -> use.connection.refersTo(connection) || use.connection.refersTo(null));
+  }
+
+  synchronized boolean contains(Connection connection) {
+    return uses.stream().anyMatch(use -> use.connection.refersTo(connection));
+  }
+
+  /** Returns true if no thread has an open transaction. */
+  synchronized boolean isEmpty() {
+    return uses.stream().allMatch(use -> use.connection.refersTo(null));
   }
 
   /** Returns the connections of the current thread, the latest first. */

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +11,7 @@ import java.util.regex.Pattern;
  * @param bare the text without comments and string literals
  * @param table the table that it writes, as the statement spells it; otherwise empty
  */
-record Sql(String text, String bare, Kind kind, String table) {
+record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
   enum Kind {
     READ,
     /** A query for the next value of a sequence, or for another value that is in no table. */
@@ -30,15 +29,14 @@ record Sql(String text, String bare, Kind kind, String table) {
     OTHER
   }
 
-  private static final Pattern LITERAL_OR_COMMENT =
-      Pattern.compile(
-          "'[^']*+'|\"[^\"]*+\"|`[^`]*+`|--[^\\n]*+|/\\*(?![!M]).*?\\*/", Pattern.DOTALL);
+  private static final Pattern NUMBER = Pattern.compile("(?<![\\w$])\\d[\\w.]*+");
 
   private static final String NAME = "(?:[\\p{L}\\p{N}_$]+|\"[^\"]+\"|`[^`]+`|\\[[^]]+])";
   private static final Pattern WRITE =
       keywords(
           "(?:^|[()])\\s*(?:(insert|replace|merge)\\s+(?:ignore\\s+|or\\s+\\w+\\s+)?(?:into\\s+)?"
-              + "|(update)\\s+(?:ignore\\s+|only\\s+)?|(delete)\\s+(?:\\S+\\s+)?from\\s+(?:only\\s+)?)"
+              + "|(update)\\s+(?:ignore\\s+|only\\s+|or\\s+\\w+\\s+)?"
+              + "|(delete)\\s+(?:\\S+\\s+)?from\\s+(?:only\\s+)?)"
               + ("(" + NAME + "(?:\\." + NAME + ")*)"));
 
   private static final Pattern QUERY =
@@ -55,25 +53,42 @@ record Sql(String text, String bare, Kind kind, String table) {
   private static final Pattern UNCERTAIN =
       keywords(";\\s*\\S|'|\\$\\w*\\$|/\\*|^select\\b.*\\binto\\s+(?!.*\\bvalues\\b)");
 
-  private static Pattern keywords(String expression) {
+  /** An update or a delete of MySQL that names several tables before its assignments. */
+  private static final Pattern JOINS =
+      keywords("^(update|delete)\\b(?:(?!\\b(set|where|from)\\b).)*?(,|\\bjoin\\b)");
+
+  private static final Pattern SOURCE_QUERY = keywords("\\binsert\\b.*?\\b(select\\b.*)");
+
+  static Pattern keywords(String expression) {
     return Pattern.compile(expression, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
   }
 
   static Sql of(String text) {
-    String bare = replaceLiterals(text, literal -> "?").strip();
+    return of(text, Quoting.STANDARD);
+  }
+
+  static Sql of(String text, Quoting quoting) {
+    String bare = quoting.replaceStrings(text, string -> "?").strip();
     Matcher write = WRITE.matcher(bare);
     boolean isQuery = QUERY.matcher(bare).find();
+    Kind kind;
+    String table = "";
     if (UNCERTAIN.matcher(bare).find()) {
-      return new Sql(text, bare, Kind.OTHER, "");
+      kind = Kind.OTHER;
     } else if (write.find() && (isQuery || write.start() == 0)) {
-      Sql first = new Sql(text, bare, kindOfWrite(write, bare), write.group(4));
-      return write.find() ? new Sql(text, bare, Kind.OTHER, "") : first;
+      kind = kindOfWrite(write, bare);
+      table = write.group(4);
+      if (write.find()) {
+        return new Sql(text, quoting, bare, Kind.OTHER, "");
+      }
     } else if (!isQuery) {
-      return new Sql(text, bare, SETTING.matcher(bare).find() ? Kind.SETTING : Kind.OTHER, "");
+      kind = SETTING.matcher(bare).find() ? Kind.SETTING : Kind.OTHER;
     } else if (LOCKS.matcher(bare).find()) {
-      return new Sql(text, bare, Kind.LOCK, "");
+      kind = Kind.LOCK;
+    } else {
+      kind = FROM_TABLE.matcher(bare).find() ? Kind.READ : Kind.VALUE;
     }
-    return new Sql(text, bare, FROM_TABLE.matcher(bare).find() ? Kind.READ : Kind.VALUE, "");
+    return new Sql(text, quoting, bare, kind, table);
   }
 
   private static Kind kindOfWrite(Matcher write, String bare) {
@@ -85,18 +100,29 @@ record Sql(String text, String bare, Kind kind, String table) {
         : Kind.UPSERT;
   }
 
-  /** Returns a text without its comments, and with each string literal replaced. */
-  static String replaceLiterals(String text, UnaryOperator<String> replacement) {
-    return LITERAL_OR_COMMENT
-        .matcher(text)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    switch (match.group().charAt(0)) {
-                      case '\'' -> replacement.apply(match.group());
-                      case '"', '`' -> match.group();
-                      default -> " ";
-                    }));
+  /** Returns the text without any value. It is equal for all iterations of a loop. */
+  String shape() {
+    return NUMBER.matcher(bare).replaceAll("?");
+  }
+
+  boolean inserts() {
+    return kind == Kind.INSERT || kind == Kind.UPSERT;
+  }
+
+  /** Returns true if the statement may write other tables than {@link #table}. */
+  boolean writesJoin() {
+    return JOINS.matcher(bare).find();
+  }
+
+  /** Returns true if a query around the write decides which rows the statement returns. */
+  boolean isInsideQuery() {
+    return QUERY.matcher(bare).find();
+  }
+
+  /** Returns the query from which an insert takes its rows, or else an empty text. */
+  String sourceQuery() {
+    Matcher query = SOURCE_QUERY.matcher(bare);
+    return query.find() ? query.group(1) : "";
   }
 
   boolean writes() {
@@ -106,13 +132,6 @@ record Sql(String text, String bare, Kind kind, String table) {
   /** Returns true if another transaction could have to wait for this statement's. */
   boolean locks() {
     return writes() || kind == Kind.LOCK;
-  }
-
-  /** Returns true if the statement may contain the name of a table. */
-  boolean mentions(Table other) {
-    return keywords("(?<![\\w$])" + Pattern.quote(other.name()) + "(?![\\w$])")
-        .matcher(bare)
-        .find();
   }
 
   /** Returns the first word, for a message. */

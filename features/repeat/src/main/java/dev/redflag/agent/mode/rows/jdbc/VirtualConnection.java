@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -16,28 +17,31 @@ final class VirtualConnection implements InvocationHandler {
   /** The object that the program holds. */
   final Connection visible;
 
-  private final Loan.Source source;
-
   /** Null if the program holds a real connection, whose calls are intercepted. */
   private final @Nullable SqlSupplier<Connection> opener;
+
+  /** Both calls may use a connection that one has opened. A real one has a state per call. */
+  private final ConnectionState state;
 
   private @Nullable Connection successor;
 
   /** Creates a connection in place of the one that the opener would return. */
   VirtualConnection(Loan loan, Loan.Source source, SqlSupplier<Connection> opener) {
     this.loan = loan;
-    this.source = source;
+
     this.database = source.database();
     this.opener = opener;
+    this.state = new ConnectionState(source);
     this.visible = (Connection) DriverObject.proxy(Connection.class, this);
   }
 
   /** Takes the place of a connection that the program has opened before the rehearsal. */
   VirtualConnection(Loan loan, Connection kept) throws SQLException {
     this.loan = loan;
-    this.source = loan.borrow(kept);
+    Loan.Source source = loan.borrow(kept);
     this.database = source.database();
     this.opener = null;
+    this.state = new ConnectionState(source);
     this.visible = kept;
   }
 
@@ -51,8 +55,12 @@ final class VirtualConnection implements InvocationHandler {
   }
 
   private synchronized Connection successor() throws SQLException {
-    if (successor == null) {
-      successor = opener == null ? visible : opener.get();
+    if (opener == null) {
+      return visible;
+    } else if (successor == null) {
+      Connection opened = opener.get();
+      state.applyTo(opened);
+      successor = opened;
     }
     return successor;
   }
@@ -65,9 +73,17 @@ final class VirtualConnection implements InvocationHandler {
     if (answer != null) {
       return answer;
     }
-    return hasOutlivedRehearsal()
-        ? DriverCall.invoke(successor(), method, arguments)
-        : HookSwitch.withoutHooks(() -> call(method, arguments));
+    if (!hasOutlivedRehearsal()) {
+      return Hidden.call(() -> call(method, arguments));
+    }
+    return (method.getName().equals("isClosed") && wasClosed())
+        ? true
+        : DriverCall.invoke(successor(), method, arguments);
+  }
+
+  /** A program may ask a connection that it has closed whether it needs a new one. */
+  private synchronized boolean wasClosed() {
+    return state.isClosed && successor == null;
   }
 
   /** Returns the state of this connection in the current call. */
@@ -77,11 +93,15 @@ final class VirtualConnection implements InvocationHandler {
       throw loan.stop("it passes its connection to another thread");
     }
     return caller.transactions.computeIfAbsent(
-        visible, key -> new Transaction(caller, source, opener == null));
+        visible, key -> new Transaction(caller, this, state, opener == null));
   }
 
   private @Nullable Object call(Method method, @Nullable Object[] arguments) throws SQLException {
     Transaction transaction = transaction();
+    ConnectionState settings = transaction.state;
+    if (method.getName().matches("set(?!AutoCommit|Savepoint|Schema|Catalog).*")) {
+      settings.remember(new Invocation(method, arguments));
+    }
     Object argument = arguments.length == 0 ? null : arguments[0];
     switch (method.getName()) {
       case "commit" -> transaction.commit();
@@ -93,18 +113,19 @@ final class VirtualConnection implements InvocationHandler {
         }
       }
       case "close", "abort" -> {
-        transaction.isClosed = true;
+        settings.isClosed = true;
         transaction.rollback();
       }
       case "setAutoCommit" -> {
-        if (Boolean.TRUE.equals(argument)) {
+        settings.autoCommit = Boolean.TRUE.equals(argument);
+        if (settings.autoCommit) {
           transaction.commit();
         }
-        transaction.autoCommit = Boolean.TRUE.equals(argument);
       }
       case "setTransactionIsolation" ->
-          transaction.isolation = (Integer) Objects.requireNonNull(argument);
-      case "setReadOnly" -> transaction.readOnly = Boolean.TRUE.equals(argument);
+          settings.isolation = (Integer) Objects.requireNonNull(argument);
+      case "setReadOnly" -> settings.readOnly = Boolean.TRUE.equals(argument);
+
       case "setSchema" -> requireCurrent(argument, database.connection.getSchema());
       case "setCatalog" -> requireCurrent(argument, database.connection.getCatalog());
       default -> {
@@ -118,11 +139,11 @@ final class VirtualConnection implements InvocationHandler {
   private @Nullable Object answer(
       Method method, @Nullable Object[] arguments, Transaction transaction) throws SQLException {
     return switch (method.getName()) {
-      case "getAutoCommit" -> transaction.autoCommit;
-      case "getTransactionIsolation" -> transaction.isolation;
-      case "isReadOnly" -> transaction.readOnly;
-      case "isClosed" -> transaction.isClosed;
-      case "isValid" -> !transaction.isClosed;
+      case "getAutoCommit" -> transaction.state.autoCommit;
+      case "getTransactionIsolation" -> transaction.state.isolation;
+      case "isReadOnly" -> transaction.state.readOnly;
+      case "isClosed" -> transaction.state.isClosed;
+      case "isValid" -> !transaction.state.isClosed;
       case "setSavepoint" -> transaction.setSavepoint();
       case "createStatement", "prepareStatement", "prepareCall" ->
           new VirtualStatement(this, method, arguments).visible;

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
+import dev.redflag.agent.mode.twins.round.Hidden;
 import java.io.InputStream;
 import java.io.Reader;
 import java.lang.reflect.InvocationHandler;
@@ -9,26 +10,15 @@ import java.sql.Clob;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A statement of a {@link VirtualConnection}. It passes each execution to the transaction. */
 final class VirtualStatement implements InvocationHandler {
-  private record Invocation(Method method, List<@Nullable Object> arguments) {
-    Invocation(Method method, @Nullable Object[] arguments) {
-      this(method, Arrays.asList(DriverObject.unwrap(arguments)));
-    }
-
-    @Nullable Object on(Object target) throws SQLException {
-      return DriverCall.invoke(target, method, arguments.toArray());
-    }
-  }
 
   final Statement visible;
 
@@ -50,7 +40,9 @@ final class VirtualStatement implements InvocationHandler {
     this.connection = connection;
     this.creation = new Invocation(method, arguments);
     this.prepared =
-        (arguments.length > 0 && arguments[0] instanceof String sql) ? Sql.of(sql) : null;
+        (arguments.length > 0 && arguments[0] instanceof String sql)
+            ? Sql.of(sql, connection.database.quoting)
+            : null;
     this.real = create();
     this.answering = real;
     this.visible = (Statement) DriverObject.proxy(method.getReturnType(), this);
@@ -72,10 +64,14 @@ final class VirtualStatement implements InvocationHandler {
     if (answer != null) {
       return answer;
     } else if (!connection.hasOutlivedRehearsal()) {
-      return HookSwitch.withoutHooks(() -> call(method, arguments));
+      return Hidden.call(() -> call(method, arguments));
     }
     if (successor == null) {
-      successor = (Statement) Objects.requireNonNull(creation.on(connection.visible));
+      Statement created = (Statement) Objects.requireNonNull(creation.on(connection.visible));
+      for (Invocation setter : setters.values()) {
+        setter.on(created);
+      }
+      successor = created;
     }
     return DriverCall.invoke(successor, method, arguments);
   }
@@ -89,6 +85,8 @@ final class VirtualStatement implements InvocationHandler {
       return null; // H2 would keep it for the whole connection.
     } else if (name.equals("addBatch")) {
       batch.add(new Command(sqlOf(invocation), parameters(), null));
+    } else if (name.equals("close")) {
+      connection.database.forget(real);
     } else if (name.equals("clearBatch")) {
       batch.clear();
     } else if (name.startsWith("set")
@@ -102,12 +100,12 @@ final class VirtualStatement implements InvocationHandler {
 
   private @Nullable Object execute(Invocation invocation) throws SQLException {
     List<Command> commands = List.copyOf(batch);
-    if (!invocation.method.getName().endsWith("Batch")) {
+    if (!invocation.method().getName().endsWith("Batch")) {
       List<Invocation> bound = List.copyOf(setters.values());
       commands =
           List.of(new Command(sqlOf(invocation), parameters(), () -> repeat(bound, invocation)));
     } else if (commands.isEmpty()) {
-      return invocation.method.getReturnType() == int[].class ? new int[0] : new long[0];
+      return invocation.method().getReturnType() == int[].class ? new int[0] : new long[0];
     } else {
       batch.clear();
     }
@@ -115,14 +113,13 @@ final class VirtualStatement implements InvocationHandler {
         connection.transaction().execute(commands, real, () -> executeOn(real, invocation));
     answering = answer.statement();
     return new DriverObject(answering, connection, visible)
-        .wrap(invocation.method.getReturnType(), answer.result());
+        .wrap(invocation.method().getReturnType(), answer.result());
   }
 
   /** The caller holds the database's monitor, so no statement can follow the final rollback. */
-  private @Nullable Object executeOn(Statement statement, Invocation invocation)
-      throws SQLException {
+  private Command.Answer executeOn(Statement statement, Invocation invocation) throws SQLException {
     connection.loan.check();
-    return invocation.on(statement);
+    return new Command.Answer(statement, invocation.on(statement));
   }
 
   private Command.Answer repeat(List<Invocation> bound, Invocation invocation) throws SQLException {
@@ -130,12 +127,12 @@ final class VirtualStatement implements InvocationHandler {
     for (Invocation setter : bound) {
       setter.on(copy);
     }
-    return new Command.Answer(copy, connection.database.execute(() -> executeOn(copy, invocation)));
+    return connection.database.execute(() -> executeOn(copy, invocation));
   }
 
   private Sql sqlOf(Invocation invocation) throws SQLException {
-    if (!invocation.arguments.isEmpty() && invocation.arguments.get(0) instanceof String text) {
-      return Sql.of(text);
+    if (!invocation.arguments().isEmpty() && invocation.arguments().get(0) instanceof String text) {
+      return Sql.of(text, connection.database.quoting);
     } else if (prepared == null) {
       throw new SQLException("the statement has no text");
     }
@@ -148,9 +145,9 @@ final class VirtualStatement implements InvocationHandler {
         (index, setter) ->
             values.put(
                 index,
-                setter.method.getName().equals("setNull")
+                setter.method().getName().equals("setNull")
                     ? "null"
-                    : literalOf(setter.arguments.get(1))));
+                    : literalOf(setter.arguments().get(1))));
     return values;
   }
 
@@ -166,18 +163,5 @@ final class VirtualStatement implements InvocationHandler {
     return (value == null || value instanceof Number || value instanceof Boolean)
         ? String.valueOf(value)
         : "'" + value + "'";
-  }
-
-  /** Returns the number of rows that each statement of an answer has written, if it is known. */
-  static long[] updateCountsOf(Command.Answer answer) throws SQLException {
-    Object result = answer.result();
-    if (result instanceof Number count) {
-      return new long[] {count.longValue()};
-    } else if (result instanceof int[] counts) {
-      return IntStream.of(counts).asLongStream().toArray();
-    } else if (Boolean.FALSE.equals(result)) {
-      return new long[] {answer.statement().getUpdateCount()};
-    }
-    return result instanceof long[] counts ? counts : new long[0];
   }
 }

@@ -138,9 +138,18 @@ public final class CommonMocks {
   }
 
   /** Returns a handler with the same stubs and recorded calls, which change independently. */
+  static Object copyOf(Object handler) {
+    return copyOf(handler, false);
+  }
+
+  /** Returns a copy of a handler whose stubs also leave the test's argument captors alone. */
+  public static Object unobservedCopyOf(Object handler) {
+    return copyOf(handler, true);
+  }
+
   @SuppressWarnings(
       "JdkObsolete") // Mockito declares its lists and queues with this class or its interfaces.
-  public static Object copyOf(Object part) {
+  private static Object copyOf(Object part, boolean withCaptors) {
     if (part instanceof Collection<?> elements) {
       Object[] present;
       synchronized (elements) {
@@ -148,12 +157,13 @@ public final class CommonMocks {
       }
       return Stream.of(present)
           .filter(Objects::nonNull)
-          .map(CommonMocks::copyOf)
+          .map(element -> copyOf(element, withCaptors))
           .collect(Collectors.toCollection(LinkedList::new));
     }
     String name = part.getClass().getName();
-    return MUTABLE.contains(name.substring(name.lastIndexOf('.') + 1))
-        ? LibraryObjects.copyOf(part, CommonMocks::copyOf)
+    String simpleName = name.substring(name.lastIndexOf('.') + 1);
+    return (MUTABLE.contains(simpleName) || (withCaptors && simpleName.equals("CapturingMatcher")))
+        ? ObjectFields.copyOf(part, inner -> copyOf(inner, withCaptors))
         : part;
   }
 }

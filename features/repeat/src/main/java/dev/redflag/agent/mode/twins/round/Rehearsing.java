@@ -13,8 +13,11 @@ public interface Rehearsing {
   /** Returns the handler that the current thread is to use for a mock. */
   Object handlerOf(Object handler, Object settings, @Nullable Object invocation);
 
-  /** Returns true once a call was repeated. From then on, any test may fail because of that. */
+  /** Returns true once a call was repeated. */
   boolean hasRehearsed();
+
+  /** Returns true if a rehearsal can explain a failure of the current thread's test. */
+  boolean explainsFailure();
 
   /** Counts a failure that is reported as a skip, and returns the message of that skip. */
   String excuse(String test, Throwable failure);

@@ -103,6 +103,26 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
     return new ThreadMocks(copy);
   }
 
+  /**
+   * Returns the present mocks, whose owner does not see the objects that another thread constructs.
+   */
+  public ThreadMocks unobservedSnapshot() {
+    ThreadMocks copy = snapshot();
+    copy.open.values().forEach(table -> table.replaceAll((type, mock) -> unobserved(mock)));
+    return copy;
+  }
+
+  /** A construction mock is a lambda, which adds each new object to a list in its control. */
+  private static Object unobserved(Object part) {
+    String name = part.getClass().getName();
+    if (name.startsWith("org.mockito.") && name.contains("$$Lambda")) {
+      return ObjectFields.copyOf(part, ThreadMocks::unobserved);
+    }
+    return name.endsWith("ConstructionMockControl")
+        ? ObjectFields.copyOf(part, inner -> inner instanceof List ? new ArrayList<>() : inner)
+        : part;
+  }
+
   /** Applies these mocks in the current thread, for the classes that it has not mocked itself. */
   public void applyInCurrentThread() {
     open.forEach(

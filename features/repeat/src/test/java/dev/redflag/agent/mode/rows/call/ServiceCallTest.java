@@ -73,9 +73,9 @@ class ServiceCallTest {
 
   @Test
   void onlyACallThatReachesADatabaseThroughItsObjectsIsRehearsed() {
-    assertThat(call(new JdbcStore(), "buy", "").mayWriteConcurrently()).isTrue();
-    assertThat(call(new JdbcStore(), "greet", "").mayWriteConcurrently()).isFalse();
-    assertThat(call(new FakeStore(), "buy", "").mayWriteConcurrently()).isFalse();
+    assertThat(call(new JdbcStore(), "buy", "").whyNoCandidate()).isNull();
+    assertThat(call(new JdbcStore(), "greet", "").whyNoCandidate()).contains("cannot follow");
+    assertThat(call(new FakeStore(), "buy", "").whyNoCandidate()).contains("cannot follow");
   }
 
   @Test

@@ -1,184 +1,30 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.redflag.analysis.rows.RowPattern;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
-import javax.sql.DataSource;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What a rehearsal must do on every database. The calls reach the gate as instrumented code would.
- */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class RehearsalContract {
-  private static final String CONNECT = "getConnection()Ljava/sql/Connection;";
-
-  interface Operation {
-    void run(Connection connection) throws Exception;
-  }
-
-  JdbcGate gate;
-  Loan loan;
-  private final DataSource source =
-      (DataSource)
-          DriverObject.proxy(
-              DataSource.class,
-              (proxy, method, arguments) ->
-                  method.getName().equals("getConnection")
-                      ? connect()
-                      : DriverObject.answerAboutProxy(proxy, method.getName(), arguments));
-
-  abstract Connection connect() throws SQLException;
-
-  /** Returns the type of a key that the database generates. */
-  abstract String keyType();
-
-  @BeforeEach
-  void createTables() throws SQLException {
-    gate =
-        new JdbcGate(
-            new DatabaseHosts(List.of()),
-            new JdbcGate.Rehearsers() {
-              @Override
-              public boolean includeCurrentThread() {
-                return false;
-              }
-
-              @Override
-              public <T> T outside(Callable<T> work) throws Exception {
-                return work.call();
-              }
-            });
-    setUp(
-        "drop table if exists guest",
-        "drop table if exists club",
-        "create table guest (id "
-            + keyType()
-            + " primary key, name varchar(50), badge varchar(9) unique, seat int)",
-        "create table club (id int primary key, likes int, version int, token varchar(50), changed timestamp null)",
-        "insert into club values (1, 0, 0, '', null)");
-  }
-
-  void setUp(String... statements) throws SQLException {
-    try (Connection connection = connect()) {
-      for (String statement : statements) {
-        write(connection, statement);
-      }
-    }
-  }
-
-  static int write(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      return statement.executeUpdate(sql);
-    }
-  }
-
-  static int read(Connection connection, String query) throws SQLException {
-    return Integer.parseInt(Dialect.firstRow(connection, query).get(0));
-  }
-
-  /** Rehearses an operation in one transaction. */
-  Rehearsal.Result rehearse(Operation operation) throws SQLException {
-    return rehearseEach(
-        connection -> {
-          connection.setAutoCommit(false);
-          operation.run(connection);
-          connection.commit();
-        });
-  }
-
-  /** Rehearses an operation that starts with auto-commit, and checks that nothing was committed. */
-  Rehearsal.Result rehearseEach(Operation operation) throws SQLException {
-    loan = gate.begin();
-    Rehearsal.Result result;
-    try {
-      result = Rehearsal.run(loan, subjectOf(operation));
-    } finally {
-      gate.end(loan);
-    }
-    try (Connection other = connect()) {
-      assertThat(read(other, "select count(*) from guest")).isZero();
-      assertThat(read(other, "select likes + version from club")).isZero();
-    }
-    return result;
-  }
-
-  private Execution.Subject subjectOf(Operation operation) {
-    return new Execution.Subject() {
-      @Override
-      public Supplier<CallOutcome> newCall() {
-        return () -> {
-          try (Connection connection =
-              (Connection) gate.intercept(source, CONNECT, new Object[0])) {
-            operation.run(connection);
-            return new CallOutcome(true, "returns");
-          } catch (Exception e) {
-            return CallOutcome.of(e);
-          }
-        };
-      }
-
-      @Override
-      public String location() {
-        return "a.B.m(B.java:1)";
-      }
-
-      @Override
-      public boolean showsValues() {
-        return true;
-      }
-
-      @Override
-      public boolean hasTimeLimits() {
-        return true;
-      }
-    };
-  }
-
-  Rehearsal.Race onlyRace(Rehearsal.Result result, RowPattern pattern, String table) {
-    assertThat(loan.stopReason()).isNull();
-    assertThat(result.races())
-        .extracting(race -> race.pattern() + " " + race.table())
-        .containsExactly(pattern + " " + table);
-    return result.races().get(0);
-  }
-
-  void assertSilent(Rehearsal.Result result) {
-    assertThat(loan.stopReason()).isNull();
-    assertThat(result.extent()).isEqualTo(Rehearsal.Extent.COMPLETE);
-    assertThat(result.races()).isEmpty();
-  }
-
-  static void enrol(Connection connection, String column) throws SQLException {
-    if (read(connection, "select count(*) from guest") > 0) {
-      throw new IllegalStateException("enrolled already");
-    }
-    write(connection, "insert into guest (" + column + ") values ('a')");
-  }
-
-  static void like(Connection connection) throws SQLException {
-    write(
-        connection, "update club set likes = " + (read(connection, "select likes from club") + 1));
-  }
-
+/** What a rehearsal must do on every database that lets several transactions write at once. */
+abstract class RehearsalContract extends RehearsalHarness {
   @Test
   void aCheckBeforeAnInsertLeavesAnExtraRow() throws SQLException {
-    Rehearsal.Race race = onlyRace(rehearse(c -> enrol(c, "name")), RowPattern.EXTRA_ROW, "guest");
+    Race race = onlyRace(rehearse(c -> enrol(c, "name")), RowPattern.EXTRA_ROW, "guest");
     assertThat(race.doubt()).isNull();
     assertThat(race.difference())
         .isEqualTo(
@@ -419,9 +265,6 @@ abstract class RehearsalContract {
     return true;
   }
 
-  /** Makes a statement fail that would have to wait for a lock. */
-  void refuseToWait(Connection connection) throws SQLException {}
-
   private boolean bothCommit(int level, String query, String write) throws SQLException {
     try (Connection first = connect();
         Connection second = connect()) {
@@ -441,5 +284,234 @@ abstract class RehearsalContract {
         return false;
       }
     }
+  }
+
+  @Test
+  void aLostUpdateAfterAnInsertOfTheSameTransactionIsFound() throws SQLException {
+    Operation order =
+        c -> {
+          write(c, "insert into guest (name) values ('sale')");
+          like(c);
+        };
+    Race race = onlyRace(rehearse(order), RowPattern.LOST_UPDATE, "club");
+
+    assertThat(race.doubt()).isNull();
+    assertThat(race.steps())
+        .extracting(step -> step.call() + " " + step.sql().substring(0, 6))
+        .containsExactly(
+            "1 insert",
+            "1 select",
+            "2 insert",
+            "2 select",
+            "2 update",
+            "2 commit",
+            "1 update",
+            "1 commit");
+  }
+
+  @Test
+  void aVersionCheckAfterAnInsertIsRespected() throws SQLException {
+    assertSilent(
+        rehearse(
+            c -> {
+              write(c, "insert into guest (name) values ('sale')");
+              int version = read(c, "select version from club");
+              if (write(c, "update club set version = version + 1 where version = " + version)
+                  == 0) {
+                throw new IllegalStateException("stale");
+              }
+            }));
+  }
+
+  @Test
+  void anUpdateOfTheSameRowBeforeTheCheckKeepsTheSecondCallOut() throws SQLException {
+    assertSilent(
+        rehearse(
+            c -> {
+              write(c, "update club set token = '" + UUID.randomUUID() + "' where id = 1");
+              like(c);
+            }));
+  }
+
+  @Test
+  void aCallThatReadsItsOwnNewRowsIsNamedAndNotCounted() throws SQLException {
+    Operation recount =
+        c -> {
+          write(c, "insert into guest (name) values ('a')");
+          write(c, "update club set likes = " + read(c, "select count(*) from guest"));
+        };
+
+    assertNamed(rehearse(recount), Rehearsal.Extent.PARTIAL, "reads after a write");
+  }
+
+  @Test
+  void anUpdateThatFindsNoRowIsACheck() throws SQLException {
+    Operation upsert =
+        c -> {
+          if (write(c, "update guest set seat = 1 where name = 'a'") == 0) {
+            write(c, "insert into guest (name) values ('a')");
+          }
+        };
+
+    assertThat(onlyRace(rehearseEach(upsert), RowPattern.EXTRA_ROW, "guest").doubt()).isNull();
+  }
+
+  @Test
+  void aLossInOneOfTwoChangedRowsIsFound() throws SQLException {
+    setUp("insert into club values (2, 0, 0, '', null)");
+    Operation transfer =
+        c -> {
+          int balance = read(c, "select likes from club where id = 1");
+          write(c, "update club set likes = " + (balance - 10) + " where id = 1");
+          write(c, "update club set likes = likes + 10 where id = 2");
+        };
+
+    assertThat(onlyRace(rehearseEach(transfer), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+  }
+
+  @Test
+  void aLostUpdateOfADateIsFound() throws SQLException {
+    setUp("update club set changed = '2030-01-01 00:00:00'");
+    Operation renew =
+        c -> {
+          String day = Dialect.firstRow(c, "select changed from club").get(0).substring(0, 10);
+          write(
+              c, "update club set changed = '" + LocalDate.parse(day).plusDays(30) + " 00:00:00'");
+        };
+
+    assertThat(onlyRace(rehearseEach(renew), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+  }
+
+  @Test
+  void anErrorThatOccursInEveryOrderHidesNoRace() throws SQLException {
+    Operation hit =
+        c -> {
+          assertThat(catchThrowable(() -> write(c, "insert into club (id) values (1)")))
+              .isNotNull();
+          like(c);
+        };
+
+    assertThat(onlyRace(rehearseEach(hit), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+  }
+
+  @Test
+  void aCallThatIsRefusedWhileTheOtherRunsCausesNoRace() throws SQLException {
+    for (String ofRefused : List.of("select 1", "update club set version = version + 1")) {
+      ReentrantLock lock = new ReentrantLock();
+      assertSilent(
+          rehearseEach(
+              c -> {
+                if (!lock.tryLock()) {
+                  try (Statement statement = c.createStatement()) {
+                    statement.execute(ofRefused);
+                  }
+                  return;
+                }
+                try {
+                  like(c);
+                } finally {
+                  lock.unlock();
+                }
+              }));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5, 6})
+  void valuesThatRotateInMemoryProveNoRace(int period) throws SQLException {
+    AtomicInteger turn = new AtomicInteger();
+    Operation assign =
+        c -> {
+          read(c, "select likes from club");
+          write(c, "update club set likes = " + (1 + turn.getAndIncrement() % period));
+        };
+
+    assertThat(rehearseEach(assign).races()).allMatch(race -> race.doubt() != null);
+  }
+
+  @Test
+  void aConnectionThatIsFirstUsedInARehearsalKeepsItsSettings() throws SQLException {
+    AtomicReference<Connection> kept = new AtomicReference<>();
+    rehearseCall(
+        () -> {
+          synchronized (kept) {
+            if (kept.get() == null) {
+              kept.set(open(source));
+              kept.get().setAutoCommit(false);
+              kept.get().setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+            }
+            like(kept.get());
+            kept.get().rollback();
+            return "returns";
+          }
+        });
+
+    try (Connection connection = kept.get()) {
+      assertThat(connection.getTransactionIsolation())
+          .isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+      like(connection);
+      connection.rollback();
+      assertThat(read(connection, "select likes from club")).isZero();
+    }
+  }
+
+  @Test
+  void aCallCannotReachTheDriversOwnObjects() throws SQLException {
+    Class<?> ofDriver;
+    try (Connection real = connect()) {
+      ofDriver = real.getClass();
+    }
+
+    assertNamed(rehearseEach(c -> c.unwrap(ofDriver)), Rehearsal.Extent.STOPPED, "other than JDBC");
+  }
+
+  @Test
+  void oneCheckWithSeveralEffectsIsOneRaceOnTheTableThatItReads() throws SQLException {
+    Operation refund =
+        c -> {
+          if (read(c, "select version from club") == 0) {
+            write(c, "insert into guest (name) values ('refund')");
+            write(c, "update club set version = 1, likes = likes + 5");
+          }
+        };
+    Race race = onlyRace(rehearseEach(refund), RowPattern.REPEATED_UPDATE, "club");
+
+    assertThat(race.cause().otherTables()).containsExactly("guest");
+    assertThat(race.cause().idTable()).isEqualTo("guest");
+    assertThat(race.cause().isUnread()).isFalse();
+  }
+
+  @Test
+  void equalRowsAreProvedOnlyIfTheCheckLookedForTheirValue() throws SQLException {
+    for (String condition : List.of("name = 'current'", "seat is null")) {
+      Operation edit =
+          c -> {
+            boolean isFirst = read(c, "select count(*) from guest where " + condition) == 0;
+            write(c, "insert into guest (name) values ('" + (isFirst ? "current" : "later") + "')");
+          };
+
+      assertThat(onlyRace(rehearse(edit), RowPattern.DUPLICATE_VALUE, "guest").doubt() == null)
+          .isEqualTo(condition.startsWith("name"));
+    }
+  }
+
+  @Test
+  void aLongTraceKeepsTheCheckOfEachCall() throws SQLException {
+    Operation payAll =
+        c -> {
+          if (read(c, "select version from club") == 0) {
+            for (int i = 0; i < 30; i++) {
+              write(c, "insert into guest (seat) values (" + i + ")");
+            }
+            write(c, "update club set version = 1");
+          }
+        };
+    Race race = onlyRace(rehearseEach(payAll), RowPattern.EXTRA_ROW, "guest");
+
+    assertThat(race.steps())
+        .extracting(step -> step.call() + " " + step.sql().substring(0, 6))
+        .containsExactly("1 select", "2 select", "2 insert", "2 update", "1 insert", "1 update");
+    assertThat(race.cause().isUnread()).isTrue();
+    assertThat(race.cause().fix()).startsWith("make the update of club conditional");
   }
 }

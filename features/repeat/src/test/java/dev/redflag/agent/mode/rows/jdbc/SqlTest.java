@@ -77,6 +77,12 @@ class SqlTest {
           jdbc:mariadb://DB1.named.invalid:3306/a              |
           jdbc:oracle:thin:@localhost:1521:a                   |
           jdbc:sqlserver://;serverName=far.invalid             | far.invalid
+          jdbc:postgresql:///a                                 | unknown
+          jdbc:postgresql:///a?service=far                     | unknown
+          jdbc:postgresql://localhost/a?socketFactory=a.Far    | unknown
+          jdbc:mysql://:3306/a                                 | unknown
+          jdbc:duckdb:md:a                                     | unknown
+          jdbc:sqlserver://;serverName=localhost               |
           jdbc:strange                                         | unknown
           """)
   void onlyEmbeddedLoopbackAndNamedHostsAreAllowed(String url, String refused) {
