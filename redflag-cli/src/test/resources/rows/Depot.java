@@ -101,7 +101,10 @@ public class Depot {
 
   /** A refused call runs the same statement as an accepted one. */
   public static class Busy {
-    public enum Answer { DONE, BUSY }
+    public enum Answer {
+      DONE,
+      BUSY
+    }
 
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -186,12 +189,15 @@ public class Depot {
     }
 
     public void unwrap() throws Exception {
-      kept.unwrap(PGConnection.class).getCopyAPI().copyIn("copy trail from stdin", new StringReader("1\n"));
+      kept.unwrap(PGConnection.class)
+          .getCopyAPI()
+          .copyIn("copy trail from stdin", new StringReader("1\n"));
     }
 
     public void cast() throws Exception {
       read(kept, "select n from stock");
-      new CopyManager((BaseConnection) kept).copyIn("copy trail from stdin", new StringReader("1\n"));
+      new CopyManager((BaseConnection) kept)
+          .copyIn("copy trail from stdin", new StringReader("1\n"));
     }
   }
 }

@@ -213,4 +213,69 @@ public class Decidable {
       return kept.size() + heard.size() + sorted.size();
     }
   }
+
+  public static final class Modes {
+    enum Kind {
+      BUILT_IN,
+      CUSTOM
+    }
+
+    private static final List<String> BY_KIND = new ArrayList<>();
+    private static final List<String> BY_NUMBER = new ArrayList<>();
+    private static final List<String> OWN = new ArrayList<>(); // candidate: collection-misuse
+
+    static {
+      enter("a", Kind.BUILT_IN, 2);
+    }
+
+    private static boolean enter(String name, Kind kind, int mode) {
+      if (kind == Kind.BUILT_IN) {
+        BY_KIND.add(name);
+      } else {
+        OWN.add(name);
+      }
+      if (mode == 2) {
+        BY_NUMBER.add(name);
+      }
+      return BY_KIND.contains(name) || BY_NUMBER.contains(name);
+    }
+
+    public static boolean custom(String name) {
+      return enter(name, Kind.CUSTOM, 9);
+    }
+  }
+
+  public static class Sums {
+    private int total;
+    private int leaked; // candidate: lost-update
+    private final IntConsumer sum = new Sum();
+    private final IntConsumer leak = new Leak();
+
+    private final class Sum implements IntConsumer {
+      public void accept(int x) {
+        total += x;
+      }
+    }
+
+    private final class Leak implements IntConsumer {
+      public void accept(int x) {
+        leaked += x;
+      }
+    }
+
+    public synchronized void add(int x) {
+      sum.accept(x);
+      leak.accept(x);
+      total++;
+      leaked++;
+    }
+
+    public synchronized int get() {
+      return total + leaked;
+    }
+
+    public IntConsumer leak() {
+      return leak;
+    }
+  }
 }

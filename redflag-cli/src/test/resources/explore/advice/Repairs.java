@@ -1084,4 +1084,83 @@ public class Repairs {
       both(this::publish, () -> quoteRepaired("a"));
     }
   }
+
+  // Fix: (--deadlocks) take the locks in one order everywhere
+  public static class LockOrder {
+    private final Object left = new Object();
+    private final Object right = new Object();
+
+    static void take(Object first, Object second) {
+      synchronized (first) {
+        synchronized (second) {
+          Thread.yield();
+        }
+      }
+    }
+
+    @Test
+    void before() {
+      both(() -> take(left, right), () -> take(right, left));
+    }
+
+    @Test
+    void after() {
+      both(() -> take(left, right), () -> take(left, right));
+    }
+  }
+
+  // Fix: (--atomicity) putIfAbsent
+  public static class CheckThenAct {
+    private final Map<String, String> seats = new ConcurrentHashMap<>();
+    private final AtomicInteger sold = new AtomicInteger();
+
+    @Test
+    void before() {
+      twice(
+          () -> {
+            if (!seats.containsKey("a")) {
+              seats.put("a", key());
+              sold.incrementAndGet();
+            }
+          });
+      assertEquals(1, sold.get());
+    }
+
+    @Test
+    void after() {
+      twice(
+          () -> {
+            if (seats.putIfAbsent("a", key()) == null) {
+              sold.incrementAndGet();
+            }
+          });
+      assertEquals(1, sold.get());
+    }
+  }
+
+  // Fix: give each thread its own document
+  public static class OfDocument {
+    static org.w3c.dom.Document document() {
+      try {
+        return javax.xml.parsers.DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .newDocument();
+      } catch (javax.xml.parsers.ParserConfigurationException e) {
+        throw new AssertionError(e);
+      }
+    }
+
+    @Test
+    void before() {
+      org.w3c.dom.Element root = document().createElement("root");
+      twice(() -> root.setAttribute(key(), "1"));
+    }
+
+    @Test
+    void after() {
+      org.w3c.dom.Element root = document().createElement("root");
+      twice(() -> locked(() -> root.setAttribute(key(), "1")));
+      assertEquals(2, root.getAttributes().getLength());
+    }
+  }
 }

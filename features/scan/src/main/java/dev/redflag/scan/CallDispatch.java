@@ -115,14 +115,14 @@ record CallDispatch(WalkPoint at) {
     }
     boolean isRelated = !crosses && target.owner.nest.equals(at.trace().method().owner.nest);
     for (int i = crosses ? 1 : 0; i < arguments.size(); i++) {
-      isRelated |= !(arguments.get(i) instanceof Untracked);
+      isRelated |= isTracked(arguments.get(i));
     }
     Guards guards = isRelated ? at.guards() : at.guards().blurred();
     Timing timing = at.timing().with(phaseIn(target, crosses));
     if (walk.entries.roleOf(target).facts().contains(RoleFact.ASYNCHRONOUS)) {
       guards = Guards.NONE;
     } else if (!isRelated
-        && (given.isEmpty() || given.get(0) instanceof Untracked)
+        && (given.isEmpty() || !isTracked(given.get(0)))
         && target.is(Opcodes.ACC_PUBLIC)
         && target.owner.is(Opcodes.ACC_PUBLIC)) {
       timing = Timing.of(timing.phase()); // Any thread may call this, so all tasks are alike.
@@ -131,6 +131,10 @@ record CallDispatch(WalkPoint at) {
     }
     Exit exit = walk.visit(walk.contextOf(target, arguments, guards, timing), at.trace());
     return isRelated ? exit : new Exit(exit.value(), exit.guards().blurred());
+  }
+
+  private static boolean isTracked(Referent value) {
+    return !(value instanceof Untracked || value instanceof Referent.Constant);
   }
 
   /**

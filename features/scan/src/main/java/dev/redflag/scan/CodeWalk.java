@@ -195,9 +195,9 @@ final class CodeWalk {
           value instanceof ObjectPath path
               && !path.isRoot()
               && path.last().symbol.valueClass().equals("java/lang/String");
-      boolean decides = (value == Untracked.SET || value == Untracked.UNSET) && method.isSwitch(i);
+      boolean isIdle = value instanceof Referent.Constant && !method.isSwitch(i);
       arguments[i] =
-          (isText || (value instanceof Untracked && !staysFresh && !decides))
+          (isText || isIdle || (value instanceof Untracked && !staysFresh))
               ? Untracked.UNKNOWN
               : value;
     }

@@ -10,6 +10,7 @@ import dev.redflag.scan.CodeWalk.Context;
 import dev.redflag.scan.CodeWalk.Exit;
 import dev.redflag.scan.Guards.Held;
 import dev.redflag.scan.Referent.Closure;
+import dev.redflag.scan.Referent.Constant;
 import dev.redflag.scan.Referent.Untracked;
 import dev.redflag.scan.code.EntryMethods.Phase;
 import dev.redflag.scan.code.FieldContents;
@@ -78,8 +79,13 @@ final class MethodWalk {
     }
     BitSet skipped = new BitSet(0);
     for (int i = 0; i < method.arity; i++) {
-      if (isConstant(context.arguments().get(i))) {
-        skipped.or(method.stepsSkippedIf(i, context.arguments().get(i) == Untracked.SET));
+      Referent given = method.isSwitch(i) ? context.arguments().get(i) : Untracked.UNKNOWN;
+      if (given instanceof Constant constant) {
+        skipped.or(method.stepsSkippedIf(i, constant.value(), walk.code));
+      } else if (given instanceof ObjectPath path
+          && !path.isRoot()
+          && path.last().is(Opcodes.ACC_ENUM)) {
+        skipped.or(method.stepsSkippedIf(i, path.last().symbol, walk.code));
       }
     }
     for (index = 0; index < values.length; index++) {
@@ -404,18 +410,13 @@ final class MethodWalk {
 
   /** Returns a constant that may decide a branch in a callee, or null for any other value. */
   private @Nullable Referent constantOf(Sources value) {
-    if (value.has(Sources.ONE)) {
-      return Untracked.SET;
-    } else if (value.has(Sources.ZERO) || value.ids().equals(List.of(Sources.NULL))) {
-      return Untracked.UNSET;
+    int number = value.ids().equals(List.of(Sources.NULL)) ? 0 : value.constant();
+    if (number >= 0) {
+      return new Constant(number);
     }
     int parameter = value.ids().size() == 1 ? Sources.parameter(value.ids().get(0)) : -1;
     Referent given = parameter >= 0 ? context.arguments().get(parameter) : Untracked.UNKNOWN;
-    return isConstant(given) ? given : null;
-  }
-
-  private static boolean isConstant(Referent value) {
-    return value == Untracked.SET || value == Untracked.UNSET;
+    return given instanceof Constant ? given : null;
   }
 
   private Referent first(CodeStep step) {
@@ -436,7 +437,7 @@ final class MethodWalk {
                     : parameter >= 0 ? context.arguments().get(parameter) : Untracked.UNKNOWN);
       }
     }
-    if (isConstant(value)) {
+    if (value instanceof Constant) {
       return Untracked.UNKNOWN;
     }
     return (value == Untracked.FRESH && isSelf(sources) && hasStartedOwnTask())

@@ -6,18 +6,22 @@ import org.jspecify.annotations.Nullable;
 
 /** What the walk knows about the object that a value refers to. */
 sealed interface Referent
-    permits ObjectPath, Referent.Untracked, Referent.View, Referent.Closure, Referent.Unfinished {
+    permits ObjectPath,
+        Referent.Untracked,
+        Referent.Constant,
+        Referent.View,
+        Referent.Closure,
+        Referent.Unfinished {
   /** An object whose accesses are not recorded. */
   enum Untracked implements Referent {
     UNKNOWN,
     /** The current thread has created it. */
     FRESH,
-    NULL,
-    /** As an argument, the constant true. */
-    SET,
-    /** As an argument, the constant false, zero or null. */
-    UNSET
+    NULL
   }
+
+  /** An argument that may decide a branch. It is 0 for false and null, and 1 for true. */
+  record Constant(int value) implements Referent {}
 
   /** An iterator, view or wrapper of a shared collection, or the read lock of a shared lock. */
   record View(ObjectPath of, boolean isReadOnly) implements Referent {}

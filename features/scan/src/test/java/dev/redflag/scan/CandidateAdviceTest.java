@@ -67,6 +67,8 @@ class CandidateAdviceTest {
           fill a local object | p = new Properties(); p.setProperty(x, x); | return p.containsKey(x);
           fill a local object | Properties q = new Properties(); p = q; q.put(x, x); | return p.containsKey(x);
           fill a local object | p = new Properties(); fill(x); | return p.containsKey(x);
+          fill a local object | p = new Properties(); List.of(x).forEach(y -> p.put(y, y)); | return p.containsKey(x);
+          guard each whole use | p = new Properties(); p.replaceAll((k, v) -> k); | return p.containsKey(x);
           hold one lock from the check | p = x.isEmpty() ? null : new Properties(); | return p != null && p.containsKey(x);
           guard each whole use | p = new Properties(); p.put(x, x); | return p.remove(x) != null;
           """)

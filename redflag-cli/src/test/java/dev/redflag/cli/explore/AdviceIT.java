@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class AdviceIT {
   private static final Pattern CASE =
-      Pattern.compile("// Fix: (\\(scan\\) )?(.*)\\s+public static class (\\w+)");
+      Pattern.compile("// Fix: (?:\\((scan|--\\w+)\\) )?(.*)\\s+public static class (\\w+)");
 
   @TempDir Path directory;
 
@@ -67,8 +67,12 @@ class AdviceIT {
     if (outcome.stdout().contains("silenced()")) {
       assertThat(run.failures()).extracting(Failure::test).contains(type + "#silenced");
     }
+    if (one.group(1) != null && one.group(1).startsWith("--")) {
+      user.test(one.group(1), type); // This analysis does not run under exploration.
+      run = user.run();
+    }
     Stream<String> fixes =
-        one.group(1) == null
+        !"scan".equals(one.group(1))
             ? run.findings().stream().map(Advice::of)
             : candidates.stream().filter(c -> c.className().equals(type)).map(Candidate::fix);
     assertThat(fixes).anyMatch(fix -> fix.contains(one.group(2)), one.group(2));

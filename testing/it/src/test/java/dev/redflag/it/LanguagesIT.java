@@ -135,14 +135,25 @@ class LanguagesIT {
   @Test
   void coroutinesAreNoFakesForTwins() throws IOException {
     Path classes = compile(Language.KOTLIN, "Hall.kt", "Suspending.kt");
-    List<Path> path = new ArrayList<>(List.of(classes, Language.KOTLIN.libraries().resolve("*")));
-    path.add(JUNIT);
+    String path =
+        String.join(
+            File.pathSeparator, "" + classes, jars(Language.KOTLIN.libraries()), "" + JUNIT);
     Outcome outcome =
         ForkedJvm.of(Jdk.running())
-            .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
-            .agent(ForkedJvm.agentJar(), "twins")
-            .classPath(path.toArray(new Path[0]))
-            .run("org.junit.platform.console.ConsoleLauncher", "execute", "-c", "SuspendingTest");
+            .within(Duration.ofMinutes(3))
+            .run(
+                "-jar",
+                "../../redflag-cli/target/redflag-cli.jar",
+                "run",
+                "--twins",
+                "--",
+                Jdk.running().java().toString(),
+                "-cp",
+                path,
+                "org.junit.platform.console.ConsoleLauncher",
+                "execute",
+                "-c",
+                "SuspendingTest");
     assertThat(outcome.stdout()).contains("3 tests successful");
     assertThat(outcome.stderr())
         .contains("2 of 3 tests ran as twins")

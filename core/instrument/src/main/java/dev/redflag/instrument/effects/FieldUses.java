@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
@@ -18,7 +19,10 @@ public final class FieldUses {
       Pattern.compile("\\w*[iI]terator|forEach|stream|keySet|values|entrySet");
   private static final Pattern CHANGES =
       Pattern.compile(
-          "(add|put|set|load|init|append|push|offer|insert|register|remove|clear|compute|merge|poll|pop|sort)([A-Z]\\w*|ialize)?");
+          "(add|put|set|load|init|append|push|offer|insert|register|remove|clear|compute|merge|poll|pop|sort|fill)([A-Z]\\w*|ialize)?");
+
+  private static final Pattern MAY_BE_MUTABLE =
+      Pattern.compile("\\[.*|L(?!java/lang/(String|Integer|Long|Boolean|Class);).*");
 
   private final String field;
   private final Map<CodeSymbol, List<CodeStep>> methods;
@@ -58,16 +62,18 @@ public final class FieldUses {
           if (method.name().startsWith("<")) {
             return;
           }
-          int write = replacementThatIsFilled(steps);
-          if (write < 0) {
-            uses.add(isCollection ? useOfCollection(steps) : useOfField(steps));
-          } else {
+          int write = replacementBefore(steps, this::fills);
+          if (write >= 0) {
             // After a test, the later steps may also run for an object that is in use already.
             boolean isLazy =
                 steps.subList(0, write).stream().anyMatch(step -> reads(step) && step.isTested());
             uses.add(isLazy ? VariableUse.UNCLEAR : VariableUse.REPLACE_THEN_FILL);
             replacing.add(method);
-            steps.stream().filter(this::callsHelper).forEach(call -> replacing.add(call.symbol()));
+            steps.forEach(call -> replacing.add(call.symbol()));
+          } else if (replacementBefore(steps, FieldUses::mayChange) >= 0) {
+            uses.add(VariableUse.UNCLEAR);
+          } else {
+            uses.add(isCollection ? useOfCollection(steps) : useOfField(steps));
           }
         });
     boolean isChangedElsewhere =
@@ -80,23 +86,37 @@ public final class FieldUses {
     return uses.stream().max(VariableUse::compareTo).orElseThrow();
   }
 
-  /** Returns the index of a write whose object is changed afterwards, or -1. */
-  private int replacementThatIsFilled(List<CodeStep> steps) {
+  /** Returns the index of a write whose object a later step uses in some way, or -1. */
+  private int replacementBefore(
+      List<CodeStep> steps, BiPredicate<CodeStep, Predicate<Integer>> use) {
     for (int i = 0; i < steps.size(); i++) {
       CodeStep write = steps.get(i);
-      if (writes(write) && !write.stored().ids().equals(List.of(Sources.NULL))) {
+      if (writes(write)
+          && MAY_BE_MUTABLE.matcher(write.symbol().descriptor()).matches()
+          && !write.stored().ids().equals(List.of(Sources.NULL))) {
         int start = i;
         Predicate<Integer> isObject =
             id ->
                 id >= 0
                     && (write.stored().ids().contains(id) || (id > start && reads(steps.get(id))));
         if (steps.subList(i + 1, steps.size()).stream()
-            .anyMatch(step -> changes(step, isObject) || changes(stepsCalledBy(step)))) {
+            .anyMatch(step -> use.test(step, isObject))) {
           return i;
         }
       }
     }
     return -1;
+  }
+
+  /** Returns true if a step changes the object, or runs a helper or a lambda that does. */
+  private boolean fills(CodeStep step, Predicate<Integer> isObject) {
+    return changes(step, isObject) || changes(methods.getOrDefault(step.symbol(), List.of()));
+  }
+
+  private static boolean mayChange(CodeStep step, Predicate<Integer> isObject) {
+    return (step.kind() == Kind.LAMBDA
+            || (step.kind() == Kind.CALL && step.symbol().descriptor().endsWith("V")))
+        && step.operands().stream().flatMap(value -> value.ids().stream()).anyMatch(isObject);
   }
 
   private boolean changes(List<CodeStep> steps) {
@@ -107,7 +127,9 @@ public final class FieldUses {
     boolean isChange =
         step.opcode() == Opcodes.PUTFIELD
             || step.kind() == Kind.WRITE_ELEMENT
-            || (step.isInstanceCall() && CHANGES.matcher(step.symbol().name()).matches());
+            || (step.kind() == Kind.CALL
+                && !step.operands().isEmpty()
+                && CHANGES.matcher(step.symbol().name()).matches());
     return isChange && step.operands().get(0).ids().stream().anyMatch(isObject);
   }
 

@@ -3,6 +3,7 @@ package dev.redflag.instrument.effects;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -19,8 +20,10 @@ final class SourceTracker extends Interpreter<Sources> {
   private static final BasicInterpreter SIZES = new BasicInterpreter();
   private static final BasicValue ANY = BasicValue.REFERENCE_VALUE;
   private static final Sources EMPTY = Sources.of(1, List.of());
-  private static final Sources ONE = new Sources(1, List.of(Sources.CONSTANT), Sources.ONE);
-  private static final Sources ZERO = new Sources(1, List.of(Sources.CONSTANT), Sources.ZERO);
+  private static final Sources[] SMALL =
+      IntStream.rangeClosed(0, Byte.MAX_VALUE)
+          .mapToObj(Sources::ofConstant)
+          .toArray(Sources[]::new);
 
   private final MethodNode method;
   private final int[] stepAt;
@@ -56,10 +59,9 @@ final class SourceTracker extends Interpreter<Sources> {
 
   @Override
   public @Nullable Sources newOperation(AbstractInsnNode insn) throws AnalyzerException {
-    if (insn.getOpcode() == Opcodes.ICONST_1) {
-      return ONE;
-    } else if (insn.getOpcode() == Opcodes.ICONST_0) {
-      return ZERO;
+    int number = StepReader.smallConstantOf(insn);
+    if (number >= 0) {
+      return SMALL[number];
     }
     int constant = insn.getOpcode() == Opcodes.ACONST_NULL ? Sources.NULL : Sources.CONSTANT;
     return of(SIZES.newOperation(insn), stepOr(insn, List.of(constant)));

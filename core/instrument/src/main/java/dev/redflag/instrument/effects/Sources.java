@@ -8,7 +8,7 @@ import org.objectweb.asm.tree.analysis.Value;
  * Where a value may come from. Copies, casts and arithmetic keep the sources of their operands.
  *
  * @param ids indexes of {@link CodeStep steps}, parameters, and the constants of this class
- * @param shape {@link #ZERO}, {@link #ONE}, {@link #SUM} or 0
+ * @param shape that of a constant, {@link #SUM} or 0
  */
 public record Sources(int size, List<Integer> ids, int shape) implements Value {
   public static final int NULL = -1;
@@ -20,7 +20,7 @@ public record Sources(int size, List<Integer> ids, int shape) implements Value {
   /** The shape of a value that may be a sum or a difference. */
   public static final int SUM = 2;
 
-  /** The shape of the constant 0, which is also {@code false}. */
+  /** The shape of the constant 0, which is also {@code false}. Larger constants follow it. */
   public static final int ZERO = 4;
 
   static final int OTHER = -3;
@@ -46,6 +46,16 @@ public record Sources(int size, List<Integer> ids, int shape) implements Value {
     return (index >= 0 && index < COMMON[size - 1].length)
         ? COMMON[size - 1][index]
         : new Sources(size, ids, 0);
+  }
+
+  /** Returns a constant that is not negative. */
+  static Sources ofConstant(int number) {
+    return new Sources(1, List.of(CONSTANT), number == 1 ? ONE : ZERO * (number + 1));
+  }
+
+  /** Returns the small constant that this value certainly is, or -1. */
+  public int constant() {
+    return shape == ONE ? 1 : (shape / ZERO) - 1;
   }
 
   /** Returns true if the value has a shape. */

@@ -13,6 +13,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -113,6 +114,15 @@ public final class StepReader extends Analyzer<Sources> {
       }
     }
     return steps;
+  }
+
+  /** Returns the constant from 0 to 127 that an instruction pushes, or a negative number. */
+  public static int smallConstantOf(AbstractInsnNode insn) {
+    int opcode = insn.getOpcode();
+    if (opcode >= Opcodes.ICONST_0 && opcode <= Opcodes.ICONST_5) {
+      return opcode - Opcodes.ICONST_0;
+    }
+    return opcode == Opcodes.BIPUSH ? ((IntInsnNode) insn).operand : -1;
   }
 
   private static BitSet loopsOf(MethodNode method) {

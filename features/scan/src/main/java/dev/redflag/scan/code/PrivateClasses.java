@@ -5,25 +5,32 @@ import dev.redflag.instrument.effects.Sources;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
 /** Decides which methods of private and local classes no code outside the scan can call. */
 public final class PrivateClasses {
-  /** The methods of the JDK's collections that run a callback at once, and do not keep it. */
+  /**
+   * The methods of the JDK's collections and streams that run a callback at once, and do not keep
+   * it.
+   */
   private static final Pattern RUNS_AT_ONCE =
       Pattern.compile("forEach|removeIf|replaceAll|sort|compute\\w*|ifPresent");
 
   private final ScannedCode code;
+  private final Map<String, List<ScannedClass>> nests;
   private final Set<ScannedClass> callbacks = new HashSet<>();
 
   private record Value(ScannedMethod method, int id) {}
 
   PrivateClasses(ScannedCode code) {
     this.code = code;
+    nests = code.classes().stream().collect(Collectors.groupingBy(type -> type.nest));
     Set<ScannedClass> kept = new HashSet<>();
     for (ScannedClass type : code.classes()) {
       type.supertypes.forEach(name -> kept.add(code.find(name)));
@@ -47,8 +54,8 @@ public final class PrivateClasses {
   }
 
   /**
-   * Returns true if no object of a class is ever stored. Its methods then run only below the calls
-   * that its creator passes it to, and under the creator's locks.
+   * Returns true if no object of a class gets to code that the walk does not follow. Its methods
+   * then run only under the locks of their known callers.
    */
   public boolean isCallback(@Nullable ScannedClass type) {
     return callbacks.contains(type);
@@ -117,8 +124,34 @@ public final class PrivateClasses {
     return false;
   }
 
+  /** The walk knows the class in a field with one assignment, and so follows the calls on it. */
+  private boolean isOnlyCalled(ScannedField field) {
+    int writes = 0;
+    for (ScannedClass type : nests.getOrDefault(field.owner.nest, List.of())) {
+      for (ScannedMethod method : type.methods.values()) {
+        for (CodeStep step : method.steps) {
+          writes +=
+              step.kind() == CodeStep.Kind.WRITE && step.symbol().equals(field.symbol) ? 1 : 0;
+          boolean passesOn =
+              step.operands().stream()
+                  .skip(step.isInstanceCall() ? 1 : 0)
+                  .flatMap(operand -> method.producers(operand).stream())
+                  .anyMatch(read -> read.symbol().equals(field.symbol));
+          if (passesOn) {
+            return false;
+          }
+        }
+      }
+    }
+    return writes == 1;
+  }
+
   private boolean keeps(CodeStep step, int operand, Set<Value> seen) {
-    if (step.kind() != CodeStep.Kind.CALL) {
+    ScannedField field =
+        (step.opcode() == Opcodes.PUTFIELD && operand == 1) ? code.field(step.symbol()) : null;
+    if (field != null && field.is(Opcodes.ACC_PRIVATE) && field.is(Opcodes.ACC_FINAL)) {
+      return !isOnlyCalled(field);
+    } else if (step.kind() != CodeStep.Kind.CALL) {
       return operand > 0
           || (step.opcode() != Opcodes.GETFIELD && step.opcode() != Opcodes.PUTFIELD);
     } else if (operand == 0 && step.isInstanceCall()) {
@@ -127,7 +160,6 @@ public final class PrivateClasses {
     List<ScannedMethod> targets = code.targets(step.symbol());
     return targets.isEmpty()
         ? !(step.symbol().owner().startsWith("java/")
-            && !step.symbol().owner().contains("/stream/")
             && RUNS_AT_ONCE.matcher(step.symbol().name()).matches())
         : targets.stream()
             .anyMatch(

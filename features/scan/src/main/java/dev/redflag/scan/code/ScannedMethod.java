@@ -7,6 +7,8 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -22,7 +24,7 @@ public final class ScannedMethod extends Declaration {
   public final int arity;
 
   private final BitSet switches = new BitSet(0);
-  private @Nullable Map<Integer, BitSet> skipped;
+  private @Nullable Map<List<Object>, BitSet> skipped;
 
   ScannedMethod(ScannedClass owner, MethodNode node, List<CodeStep> steps) {
     super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
@@ -44,14 +46,25 @@ public final class ScannedMethod extends Declaration {
     return switches.get(parameter);
   }
 
-  /** Returns the steps that do not run if a parameter is true, or if it is false, zero or null. */
-  public BitSet stepsSkippedIf(int parameter, boolean isSet) {
+  /**
+   * Returns the steps that do not run for a constant argument.
+   *
+   * @param value a number, which is 0 for false and null, or the symbol of an enum constant
+   */
+  public BitSet stepsSkippedIf(int parameter, Object value, ScannedCode code) {
     if (skipped == null) {
       skipped = new HashMap<>();
     }
+    Predicate<Object> isConstant =
+        other ->
+            !(other instanceof CodeSymbol named)
+                || Stream.ofNullable(code.field(named))
+                    .anyMatch(field -> field.is(Opcodes.ACC_ENUM));
     return skipped.computeIfAbsent(
-        isSet ? parameter : ~parameter,
-        key -> ParameterTests.skippedSteps(owner.name, owner.codeOf(this), parameter, isSet));
+        List.of(parameter, value),
+        key ->
+            ParameterTests.skippedSteps(
+                owner.name, owner.codeOf(this), parameter, value, isConstant));
   }
 
   /** Returns true for a constructor or a static initializer. */

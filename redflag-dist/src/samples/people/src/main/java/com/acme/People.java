@@ -18,7 +18,11 @@ public class People {
   public Response racySignUp() {
     String name = address.getQueryParameters().getFirst("name");
     EntityManager session = SessionFilter.SCOPE.get().session;
-    if (!session.createQuery("from Person where name = ?1").setParameter(1, name).getResultList().isEmpty()) {
+    if (!session
+        .createQuery("from Person where name = ?1")
+        .setParameter(1, name)
+        .getResultList()
+        .isEmpty()) {
       return Response.status(409).build();
     }
     Person person = new Person();

@@ -31,7 +31,8 @@ public class PeopleTest {
       port = free.getLocalPort();
     }
     SeBootstrap.Instance server =
-        SeBootstrap.start(new App(), SeBootstrap.Configuration.builder().host("127.0.0.1").port(port).build())
+        SeBootstrap.start(
+                new App(), SeBootstrap.Configuration.builder().host("127.0.0.1").port(port).build())
             .toCompletableFuture()
             .get();
     try {
@@ -48,7 +49,8 @@ public class PeopleTest {
 
   private static int post(int port, String path) throws Exception {
     HttpURLConnection request =
-        (HttpURLConnection) URI.create("http://127.0.0.1:" + port + "/people/" + path).toURL().openConnection();
+        (HttpURLConnection)
+            URI.create("http://127.0.0.1:" + port + "/people/" + path).toURL().openConnection();
     request.setRequestMethod("POST");
     return request.getResponseCode();
   }
