@@ -197,4 +197,13 @@ class RowReportsTest {
     assertThat(Suppressions.read(List.of(file)).applyTo(runOf(race)).openRowRaces().isEmpty())
         .isEqualTo(covers);
   }
+
+  @Test
+  void aTableOnWhichFewMethodsRaceComesFirst() {
+    RowRace.Cause cause = new RowRace.Cause(List.of(), "event", false, "lock it");
+    RowRace first = withCause("a.B.add", "event", cause);
+    RowRace second = withCause("a.B.drop", "event", cause);
+
+    assertThat(runOf(first, second, PROVED).rowRaces()).containsExactly(PROVED, first, second);
+  }
 }

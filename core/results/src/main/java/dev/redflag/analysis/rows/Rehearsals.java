@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +40,16 @@ public record Rehearsals(
       byName.merge(race.name(), race, (old, next) -> isStronger(next, old) ? next : old);
     }
     methods = List.copyOf(rehearsed);
+    // A table on which many methods race is more likely a log than one on which few do.
+    Map<String, Long> byTable =
+        byName.values().stream()
+            .collect(Collectors.groupingBy(RowRace::table, Collectors.counting()));
     races =
         byName.values().stream()
             .sorted(
                 Comparator.comparing((RowRace race) -> race.cause().isUnread())
-                    .thenComparing(race -> !race.isProved()))
+                    .thenComparing(race -> !race.isProved())
+                    .thenComparing(race -> byTable.getOrDefault(race.table(), 0L)))
             .toList();
     notRehearsed =
         notRehearsed.stream()

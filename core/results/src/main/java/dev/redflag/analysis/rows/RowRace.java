@@ -53,7 +53,7 @@ public record RowRace(
    *
    * @param otherTables the tables that differ for the same reason
    * @param idTable the table from which the id is derived: the race's own, or one of the others
-   * @param isUnread whether the race leaves only extra rows, in tables that neither call reads
+   * @param isUnread whether the race concerns only new rows, in tables that the check does not read
    * @param fix the repair, as a clause
    */
   public record Cause(List<String> otherTables, String idTable, boolean isUnread, String fix) {

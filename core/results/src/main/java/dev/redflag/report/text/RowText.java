@@ -36,7 +36,7 @@ public final class RowText {
     }
     if (race.cause().isUnread()) {
       lines.add(
-          "Neither call reads this table. If it is only a log, this suppression ignores it for all methods:");
+          "Neither call reads this table before it writes. If it is only a log, this suppression ignores it for all methods:");
       lines.add("  Rows *@" + race.table());
     }
     lines.addAll(race.notes());

@@ -40,7 +40,11 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
       return difference.pattern() == pattern;
     }
 
-    /** Returns true if the data is wrong, and not only possibly harmless. */
+    /** Reading a new row back after the insert does not count, because it decides nothing. */
+    boolean isInUnreadTable() {
+      return !isChecked && (is(RowPattern.EXTRA_ROW) || is(RowPattern.DUPLICATE_VALUE));
+    }
+
     boolean isCertain() {
       return doubt == null;
     }
@@ -56,10 +60,18 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
     // Stored baselines name the table with the first pattern, whichever table the check has read.
     List<Rated> byPattern =
         rated.stream().sorted(Comparator.comparing(one -> one.difference.pattern())).toList();
+    // A join names the table that it is about before those that belong to it.
+    // A table behind a view has the index -1, and so comes last.
+    List<String> read =
+        overlap.checks.stream()
+            .flatMap(check -> Catalog.wordsOf(check.command().sql().bare()).stream())
+            .distinct()
+            .toList();
     rated.sort(
         Comparator.comparing((Rated one) -> !one.isCertain())
             .thenComparing(one -> !one.isChecked)
-            .thenComparing(one -> one.difference.pattern()));
+            .thenComparing(one -> one.difference.pattern())
+            .thenComparing(one -> read.indexOf(one.table().name()), Integer::compareUnsigned));
     Map<Table, Rated> byTable = new LinkedHashMap<>();
     rated.forEach(one -> byTable.putIfAbsent(one.table(), one));
 
@@ -140,21 +152,16 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
         new RowRace.Cause(
             consequences.stream().map(one -> one.table().name()).toList(),
             idTable.name(),
-            all.stream().allMatch(one -> one.is(RowPattern.EXTRA_ROW) && !isRead(one.table())),
+            all.stream().allMatch(Rated::isInUnreadTable),
             fixOf(cause)),
         cause.doubt == null ? overlap.evidence.doubt() : cause.doubt,
         overlap.hasReadBeforeCommit);
   }
 
-  private boolean isRead(Table table) {
-    return Stream.concat(overlap.log.stream(), serial.log.stream())
-        .map(Execution.Logged::query)
-        .anyMatch(query -> query != null && query.mentions(table));
-  }
-
   private String fixOf(Rated cause) {
     if (cause.is(RowPattern.DUPLICATE_VALUE) && !cause.difference.isNumeric()) {
-      return "add a unique index for the rows that the check looks for, or first lock their parent row with SELECT ... FOR UPDATE or a pessimistic lock";
+      return "add a unique index for the rows that the check looks for, or first lock their parent row"
+          + " with SELECT ... FOR UPDATE or a pessimistic lock";
     }
     return (cause.is(RowPattern.EXTRA_ROW) && !cause.isChecked)
         ? fixOfCheck()

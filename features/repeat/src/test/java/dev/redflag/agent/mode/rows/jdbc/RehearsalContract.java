@@ -504,14 +504,37 @@ abstract class RehearsalContract extends RehearsalHarness {
               write(c, "insert into guest (seat) values (" + i + ")");
             }
             write(c, "update club set version = 1");
+            read(c, "select max(id) from guest");
           }
         };
     Race race = onlyRace(rehearseEach(payAll), RowPattern.EXTRA_ROW, "guest");
 
     assertThat(race.steps())
         .extracting(step -> step.call() + " " + step.sql().substring(0, 6))
-        .containsExactly("1 select", "2 select", "2 insert", "2 update", "1 insert", "1 update");
+        .containsExactly(
+            "1 select",
+            "2 select",
+            "2 insert",
+            "2 update",
+            "2 select",
+            "1 insert",
+            "1 update",
+            "1 select");
     assertThat(race.cause().isUnread()).isTrue();
     assertThat(race.cause().fix()).startsWith("make the update of club conditional");
+  }
+
+  @Test
+  void ofSeveralJoinedTablesARaceNamesTheFirst() throws SQLException {
+    Operation found =
+        c -> {
+          if (read(c, "select count(*) from guest left join club on club.id = guest.seat") == 0) {
+            write(c, "insert into club (id, likes, version) select max(id) + 1, 0, 0 from club");
+            write(c, "insert into guest (name) values ('a')");
+          }
+        };
+
+    assertThat(onlyRace(rehearseEach(found), RowPattern.EXTRA_ROW, "guest").cause().otherTables())
+        .containsExactly("club");
   }
 }
