@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The results of a run with the option {@code rows}.
  *
  * @param methods the writing methods that were rehearsed
- * @param races one for each method and table, the proved ones first
- * @param notRehearsed the methods whose rehearsals all had to stop
+ * @param races one for each method and table; the proved ones first, and those on unread tables
+ *     last
+ * @param notRehearsed the methods that wrote or could not be rehearsed, and were never compared
  * @param unfinished the tests that failed after a rehearsal, and are reported as skipped
  */
 public record Rehearsals(
@@ -38,8 +40,17 @@ public record Rehearsals(
       byName.merge(race.name(), race, (old, next) -> isStronger(next, old) ? next : old);
     }
     methods = List.copyOf(rehearsed);
+    // A table on which many methods race is more likely a log than one on which few do.
+    Map<String, Long> byTable =
+        byName.values().stream()
+            .collect(Collectors.groupingBy(RowRace::table, Collectors.counting()));
     races =
-        byName.values().stream().sorted(Comparator.comparing(race -> !race.isProved())).toList();
+        byName.values().stream()
+            .sorted(
+                Comparator.comparing((RowRace race) -> race.cause().isUnread())
+                    .thenComparing(race -> !race.isProved())
+                    .thenComparing(race -> byTable.getOrDefault(race.table(), 0L)))
+            .toList();
     notRehearsed =
         notRehearsed.stream()
             .filter(method -> !rehearsed.contains(method.name))
@@ -49,7 +60,9 @@ public record Rehearsals(
   }
 
   private static boolean isStronger(RowRace one, RowRace other) {
-    return one.isProved() && !other.isProved();
+    return one.isProved() == other.isProved()
+        ? other.cause().isUnread() && !one.cause().isUnread()
+        : one.isProved();
   }
 
   /** Returns these results with each race replaced. */

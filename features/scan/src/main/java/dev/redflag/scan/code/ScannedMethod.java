@@ -3,7 +3,13 @@ package dev.redflag.scan.code;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.Sources;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodNode;
@@ -17,12 +23,48 @@ public final class ScannedMethod extends Declaration {
   /** The number of parameters, including the receiver. */
   public final int arity;
 
+  private final BitSet switches = new BitSet(0);
+  private @Nullable Map<List<Object>, BitSet> skipped;
+
   ScannedMethod(ScannedClass owner, MethodNode node, List<CodeStep> steps) {
     super(node.name, node.access, node.visibleAnnotations, node.invisibleAnnotations);
     this.owner = owner;
     this.symbol = new CodeSymbol(owner.name, name, node.desc);
     this.steps = steps;
     this.arity = Type.getArgumentCount(node.desc) + (is(Opcodes.ACC_STATIC) ? 0 : 1);
+    ParameterTests.in(node).keySet().forEach(switches::set);
+    Type[] types = Type.getArgumentTypes(node.desc);
+    for (int i = 0; i < types.length; i++) {
+      if (types[i].equals(Type.BOOLEAN_TYPE)) {
+        switches.set(arity - types.length + i);
+      }
+    }
+  }
+
+  /** Returns true if a constant value of a parameter may decide a branch, here or in a callee. */
+  public boolean isSwitch(int parameter) {
+    return switches.get(parameter);
+  }
+
+  /**
+   * Returns the steps that do not run for a constant argument.
+   *
+   * @param value a number, which is 0 for false and null, or the symbol of an enum constant
+   */
+  public BitSet stepsSkippedIf(int parameter, Object value, ScannedCode code) {
+    if (skipped == null) {
+      skipped = new HashMap<>();
+    }
+    Predicate<Object> isConstant =
+        other ->
+            !(other instanceof CodeSymbol named)
+                || Stream.ofNullable(code.field(named))
+                    .anyMatch(field -> field.is(Opcodes.ACC_ENUM));
+    return skipped.computeIfAbsent(
+        List.of(parameter, value),
+        key ->
+            ParameterTests.skippedSteps(
+                owner.name, owner.codeOf(this), parameter, value, isConstant));
   }
 
   /** Returns true for a constructor or a static initializer. */
