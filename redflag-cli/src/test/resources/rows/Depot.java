@@ -9,6 +9,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -68,6 +70,21 @@ public class Depot {
         takeOne(connection);
         connection.rollback();
       }
+    }
+  }
+
+  /** It fills a pool of its own at the first use, so later rehearsals get unused connections. */
+  public static class OwnPool {
+    private final Deque<Connection> idle = new ArrayDeque<>();
+
+    public synchronized void tryToTake() throws SQLException {
+      while (idle.size() < 3) {
+        idle.add(open());
+        idle.getLast().setAutoCommit(false);
+      }
+      idle.add(idle.remove());
+      takeOne(idle.getLast());
+      idle.getLast().rollback();
     }
   }
 

@@ -50,6 +50,11 @@ public class DepotTests {
     @Test
     void rollsBackOnALazyPool() throws Exception {
       new Depot.LazyPool().tryToTake();
+      Depot.OwnPool own = new Depot.OwnPool();
+      own.tryToTake();
+      for (int i = 0; i < 3; i++) {
+        own.tryToTake();
+      }
       assertValue(10, "select n from stock");
     }
 

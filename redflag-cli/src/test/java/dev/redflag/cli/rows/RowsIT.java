@@ -165,6 +165,7 @@ class RowsIT {
     assertThat(notRehearsed())
         .containsOnly(
             Map.entry("depot.Depot$LazyPool.tryToTake", "its rehearsed call changes no row"),
+            Map.entry("depot.Depot$OwnPool.tryToTake", "its rehearsed call changes no row"),
             Map.entry("depot.Depot.takeInTask", "it uses the database in another thread"),
             Map.entry(
                 "depot.Depot.takeThrough",

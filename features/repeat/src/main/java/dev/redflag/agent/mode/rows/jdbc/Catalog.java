@@ -103,7 +103,9 @@ final class Catalog {
   private static final Pattern WORD = Pattern.compile("([\\p{L}\\p{N}_$]++)[\"`]?\\s*+(\\()?");
   private static final Pattern WRITES =
       Sql.keywords("\\b(insert|delete|merge|truncate|(?<!for |key )update)\\b");
-  private static final Pattern LOCKS = Sql.keywords("\\b(update|share|lock)\\b|_lock");
+  private static final Pattern LOCKS =
+      Sql.keywords(
+          "\\bfor\\s+(no\\s+key\\s+|key\\s+)?(update|share)\\b|\\block\\s+(table|in)\\b|advisory_xact_lock");
   private static final Pattern DYNAMIC = Sql.keywords("\\bexecute\\b(?!\\s+(function|procedure))");
   private static final Pattern ENDS_TRANSACTION =
       Sql.keywords("\\b(or|conflict|raise\\s*\\()\\s*rollback\\b");

@@ -27,8 +27,8 @@ final class ConnectionState {
     setters.put(setter.method().getName(), setter);
   }
 
-  /** Makes a new real connection act as the virtual one did. */
-  void applyTo(Connection real) throws SQLException {
+  /** Makes a new real connection act as the virtual one did, and returns it. */
+  Connection applyTo(Connection real) throws SQLException {
     for (Invocation setter : List.copyOf(setters.values())) {
       try {
         setter.on(real);
@@ -38,5 +38,6 @@ final class ConnectionState {
       }
     }
     real.setAutoCommit(autoCommit);
+    return real;
   }
 }

@@ -173,18 +173,16 @@ final class Transaction {
     }
   }
 
-  /**
-   * A write or a locking query that finds no row has usually locked nothing, and acts as a query.
-   */
+  /** A statement that changes nothing acts as a query if it finds no row, or commits at once. */
   private void onResult(Command command, long count) throws SQLException {
     Sql sql = command.sql();
     Reach reach = database.reachOf(sql);
     boolean changes = (sql.writes() && count != 0) || reach.writesInFunction();
     boolean locks =
-        reach.locks()
-            && (count != 0
-                || changes
-                || (!state.autoCommit && database.dialect.locksWithoutRow(state.isolation)));
+        changes
+            || (reach.locks()
+                && !state.autoCommit
+                && (count != 0 || database.dialect.locksWithoutRow(state.isolation)));
     if (locks && (database.dialect != Dialect.OTHER || (count != 0 && !sql.inserts()))) {
       held.add(command, reach);
     } else if (locks || reach.firesTrigger()) {

@@ -59,8 +59,8 @@ final class VirtualConnection implements InvocationHandler {
       return visible;
     } else if (successor == null) {
       Connection opened = opener.get();
-      state.applyTo(opened);
-      successor = opened;
+      // A later rehearsal must not take these settings for those of its own call.
+      successor = Hidden.call(() -> state.applyTo(opened));
     }
     return successor;
   }

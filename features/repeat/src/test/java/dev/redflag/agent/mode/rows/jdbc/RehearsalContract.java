@@ -537,4 +537,26 @@ abstract class RehearsalContract extends RehearsalHarness {
     assertThat(onlyRace(rehearseEach(found), RowPattern.EXTRA_ROW, "guest").cause().otherTables())
         .containsExactly("club");
   }
+
+  @Test
+  void aRowLockDoesNotHelpWithAutoCommit() throws SQLException {
+    Operation like =
+        c ->
+            write(c, "update club set likes = 1 + " + read(c, "select likes from club for update"));
+
+    assertThat(onlyRace(rehearseEach(like), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+  }
+
+  @Test
+  void aCheckThroughAViewIsFoundWhateverItsColumnsAreCalled() throws SQLException {
+    setUp("create view shares as select likes as share, version as is_locked from club");
+    try {
+      Operation like =
+          c -> write(c, "update club set likes = 1 + " + read(c, "select share from shares"));
+
+      assertThat(onlyRace(rehearse(like), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+    } finally {
+      setUp("drop view shares");
+    }
+  }
 }
