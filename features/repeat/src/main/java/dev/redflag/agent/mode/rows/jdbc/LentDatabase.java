@@ -225,8 +225,9 @@ final class LentDatabase {
       damage = Objects.requireNonNullElse(damage, "its tables could not be checked");
       throw e;
     } finally {
-      if (damage != null && !changed.isEmpty()) {
-        damage += " (" + String.join(", ", changed) + ")";
+      String cause = damage;
+      if (cause != null && !changed.isEmpty()) {
+        damage = cause + " (" + String.join(", ", changed) + ")";
       }
     }
   }

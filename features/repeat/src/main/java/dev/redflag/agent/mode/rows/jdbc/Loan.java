@@ -86,7 +86,7 @@ public final class Loan {
     if (DatabaseHosts.UNKNOWN.equals(host)) {
       throw stop(
           "the database's URL does not show its host, and the option row-hosts does not name "
-              + Excerpt.quoted(host));
+              + Excerpt.quoted(DatabaseHosts.UNKNOWN));
     } else if (host != null) {
       throw stop(
           "the database's host " + Excerpt.quoted(host) + " is not named in the option row-hosts");
@@ -157,7 +157,7 @@ public final class Loan {
   <T> T inspect(LentDatabase database, SqlSupplier<T> queries) throws SQLException {
     check();
     try {
-      return Hidden.call(() -> database.execute(queries));
+      return Objects.requireNonNull(Hidden.call(() -> database.execute(queries)));
     } catch (TableImage.TooLarge e) {
       throw stop(String.valueOf(e.getMessage()));
     } catch (SQLException e) {

@@ -132,7 +132,7 @@ final class ProgramStatements {
   }
 
   private void noteUse(Connection connection) throws SQLException {
-    if (Hidden.reveal(() -> isInTransaction(connection))) {
+    if (Boolean.TRUE.equals(Hidden.reveal(() -> isInTransaction(connection)))) {
       transactions.add(connection);
     }
   }

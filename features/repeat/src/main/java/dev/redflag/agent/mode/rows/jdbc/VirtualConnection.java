@@ -60,7 +60,8 @@ final class VirtualConnection implements InvocationHandler {
     } else if (successor == null) {
       Connection opened = opener.get();
       // A later rehearsal must not take these settings for those of its own call.
-      successor = Hidden.call(() -> state.applyTo(opened));
+      Hidden.call(() -> state.applyTo(opened));
+      successor = opened;
     }
     return successor;
   }

@@ -12,27 +12,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Hidden {
   /** Work whose exceptions its caller handles. */
-  public interface Step<T extends @Nullable Object, E extends Exception> {
-    T run() throws E;
+  public interface Step<T, E extends Exception> {
+    @Nullable T run() throws E;
   }
 
   private Hidden() {}
 
   /** Runs a step with the hooks off. Its exceptions pass unchanged. */
-  public static <T extends @Nullable Object, E extends Exception> T call(Step<T, E> step) throws E {
+  public static <T, E extends Exception> @Nullable T call(Step<T, E> step) throws E {
     return callWith(true, step);
   }
 
   /**
    * Runs a part of hidden work with the hooks on, so that the detector sees its synchronization.
    */
-  public static <T extends @Nullable Object, E extends Exception> T reveal(Step<T, E> step)
-      throws E {
+  public static <T, E extends Exception> @Nullable T reveal(Step<T, E> step) throws E {
     return callWith(false, step);
   }
 
-  private static <T extends @Nullable Object, E extends Exception> T callWith(
-      boolean inRuntime, Step<T, E> step) throws E {
+  private static <T, E extends Exception> @Nullable T callWith(boolean inRuntime, Step<T, E> step)
+      throws E {
     ThreadState t = Threads.current();
     boolean outer = t.inRuntime;
     t.inRuntime = inRuntime;

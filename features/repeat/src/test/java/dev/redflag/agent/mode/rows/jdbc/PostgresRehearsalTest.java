@@ -165,7 +165,8 @@ class PostgresRehearsalTest extends RehearsalContract {
         c -> {
           for (int i = 0; i < 100; i++) {
             write(c, "insert into guest (seat) values (1)");
-            catchThrowable(() -> write(c, "insert into club (id) values (1)"));
+            assertThat(catchThrowable(() -> write(c, "insert into club (id) values (1)")))
+                .isNotNull();
           }
           locks.add(read(c, "select count(*) from pg_locks where locktype = 'transactionid'"));
         });
