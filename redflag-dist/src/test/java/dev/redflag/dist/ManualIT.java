@@ -149,7 +149,7 @@ class ManualIT {
   @Test
   void thePagesThatTheSourcesNameExist() throws IOException {
     List<String> named = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(ROOT)) {
+    try (Stream<Path> modules = Files.walk(ROOT, 2)) {
       for (Path sources :
           modules.map(module -> module.resolve("src/main")).filter(Files::isDirectory).toList()) {
         for (Path file : files(sources, ".java")) {
