@@ -110,18 +110,19 @@ public final class Execution {
   static Execution overlapping(Loan loan, Subject subject, int pauseAt, boolean readsAfterOne)
       throws SQLException {
     Execution execution = new Execution(loan, subject, pauseAt);
-    execution.play(() -> execution.overlap(readsAfterOne));
-    return execution;
+    return execution.tryPlay(() -> execution.overlap(readsAfterOne))
+        ? execution
+        : overlapping(loan, subject, pauseAt, readsAfterOne);
   }
 
   /** Makes two calls in turn, and rolls them back. */
   static Execution inTurn(Loan loan, Subject subject) throws SQLException {
     Execution execution = new Execution(loan, subject, NEVER);
-    execution.play(execution::alternate);
-    return execution;
+    return execution.tryPlay(execution::alternate) ? execution : inTurn(loan, subject);
   }
 
-  private void play(SqlSupplier<Boolean> calls) throws SQLException {
+  /** Returns false if the changes were read against a wrong image, which happens once per table. */
+  private boolean tryPlay(SqlSupplier<Boolean> calls) throws SQLException {
     try {
       if (calls.get()) {
         readTables(written(), afterBoth);
@@ -135,7 +136,8 @@ public final class Execution {
         awaitEnd(caller);
       }
     }
-    loan.rollBack();
+    boolean isCorrected = loan.rollBack();
+    return !isCorrected || afterBoth.isEmpty();
   }
 
   /** Returns true if the tables are worth reading. */

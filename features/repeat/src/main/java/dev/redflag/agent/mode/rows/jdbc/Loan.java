@@ -191,11 +191,14 @@ public final class Loan {
     return isOver;
   }
 
-  /** Undoes all writes so far. */
-  void rollBack() throws SQLException {
+  /** Undoes all writes so far, and returns true if the image of a table had to be corrected. */
+  boolean rollBack() throws SQLException {
+    boolean isCorrected = false;
     for (LentDatabase database : databases) {
       database.rollBack();
+      isCorrected |= inspect(database, database.tables::correctImages);
     }
+    return isCorrected;
   }
 
   /** Undoes all writes, and returns the connections. Afterwards no statement can start. */

@@ -147,6 +147,7 @@ final class Transaction {
             return true;
           });
     }
+    database.tables.beforeStatement(sql, reach);
     if (reach.locks()) {
       setStart();
     }

@@ -22,6 +22,11 @@ final class WrittenTables {
   private final Map<Table, IdentityCounter> counters = new HashMap<>();
   private final Map<Table, Set<String>> parents = new HashMap<>();
 
+  /** The tables that a trigger or a cascade may have changed before their image was read. */
+  private final Set<Table> unconfirmed = new HashSet<>();
+
+  private boolean mayHaveHiddenWrites;
+
   WrittenTables(Connection connection, Dialect dialect) {
     this.connection = connection;
     this.dialect = dialect;
@@ -34,11 +39,37 @@ final class WrittenTables {
   /** Records the state of a table, before its first write. */
   void add(Table table, String spelling) throws SQLException {
     images.put(table, new TableImage(connection, spelling));
+    if (mayHaveHiddenWrites) {
+      unconfirmed.add(table);
+    }
     IdentityCounter counter =
         dialect == Dialect.H2 ? IdentityCounter.of(connection, table, spelling) : null;
     if (counter != null) {
       counters.put(table, counter);
     }
+  }
+
+  /** Notes a statement that is about to run. An update or a delete may cascade to other tables. */
+  void beforeStatement(Sql sql, Reach reach) {
+    mayHaveHiddenWrites |=
+        reach.firesTrigger()
+            || !reach.function().isEmpty()
+            || (sql.writes() && sql.kind() != Sql.Kind.INSERT);
+  }
+
+  /** Checks the unconfirmed images after a rollback, and returns true if it has replaced one. */
+  boolean correctImages() throws SQLException {
+    boolean hasReplaced = false;
+    for (Table table : unconfirmed) {
+      TableImage image = imageOf(table);
+      if (!image.readChange().isEmpty()) {
+        images.put(table, new TableImage(connection, image.spelling));
+        hasReplaced = true;
+      }
+    }
+    unconfirmed.clear();
+    mayHaveHiddenWrites = false;
+    return hasReplaced;
   }
 
   TableImage imageOf(Table table) {
@@ -92,7 +123,7 @@ final class WrittenTables {
   List<String> readChanged() throws SQLException {
     List<String> changed = new ArrayList<>();
     for (Map.Entry<Table, TableImage> image : images.entrySet()) {
-      if (!image.getValue().readChange().isEmpty()) {
+      if (!unconfirmed.contains(image.getKey()) && !image.getValue().readChange().isEmpty()) {
         changed.add(image.getKey().name());
       }
     }

@@ -559,4 +559,24 @@ abstract class RehearsalContract extends RehearsalHarness {
       setUp("drop view shares");
     }
   }
+
+  @Test
+  void aTableThatACascadeChangesBeforeItsFirstWriteIsComparedWithItsOldRows() throws SQLException {
+    setUp(
+        "insert into club values (2, 0, 0, '', null)",
+        "alter table guest add foreign key (seat) references club (id) on delete cascade",
+        "insert into guest (seat) values (2)");
+    Rehearsal.Result result =
+        rehearseCall(
+            () -> {
+              try (Connection c = open(source)) {
+                write(c, "delete from club where id = 2");
+                enrol(c, "name");
+                return "returns";
+              }
+            });
+
+    assertThat(onlyRace(result, RowPattern.EXTRA_ROW, "guest").difference())
+        .startsWith("The table had 1 row.");
+  }
 }
