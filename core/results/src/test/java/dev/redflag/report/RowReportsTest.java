@@ -100,9 +100,10 @@ class RowReportsTest {
     Run run = runOf(PROVED.withSuppression("baseline"), SUSPECTED);
     JsonReport.write(run, directory.resolve("run.json"));
     SessionWriter.write(run, directory.resolve("run.session"));
-    assertThat(JsonInput.read(directory.resolve("run.json")).coverage()).isEqualTo(run.coverage());
-    assertThat(SessionReader.read(directory.resolve("run.session")).run().coverage())
-        .isEqualTo(run.coverage());
+    assertThat(JsonInput.read(directory.resolve("run.json")).rehearsals())
+        .isEqualTo(run.rehearsals());
+    assertThat(SessionReader.read(directory.resolve("run.session")).run().rehearsals())
+        .isEqualTo(run.rehearsals());
   }
 
   @Test
