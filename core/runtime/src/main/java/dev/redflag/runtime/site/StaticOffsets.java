@@ -12,9 +12,18 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class StaticOffsets {
-  private static final boolean FOUND_BY_NAME = Runtime.version().feature() <= 25;
+  private static final boolean FOUND_BY_NAME = isFoundByName();
 
   private StaticOffsets() {}
+
+  /** Runs while the agent starts, because a refusal would clear a thread's scoped values. */
+  private static boolean isFoundByName() {
+    try {
+      return Memory.offset(StaticOffsets.class, "FOUND_BY_NAME") >= 0;
+    } catch (InternalError | IllegalArgumentException refused) {
+      return false;
+    }
+  }
 
   /**
    * Returns the offset.
