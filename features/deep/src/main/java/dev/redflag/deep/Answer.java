@@ -58,9 +58,9 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
               + Plural.of(rehearsals.methods().size(), "writing method")
               + (rehearsals.notRehearsed().isEmpty()
                   ? "."
-                  : "; the report says why "
+                  : ", and left out "
                       + rehearsals.notRehearsed().size()
-                      + " more were left out."));
+                      + "; the report says why."));
     }
     Sharing sharing = run.coverage().sharing();
     Twinning twins = sharing == null ? null : sharing.twins();

@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
+import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
@@ -68,13 +69,20 @@ final class Entries {
         || result.confidence() != Finding.Confidence.PROVED) {
       return Strength.SUSPECTED;
     }
-    return (result instanceof Finding finding && Evidence.of(finding).harm() == null)
+    return (isOnLog(result)
+            || (result instanceof Finding finding && Evidence.of(finding).harm() == null))
         ? Strength.PROVED
         : Strength.HARM;
   }
 
+  /** Extra rows in a table that neither call reads may do no harm. */
+  private static boolean isOnLog(Result result) {
+    return result instanceof RowRace race && race.cause().isUnread();
+  }
+
   private static boolean isMinor(Result result) {
     return result.isInTestCode()
+        || isOnLog(result)
         || (result instanceof Finding finding && finding.raceClass().benign());
   }
 
