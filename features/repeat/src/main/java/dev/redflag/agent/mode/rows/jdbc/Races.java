@@ -26,7 +26,7 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
   private static final Pattern AUDIT_TABLE = Pattern.compile(".*_aud|revinfo");
 
   private static final String OR_LOCK =
-      ", or read the row with SELECT ... FOR UPDATE or a pessimistic lock";
+      ", or read the row with SELECT ... FOR UPDATE or a pessimistic lock, inside the transaction";
 
   /**
    * A difference, why it is only suspected, and whether the first call's check has read its table.
@@ -161,7 +161,7 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
   private String fixOf(Rated cause) {
     if (cause.is(RowPattern.DUPLICATE_VALUE) && !cause.difference.isNumeric()) {
       return "add a unique index for the rows that the check looks for, or first lock their parent row"
-          + " with SELECT ... FOR UPDATE or a pessimistic lock";
+          + " with SELECT ... FOR UPDATE or a pessimistic lock, inside the transaction";
     }
     return (cause.is(RowPattern.EXTRA_ROW) && !cause.isChecked)
         ? fixOfCheck()
@@ -184,7 +184,7 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
         }
       }
     }
-    return "lock the row that the check reads, with SELECT ... FOR UPDATE or a pessimistic lock";
+    return "lock the row that the check reads, with SELECT ... FOR UPDATE or a pessimistic lock, inside the transaction";
   }
 
   /**
