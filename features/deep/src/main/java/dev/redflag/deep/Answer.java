@@ -121,6 +121,9 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
       lines.add(indent + "at " + result.location());
     }
     lines.add(indent + Character.toUpperCase(shown.charAt(0)) + shown.substring(1) + ".");
+    if (result instanceof Failure failure && failure.suspected()) {
+      failure.notes().forEach(note -> lines.add(indent + note));
+    }
     lines.add(indent + "Repeat: " + commands.apply(result));
   }
 

@@ -338,7 +338,7 @@ public final class DeepRun {
     Exploration explored = step == Step.EXPLORATION ? all.exploration() : null;
     String schedule =
         result instanceof Failure failure
-            ? failure.schedule()
+            ? (failure.replayable() ? failure.schedule() : null)
             : explored == null ? null : explored.raceSchedules().get(result.id());
     Map<Option, String> added =
         schedule != null
