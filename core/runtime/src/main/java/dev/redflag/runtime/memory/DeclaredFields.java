@@ -1,5 +1,6 @@
 package dev.redflag.runtime.memory;
 
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,5 +46,18 @@ public final class DeclaredFields {
       }
     }
     return NONE;
+  }
+
+  /** Returns the JDK's own lookup, which has access to every member. */
+  public static MethodHandles.Lookup trustedLookup() {
+    try {
+      Field trusted = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
+      Memory.U.ensureClassInitialized(MethodHandles.Lookup.class);
+      return (MethodHandles.Lookup)
+          Memory.U.getReference(
+              Memory.U.staticFieldBase(trusted), Memory.U.staticFieldOffset(trusted));
+    } catch (NoSuchFieldException e) {
+      throw new NoSuchFieldError("IMPL_LOOKUP");
+    }
   }
 }

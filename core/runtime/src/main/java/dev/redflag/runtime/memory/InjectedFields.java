@@ -2,7 +2,6 @@ package dev.redflag.runtime.memory;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.lang.reflect.Field;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class InjectedFields {
-  private static final MethodHandles.Lookup TRUSTED = trustedLookup();
+  private static final MethodHandles.Lookup TRUSTED = DeclaredFields.trustedLookup();
 
   // The offsets of the field in which a VarHandle keeps its field's offset. Finding them also
   // initializes the JDK's classes that a lookup needs, so that no hook has to.
@@ -79,17 +78,5 @@ public final class InjectedFields {
       throw new NoSuchFieldError("VarHandle.fieldOffset");
     }
     return offset;
-  }
-
-  private static MethodHandles.Lookup trustedLookup() {
-    try {
-      Field trusted = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
-      Memory.U.ensureClassInitialized(MethodHandles.Lookup.class);
-      return (MethodHandles.Lookup)
-          Memory.U.getReference(
-              Memory.U.staticFieldBase(trusted), Memory.U.staticFieldOffset(trusted));
-    } catch (NoSuchFieldException e) {
-      throw new NoSuchFieldError("IMPL_LOOKUP");
-    }
   }
 }

@@ -1,10 +1,10 @@
 package dev.redflag.runtime.mode.sampling;
 
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Field;
 
 /**
  * Methods of {@code Thread} that a subclass of the program's may override, called as {@code Thread}
@@ -35,7 +35,7 @@ public final class ThreadMethods {
       return null;
     }
     try {
-      MethodHandles.Lookup lookup = trusted();
+      MethodHandles.Lookup lookup = DeclaredFields.trustedLookup();
       Class<?> continuation = Class.forName("jdk.internal.vm.Continuation");
       Class<?> scope = Class.forName("jdk.internal.vm.ContinuationScope");
       Object ofVirtual =
@@ -50,16 +50,9 @@ public final class ThreadMethods {
     }
   }
 
-  private static MethodHandles.Lookup trusted() throws ReflectiveOperationException {
-    Field trusted = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
-    return (MethodHandles.Lookup)
-        Memory.U.getReference(
-            Memory.U.staticFieldBase(trusted), Memory.U.staticFieldOffset(trusted));
-  }
-
   private static MethodHandle find(String name, Class<?> result) {
     try {
-      return trusted()
+      return DeclaredFields.trustedLookup()
           .findSpecial(Thread.class, name, MethodType.methodType(result), Thread.class)
           .asType(MethodType.methodType(Object.class, Thread.class));
     } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
