@@ -78,7 +78,7 @@ class DeepIT {
 
   @Test
   void eachStepAddsItsBugToOneAnswer() throws IOException {
-    Outcome outcome = redflag("deep --seed 1", "Years", "Sales", "Rentals");
+    Outcome outcome = redflag("deep --seed 1 --allowed-hosts db.test", "Years", "Sales", "Rentals");
 
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
     assertThat(outcome.stderr())
@@ -88,7 +88,7 @@ class DeepIT {
             "1. Harm shown: shop.ShopTests$Sales#sellsOnce",
             "Repeat: redflag run --replay=",
             "2. Harm shown: shop.Shop$Lockers.rent on the table rental",
-            "Repeat: redflag run --rows --",
+            "Repeat: redflag run --allowed-hosts=db.test --rows --",
             "3. Proved race: shop.Shop.FORMAT",
             "at shop.Shop.year(Shop.java:18)",
             "Repeat: redflag run --twins --")

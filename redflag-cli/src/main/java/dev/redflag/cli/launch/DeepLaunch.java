@@ -109,7 +109,8 @@ public final class DeepLaunch {
     }
     Signals.forwardTo(deep::stop, process);
     int status = process.waitFor();
-    boolean isBuild = BuildToolRun.stopDaemons(session) && ExploredCommand.isBuild(command);
+    boolean ranBuildTool = BuildToolRun.stopDaemons(session);
+    boolean isBuild = ranBuildTool && ExploredCommand.isBuild(command);
     boolean hasFailedTest =
         TestLog.readAll(session).stream().anyMatch(line -> line.kind() == TestLog.Kind.FAILED);
     return (hasFailedTest && !isBuild) ? 0 : status;
@@ -211,7 +212,11 @@ public final class DeepLaunch {
       List<String> words = new ArrayList<>(List.of("redflag", "run"));
       Map<Option, String> all = new EnumMap<>(Option.class);
       all.putAll(given);
-      all.keySet().retainAll(ReplayCommand.KEPT);
+      List<Option> kept = new ArrayList<>(ReplayCommand.KEPT);
+      if (added.containsKey(Option.ROWS)) { // Otherwise the database would be refused.
+        kept.addAll(List.of(Option.ALLOWED_HOSTS, Option.ROW_HOSTS));
+      }
+      all.keySet().retainAll(kept);
       all.putAll(added);
       all.forEach(
           (option, value) ->
