@@ -93,10 +93,11 @@ public record BenchOptions(
         --suites           times instead the test JVMs of public projects: plain, with JaCoCo, and with
                            a cold and a warm class cache; NAME is collections, text, jexl,
                            config-server or failsafe; fails if a test changes its outcome
+        --columns A,B      with --suites, only some of jacoco, cold, warm, only-project and twins
         --compare          times whole processes under each detector instead, relative to the first;
                            the JVMs take turns, so that changes in the machine's speed cancel out
         --steady           with --compare, compares the CPU time per round after a warm-up of 20 s
-        --against JAR      with --compare, adds another build of the agent, with the first detector;
+        --against JAR      with --compare or --suites, adds another build of the agent, with the first detector;
                            with --scan, the redflag-cli.jar of another build
         --recall           counts instead how many racy variables of five whole precise runs five
                            runs in fast mode find, and five other precise runs

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * warm-up.
  */
 @NullMarked
-final class CompareBench {
+public final class CompareBench {
   private record Variant(String label, Path agent, DetectorSpec detector) {}
 
   private record Result(long nanos, long peakKb) {}
@@ -69,7 +69,7 @@ final class CompareBench {
   }
 
   /** Removes each {@code --against JAR} from the words, and returns the jars. */
-  static List<Path> takeBuilds(List<String> words) throws UsageException {
+  public static List<Path> takeBuilds(List<String> words) throws UsageException {
     List<Path> builds = new ArrayList<>();
     for (int at = words.indexOf("--against"); at >= 0; at = words.indexOf("--against")) {
       words.remove(at);
