@@ -1,5 +1,9 @@
 package java.redflag;
 
+import static dev.redflag.runtime.mode.sampling.RetiredSites.RETIRED;
+
+import dev.redflag.runtime.mode.sampling.CallPlaces;
+import dev.redflag.runtime.mode.sampling.FailureTraces;
 import dev.redflag.runtime.mode.sampling.SiteProbe;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
@@ -23,7 +27,7 @@ public final class SiteHook {
   @Hidden
   @ForceInline
   public static void read(Object base, int index, int site) {
-    if (PROBE != null) {
+    if (!RETIRED[site] && PROBE != null) {
       PROBE.read(base, index, site);
     }
   }
@@ -34,7 +38,7 @@ public final class SiteHook {
   @Hidden
   @ForceInline
   public static void write(Object base, int index, int value, int site) {
-    if (PROBE != null) {
+    if (!RETIRED[site] && PROBE != null) {
       PROBE.write(base, index, (long) value, site);
     }
   }
@@ -43,7 +47,7 @@ public final class SiteHook {
   @Hidden
   @ForceInline
   public static void write(Object base, int index, long value, int site) {
-    if (PROBE != null) {
+    if (!RETIRED[site] && PROBE != null) {
       PROBE.write(base, index, value, site);
     }
   }
@@ -52,7 +56,7 @@ public final class SiteHook {
   @Hidden
   @ForceInline
   public static void write(Object base, int index, float value, int site) {
-    if (PROBE != null) {
+    if (!RETIRED[site] && PROBE != null) {
       PROBE.write(base, index, (long) Float.floatToRawIntBits(value), site);
     }
   }
@@ -61,7 +65,7 @@ public final class SiteHook {
   @Hidden
   @ForceInline
   public static void write(Object base, int index, double value, int site) {
-    if (PROBE != null) {
+    if (!RETIRED[site] && PROBE != null) {
       PROBE.write(base, index, Double.doubleToRawLongBits(value), site);
     }
   }
@@ -70,8 +74,23 @@ public final class SiteHook {
   @Hidden
   @ForceInline
   public static void write(Object base, int index, Object value, int site) {
-    if (PROBE != null) {
+    if (!RETIRED[site] && PROBE != null) {
       PROBE.write(base, index, value, site);
     }
+  }
+
+  /** Runs before a call on an object that reads the collection in an argument. */
+  @Hidden
+  @ForceInline
+  public static void readArgument(Object receiver, Object argument, int index, int site) {
+    if (!RETIRED[site] && PROBE != null) {
+      PROBE.read(CallPlaces.takesNoLock(receiver) ? argument : null, index, site);
+    }
+  }
+
+  /** Runs at the end of the constructor of one of the {@link FailureTraces#KINDS}. */
+  @Hidden
+  public static void onException(Throwable exception) {
+    FailureTraces.record(exception);
   }
 }

@@ -249,7 +249,8 @@ class IneffectiveInputIT {
       textBlock =
           """
           --cache=off             | --cache-dir=DIR
-          --detector=datacollider | --cache=on --cache-dir=DIR --background-reports=on
+          --detector=datacollider | --background-reports=on
+          --detector=datacollider --choice=uniform | --cache=on --cache-dir=DIR
           --deadlocks             | --thread-safe=programs --background-reports=on
           """)
   void anOptionThatAnotherOneMakesIdleIsReported(String cause, String idle) throws Exception {
@@ -261,7 +262,7 @@ class IneffectiveInputIT {
 
     List<String> expected =
         options.stream().map(o -> o.replaceAll("--(.*?)=.*", "option '$1' had no effect")).toList();
-    options.add(cause);
+    options.addAll(List.of(cause.split(" ", -1)));
     assertThat(run(options.toArray(new String[0])).stderr()).contains(expected);
   }
 

@@ -57,15 +57,22 @@ public final class RuleSet {
 
   /** The JDK's rules. */
   public static RuleSet ofJdk() {
-    RuleSet set = new RuleSet();
+    RuleSet set = ofJdkStates();
     for (String file : FILES) {
       set.add(file, resource("/dev/redflag/rules/" + file));
     }
+
+    set.addQuiet(QUIET_FILE, resource("/dev/redflag/rules/" + QUIET_FILE));
+    set.addArrays(ARRAY_FILE, resource("/dev/redflag/rules/" + ARRAY_FILE));
+    return set;
+  }
+
+  /** Returns only the rules of the JDK's non-thread-safe objects. */
+  public static RuleSet ofJdkStates() {
+    RuleSet set = new RuleSet();
     for (String file : STATE_FILES) {
       set.addStates(file, resource("/dev/redflag/rules/" + file));
     }
-    set.addQuiet(QUIET_FILE, resource("/dev/redflag/rules/" + QUIET_FILE));
-    set.addArrays(ARRAY_FILE, resource("/dev/redflag/rules/" + ARRAY_FILE));
     return set;
   }
 

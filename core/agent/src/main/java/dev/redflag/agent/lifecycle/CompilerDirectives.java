@@ -24,7 +24,8 @@ public final class CompilerDirectives {
                 "dev/redflag/analysis/*.*", "dev/redflag/runtime/race/Values.*",
                 "dev/redflag/runtime/race/Stacks.take"],
         c2: {Exclude: true}},
-       {match: "*.*", c1: {inline: ["-java/redflag/Hook.*", "-java/redflag/FastHook.*"]}}]
+       {match: "*.*", c1: {inline: ["-java/redflag/Hook.*", "-java/redflag/FastHook.*",
+                                    "-java/redflag/SiteHook.*"]}}]
       """;
 
   private static final String WITHOUT_C2 = "[{match: \"*.*\", c2: {Exclude: true}}]";

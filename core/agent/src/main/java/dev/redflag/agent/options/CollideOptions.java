@@ -33,6 +33,13 @@ public record CollideOptions(
 
   private static final double HIGHEST_RATE = 10_000;
 
+  /**
+   * Returns true if threads pause after near misses, and not at uniformly chosen or named sites.
+   */
+  public boolean watchesNearMisses() {
+    return rate > 0 && !uniform && sites.isEmpty();
+  }
+
   /** Those of a run that samples; null for every other run. */
   static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
     if (!detector.equals(DataColliderDetector.NAME)) {

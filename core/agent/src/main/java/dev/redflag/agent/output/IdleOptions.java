@@ -56,6 +56,10 @@ public record IdleOptions(
     return options.chase() != null || options.collide() != null;
   }
 
+  private boolean usesCache() {
+    return !samples() || (options.collide() != null && options.collide().watchesNearMisses());
+  }
+
   private void checkExploration() {
     ExploreOptions explore = options.explore();
     if (explore.replay() != null) {
@@ -78,7 +82,7 @@ public record IdleOptions(
           Option.NOT_EXPLORED,
           Option.SCHEDULE_DIR);
       // Exploration keeps its own files in that directory.
-      if (options.cache() == null && !samples()) {
+      if (options.cache() == null && usesCache()) {
         report("the class cache is off", Option.CACHE_DIR);
       }
       if (!samples()) {
@@ -107,7 +111,10 @@ public record IdleOptions(
         report(ignored, Option.INCLUDES, Option.EXCLUDES, Option.AIM);
       }
       if (samples()) {
-        report(ignored, Option.CLASSDUMPDIR, Option.CACHE, Option.CACHE_DIR);
+        report(ignored, Option.CLASSDUMPDIR);
+        if (!usesCache()) {
+          report(ignored, Option.CACHE, Option.CACHE_DIR);
+        }
       } else {
         report(ignored, Option.BUDGET, Option.DELAY);
         report(

@@ -66,7 +66,7 @@ public final class OtherAgents {
   }
 
   /** Returns true if a loader holds only the code of another agent. */
-  static boolean own(@Nullable ClassLoader loader) {
+  public static boolean own(@Nullable ClassLoader loader) {
     return loader != null
         && (ToolPackages.isAgent(loader.getClass().getName())
             || EARLIER.contains(loader.getUnnamedModule()));

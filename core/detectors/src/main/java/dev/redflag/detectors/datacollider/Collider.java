@@ -8,11 +8,14 @@ import dev.redflag.runtime.mode.sampling.Clock;
 import dev.redflag.runtime.mode.sampling.HeldLocks;
 import dev.redflag.runtime.mode.sampling.PauseEngine;
 import dev.redflag.runtime.mode.sampling.Place;
+import dev.redflag.runtime.mode.sampling.RetiredSites;
 import dev.redflag.runtime.mode.sampling.ThreadMethods;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.mode.sampling.WaitingAccess;
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.RaceRecord;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -20,6 +23,9 @@ import jdk.internal.vm.annotation.DontInline;
  * waits before its access (section 3.2.3), and others that come to a site with a hook look whether
  * it is for the same location (3.2.1): then nothing orders the two accesses. Where nobody was seen,
  * but the value has changed, somebody else's write raced (3.2.2).
+ *
+ * <p>A site can be <em>watched</em> instead of armed. {@link NearMisses} then decides when it
+ * fires.
  *
  * <p><b>Common case.</b> A hook reads the site's state and one counter, which nobody writes as long
  * as no thread waits. It is never inlined: hundreds of inlined hooks multiply the time that C2
@@ -30,7 +36,7 @@ import jdk.internal.vm.annotation.DontInline;
  */
 public final class Collider extends PauseEngine {
   /** Sites that can have hooks in the life of a JVM. */
-  static final int MAX_SITES = 1 << 20;
+  static final int MAX_SITES = RetiredSites.MAX_SITES;
 
   private static final byte ARMED = 1;
 
@@ -49,7 +55,17 @@ public final class Collider extends PauseEngine {
   /** The longest that a thread spins where it may not wait. */
   private static final int SPIN_NANOS = 1_000_000;
 
-  private final ThreadLocal<Boolean> busy = new ThreadLocal<>();
+  /** The first pauses of a watched site are short, because the other thread was just there. */
+  private static final int SHORT_PAUSES = 2;
+
+  private final ThreadLocal<boolean[]> busy = new ThreadLocal<>();
+
+  private final NearMisses nearMisses;
+
+  /** Whether the executions of hooks are being counted. */
+  private volatile boolean counting;
+
+  private long counted;
 
   /**
    * By number, whether the site is {@link #ARMED}, {@link #AGAIN}, {@link #MISSED}, or none of
@@ -90,6 +106,7 @@ public final class Collider extends PauseEngine {
    */
   public Collider(Clock clock, HeldLocks locks) {
     super(DataColliderDetector.NAME, clock, locks);
+    nearMisses = new NearMisses(clock, states);
   }
 
   // ---- control ----------------------------------------------------------------------------------
@@ -116,6 +133,7 @@ public final class Collider extends PauseEngine {
 
   /** Nobody waits any more; who does is let go. */
   public void end() {
+    nearMisses.end();
     synchronized (lock) {
       Arrays.fill(states, 0, siteCount, (byte) 0);
       stop();
@@ -150,6 +168,24 @@ public final class Collider extends PauseEngine {
       sites = all;
       return siteCount++;
     }
+  }
+
+  /**
+   * Lets a site fire after its near misses.
+   *
+   * @param fades whether it retires when its first credit is spent
+   */
+  public void watch(int number, boolean fades) {
+    nearMisses.watch(sites[number], number, fades);
+  }
+
+  /** Sets how the conflicts of optimistic reads are recognized, which are not reported. */
+  public void excuse(Predicate<RaceRecord> optimisticReads) {
+    lock.excuse(optimisticReads);
+  }
+
+  public NearMisses nearMisses() {
+    return nearMisses;
   }
 
   /** The site's next pass fires it, if it has not been armed yet. */
@@ -204,7 +240,12 @@ public final class Collider extends PauseEngine {
     }
   }
 
-  /** The same, with those where the budget did not allow a wait, less repeats. */
+  /** Returns the number of accesses that paused or were watched for near misses. */
+  public long sampled() {
+    return fired() + nearMisses.watched();
+  }
+
+  /** How often sites fired, with those where the budget did not allow a wait, less repeats. */
   public long met() {
     synchronized (lock) {
       return pauses + unaffordable - repeated;
@@ -229,9 +270,16 @@ public final class Collider extends PauseEngine {
     return spent.instrumentation + spent.recompilation + spent.hooks;
   }
 
-  /** How often threads passed hooks so far while another one waited, about. */
-  public long passes() {
-    return passes;
+  /** Counts the executions of the hooks that do not fade for a while. */
+  public long countPasses(long millis) throws InterruptedException {
+    counted = 0;
+    counting = true;
+    try {
+      awaitEnd(millis);
+    } finally {
+      counting = false;
+    }
+    return counted;
   }
 
   // ---- accesses ---------------------------------------------------------------------------------
@@ -239,7 +287,7 @@ public final class Collider extends PauseEngine {
   @Override
   @DontInline
   public void read(Object base, int index, int number) {
-    if (waiting() != 0 || states[number] > 0) {
+    if (waiting() != 0 || states[number] > 0 || counting) {
       passed(base, index, 0, null, number);
     }
   }
@@ -247,7 +295,7 @@ public final class Collider extends PauseEngine {
   @Override
   @DontInline
   public void write(Object base, int index, long bits, int number) {
-    if (waiting() != 0 || states[number] > 0) {
+    if (waiting() != 0 || states[number] > 0 || counting) {
       passed(base, index, bits, null, number);
     }
   }
@@ -255,7 +303,7 @@ public final class Collider extends PauseEngine {
   @Override
   @DontInline
   public void write(Object base, int index, Object value, int number) {
-    if (waiting() != 0 || states[number] > 0) {
+    if (waiting() != 0 || states[number] > 0 || counting) {
       passed(base, index, 0, value, number);
     }
   }
@@ -264,72 +312,143 @@ public final class Collider extends PauseEngine {
   private void passed(Object base, int index, long bits, Object value, int number) {
     boolean watched = mayBeWatched(base, index);
     byte state = states[number];
-    boolean fires =
-        state > 0 && Memory.U.compareAndSetByte(states, Memory.BYTES + number, state, (byte) 0);
-    passes++;
-    if (!watched && !fires || busy.get() != null) {
+    WatchedSite watcher = nearMisses.site(number);
+    if (counting && (watcher == null || !watcher.fades)) {
+      counted++;
+      if (watcher != null) {
+        watcher.passes++;
+      }
+    }
+    if (waiting() != 0) {
+      passes++;
+    }
+    if (!watched && state <= 0) {
       return;
     }
-    busy.set(Boolean.TRUE);
+    boolean[] isBusy = null;
     try {
+      isBusy = enter();
+      if (isBusy == null) {
+        return;
+      }
+      boolean fires =
+          state > 0
+              && (watcher != null
+                  ? nearMisses.onAccess(watcher, base, index)
+                  : Memory.U.compareAndSetByte(states, Memory.BYTES + number, state, (byte) 0));
       ArmedSite site = sites[number];
-      Place place = site.place(base, index);
-      if (place != null) {
-        if (watched) {
-          check(site, place, bits, value);
+      Place place = (watched || fires) ? site.place(base, index) : null;
+      if (place == null) {
+        if (watcher != null && site.safe() != null) {
+          nearMisses.retire(number);
         }
-        if (fires) {
-          fire(site, place, bits, value, number, state == AGAIN);
-        }
+        return;
+      }
+      boolean proved = watched ? check(site, place, bits, value) : false;
+      if (proved && watcher != null) {
+        watcher.due = false;
+      } else if (watcher != null) {
+        fireWatched(watcher, place, bits, value, fires);
+      } else if (fires
+          && !tryFire(
+              new WaitingAccess(Thread.currentThread(), site, place, bits, value),
+              0,
+              state == AGAIN)) {
+        missed(number, state == AGAIN);
       }
     } catch (Throwable error) {
       Faults.caught("a sampled access", error);
     } finally {
-      busy.remove();
+      if (isBusy != null) {
+        isBusy[0] = false;
+      }
     }
+  }
+
+  /** Marks the thread as inside a hook, and returns its mark, or null if it was inside already. */
+  private boolean[] enter() {
+    boolean[] isBusy = busy.get();
+    if (isBusy == null) {
+      isBusy = new boolean[1];
+      busy.set(isBusy);
+    } else if (isBusy[0]) {
+      return null;
+    }
+    isBusy[0] = true;
+    return isBusy;
   }
 
   // ---- an armed site ----------------------------------------------------------------------------
 
-  private void fire(
-      ArmedSite site, Place place, long bits, Object value, int number, boolean again) {
+  /**
+   * A paused call such as {@code put} proves a race only by changing its collection. So a thread
+   * that meets one pauses too, and for longer.
+   */
+  private void fireWatched(WatchedSite site, Place place, long bits, Object value, boolean due) {
+    boolean outlasts = isPossibleWritePaused(place);
+    if (!due && !outlasts) {
+      return;
+    }
+    WaitingAccess access =
+        new WaitingAccess(Thread.currentThread(), site.access, place, bits, value);
+    access.outlasts = outlasts;
+    int partner = site.partner;
+    long races = caught;
+    long nanos =
+        outlasts ? settings.delayNanos() : site.pauses < SHORT_PAUSES ? settings.shortNanos() : 0;
+    nearMisses.onPause(site);
+    nearMisses.setVisible(partner, true);
+    try {
+      if (!tryFire(access, nanos, site.pauses > 1)) {
+        nearMisses.onRefusal(site);
+      } else if (caught != races) {
+        site.pauses = NearMisses.MAX_PAUSES;
+      }
+    } finally {
+      nearMisses.setVisible(partner, false);
+    }
+  }
+
+  /**
+   * Pauses if that is safe. Returns false if the budget does not allow it.
+   *
+   * @param wanted the length of the pause, or 0 to choose it randomly
+   */
+  private boolean tryFire(WaitingAccess access, long wanted, boolean again) {
+    Thread thread = access.thread;
     synchronized (lock) {
       if (isActive() && !budget.affords(clock.nanos())) {
         unaffordable++;
-        missed(number, again);
-        return;
+        repeated += again ? 1 : 0;
+        return false;
       }
     }
-    Thread thread = Thread.currentThread();
     Danger.Delay allowed =
-        ThreadMethods.isInterrupted(thread) ? Danger.Delay.NONE : Danger.at(thread, site);
+        ThreadMethods.isInterrupted(thread) ? Danger.Delay.NONE : Danger.at(thread, access.site);
     boolean spin = allowed == Danger.Delay.SPIN;
     long nanos;
     synchronized (lock) {
       dangerous += allowed == Danger.Delay.WAIT ? 0 : 1;
       if (!isActive() || allowed == Danger.Delay.NONE) {
-        return;
+        return true;
       }
-      nanos = spin ? (long) (chance.next() * SPIN_NANOS) : settings.nextDelayNanos(chance.next());
+      nanos =
+          spin
+              ? (long) (chance.next() * SPIN_NANOS)
+              : wanted > 0 ? wanted : settings.nextDelayNanos(chance.next());
     }
-    Outcome outcome = pause(new WaitingAccess(thread, site, place, bits, value), nanos, spin);
-    if (outcome == Outcome.OCCUPIED) {
-      check(site, place, bits, value);
-      return;
+    Outcome outcome = pause(access, nanos, spin);
+    if (waiting() != 0) {
+      check(access);
     }
     synchronized (lock) {
-      if (outcome == Outcome.REFUSED) {
-        missed(number, again);
-      } else if (again) {
-        repeated++;
-      }
+      repeated += (again && outcome != Outcome.OCCUPIED) ? 1 : 0;
     }
+    return outcome != Outcome.REFUSED;
   }
 
   private void missed(int number, boolean again) {
-    if (again) {
-      repeated++;
-    } else if (isActive()) {
+    if (!again && isActive()) {
       Memory.U.putByteVolatile(states, Memory.BYTES + number, MISSED);
     }
   }
@@ -380,6 +499,8 @@ public final class Collider extends PauseEngine {
       long lasted = Math.max(1, budget.lasted(now));
       return new Counters()
           .add("sites that had a hook", siteCount - 1)
+          .add("accesses watched for near misses", nearMisses.watched())
+          .add("near misses", nearMisses.found())
           .add("sites fired", pauses)
           .add("sites fired a second", pauses * 1_000_000_000L / lasted)
           .add("waits", pauses)
@@ -403,6 +524,7 @@ public final class Collider extends PauseEngine {
               (spent.instrumentation + spent.recompilation) * 1000 / lasted)
           .add("milliseconds that passing hooks took, about", spent.hooks / NANOS_A_MILLI)
           .add("threads caught", caught)
+          .add("conflicts of optimistic reads", lock.excused())
           .add("values changed by nobody that was seen", changed)
           .toArray();
     }

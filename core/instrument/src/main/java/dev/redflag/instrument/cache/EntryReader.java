@@ -8,16 +8,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what an {@link EntryWriter} wrote. The caller has verified the entry's checksum. */
-final class EntryReader {
+public final class EntryReader {
   private final byte[] bytes;
   private final List<String> strings = new ArrayList<>();
   private int position;
 
-  EntryReader(byte[] bytes) {
+  public EntryReader(byte[] bytes) {
     this.bytes = bytes;
   }
 
-  long longNumber() {
+  public long longNumber() {
     long value = 0;
     for (int shift = 0; ; shift += 7) {
       byte next = bytes[position++];
@@ -28,20 +28,20 @@ final class EntryReader {
     }
   }
 
-  int number() {
+  public int number() {
     return (int) longNumber();
   }
 
-  boolean flag() {
+  public boolean flag() {
     return longNumber() != 0;
   }
 
-  String string() {
+  public String string() {
     return Objects.requireNonNull(nullableString());
   }
 
   /** Returns a shared string, because the sites of many classes share their names. */
-  @Nullable String nullableString() {
+  public @Nullable String nullableString() {
     int code = number();
     if (code != EntryWriter.NEW_STRING) {
       return code == EntryWriter.NULL_STRING
@@ -57,7 +57,7 @@ final class EntryReader {
     return text;
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     int length = number();
     position += length;
     return Arrays.copyOfRange(bytes, position - length, position);

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a cache entry. Numbers are variable-length, and a repeated string is written once. */
-final class EntryWriter {
+public final class EntryWriter {
   static final int NULL_STRING = 0;
   static final int NEW_STRING = 1;
 
@@ -17,7 +17,7 @@ final class EntryWriter {
   private byte[] bytes = new byte[1024];
   private int length;
 
-  EntryWriter number(long value) {
+  public EntryWriter number(long value) {
     reserve(10);
     long rest = value;
     while ((rest & ~0x7fL) != 0) {
@@ -28,11 +28,11 @@ final class EntryWriter {
     return this;
   }
 
-  EntryWriter flag(boolean value) {
+  public EntryWriter flag(boolean value) {
     return number(value ? 1 : 0);
   }
 
-  EntryWriter string(@Nullable String text) {
+  public EntryWriter string(@Nullable String text) {
     if (text == null) {
       return number(NULL_STRING);
     }
@@ -47,14 +47,14 @@ final class EntryWriter {
     return this;
   }
 
-  EntryWriter bytes(byte[] content) {
+  public EntryWriter bytes(byte[] content) {
     number(content.length).reserve(content.length);
     System.arraycopy(content, 0, bytes, length, content.length);
     length += content.length;
     return this;
   }
 
-  byte[] toByteArray() {
+  public byte[] toByteArray() {
     return Arrays.copyOf(bytes, length);
   }
 

@@ -107,6 +107,11 @@ public class RecordedMethod extends MethodNode {
     return all;
   }
 
+  /** Records the index of the instruction that was added last. */
+  protected final void recordIndex() {
+    note();
+  }
+
   private void note() {
     int last = instructions.size() - 1;
     if (last >= indices.length) {

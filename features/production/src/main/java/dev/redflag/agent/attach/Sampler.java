@@ -147,7 +147,7 @@ public final class Sampler {
     if (detector == null) {
       detector = DataColliderMode.installDetector();
     }
-    return Collide.begin(
+    return Collide.attach(
         options.collide(),
         AimFiles.suspects(options.aim()),
         ((DataColliderDetector) detector).collider(),

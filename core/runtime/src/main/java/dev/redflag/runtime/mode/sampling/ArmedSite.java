@@ -7,6 +7,7 @@ import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Site;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 
@@ -24,11 +25,13 @@ public final class ArmedSite {
   private final boolean element;
   private final boolean superCall;
 
-  /** For a call, its number in the table of JDK states. */
-  private final int method;
+  /** For a call, its number in the table of JDK states, once it has executed. */
+  private int method;
 
   /** What the field was last found to be; replaced where another class of that name comes by. */
-  private volatile Bound bound;
+  private volatile WeakReference<Bound> bound; // It must not keep the class alive.
+
+  private volatile String safe;
 
   /** A field as found in a class. All final: it is published by a race of our own. */
   private static final class Bound {
@@ -73,8 +76,11 @@ public final class ArmedSite {
     this.number = number;
     this.write = write;
     this.element = site.field() == null;
-    this.method =
-        site.operation() == null ? 0 : StateTable.numberOf(site.field(), site.descriptor());
+  }
+
+  /** Returns true if the hook that passes this index stands before a call. */
+  public boolean isCall(int index) {
+    return !element && index <= CallPlaces.INDEX;
   }
 
   /**
@@ -88,7 +94,12 @@ public final class ArmedSite {
     if (base == null) {
       return null;
     }
-    if (index == CallPlaces.INDEX && site.operation() != null) {
+    if (isCall(index)) {
+      if (index != CallPlaces.INDEX) {
+        return CallPlaces.ofArgument(base, index);
+      } else if (method == 0) {
+        method = StateTable.numberOf(site.field(), site.descriptor());
+      }
       StateEffect effect =
           superCall
               ? SiteEffects.effect(base, method | StateTable.EXACT, number)
@@ -107,9 +118,11 @@ public final class ArmedSite {
               index,
               true);
     }
-    Bound b = bound;
+    Bound b = bound == null ? null : bound.get();
     if (b == null || !(site.isStatic() ? b.named == base : b.named.isInstance(base))) {
-      bound = b = site.isStatic() ? bindStatic((Class<?>) base) : bindInstance(base);
+      b = site.isStatic() ? bindStatic((Class<?>) base) : bindInstance(base);
+      bound = new WeakReference<>(b);
+      safe = b.safe;
     }
     if (b.safe != null) {
       return null;
@@ -133,8 +146,7 @@ public final class ArmedSite {
    * made yet.
    */
   public String safe() {
-    Bound b = bound;
-    return b == null ? null : b.safe;
+    return safe;
   }
 
   private Bound bindInstance(Object base) {

@@ -9,8 +9,22 @@ import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateOwners;
 import dev.redflag.runtime.memory.Memory;
+import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +37,31 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class CallPlaces {
-  /** The index that the hook of a call passes. */
+  /** The index that the hook of a call passes with its receiver. */
   public static final int INDEX = -2;
+
+  /** The index for an argument whose elements the call reads. */
+  public static final int ARGUMENT = -3;
+
+  /** The index for an argument that the call converts to a string. */
+  public static final int TEXT = -4;
+
+  private static final int TO_STRING = StateTable.number("toString", "");
+
+  private static final Set<Class<?>> WITHOUT_LOCK =
+      Set.of(
+          StringBuilder.class,
+          PrintStream.class,
+          PrintWriter.class,
+          ArrayList.class,
+          LinkedList.class,
+          ArrayDeque.class,
+          HashSet.class,
+          LinkedHashSet.class,
+          TreeSet.class,
+          HashMap.class,
+          LinkedHashMap.class,
+          TreeMap.class);
 
   /** What a call does to the structure of its object. */
   enum Effect {
@@ -64,14 +101,35 @@ public final class CallPlaces {
     return new Place(StateOwners.of(receiver), effect.reported(), does);
   }
 
-  private static @Nullable Place traversed(@Nullable Object collection) {
-    if (collection == null || collection.getClass().getClassLoader() != null) {
+  /** Returns true if the methods of an object read their arguments before they take any lock. */
+  public static boolean takesNoLock(@Nullable Object receiver) {
+    return receiver != null && WITHOUT_LOCK.contains(receiver.getClass());
+  }
+
+  /** Returns the place that a call reads through an argument, if that is a JDK collection. */
+  static @Nullable Place ofArgument(Object argument, int index) {
+    if (argument.getClass().getClassLoader() != null
+        || !(argument instanceof Collection || argument instanceof Map)) {
       return null;
     }
-    StateEffect effect = ClassEffects.readOf(collection);
-    return effect.kind() == StateKind.OWNER
-        ? new Place(StateOwners.of(collection), effect.reported(), Effect.READS)
-        : null;
+    boolean isRead = index == ARGUMENT || ClassEffects.effectOn(argument, TO_STRING).kind() != null;
+    return isRead ? traversed(argument) : null;
+  }
+
+  /** Follows views and wrappers to their collection, but never into the program's classes. */
+  private static @Nullable Place traversed(@Nullable Object collection) {
+    Object at = collection;
+    for (int hops = 0;
+        at != null && at.getClass().getClassLoader() == null && hops < StateEffect.MAX_HOPS;
+        hops++) {
+      StateEffect effect = ClassEffects.readOf(at);
+      if (effect.kind() == StateKind.OWNER) {
+        return new Place(StateOwners.of(at), effect.reported(), Effect.READS);
+      }
+      boolean forwards = effect.kind() == StateKind.VIEW || effect.kind() == StateKind.WRAPPER;
+      at = forwards ? ClassEffects.targetOfView(at) : null;
+    }
+    return null;
   }
 
   /**

@@ -117,6 +117,22 @@ public abstract class PauseEngine extends SiteProbe {
   }
 
   /**
+   * Returns true if the only thread that is paused at a place is about to make a call that may
+   * write it.
+   */
+  protected final boolean isPossibleWritePaused(Place place) {
+    int paused = 0;
+    boolean mayWrite = false;
+    for (WaitingAccess access : watched) {
+      if (access.place.is(place)) {
+        paused++;
+        mayWrite = !access.caught && !access.outlasts && access.place.mayBeWritten(false);
+      }
+    }
+    return paused == 1 && mayWrite;
+  }
+
+  /**
    * Pauses the current thread before its access.
    *
    * @param spin whether the thread must not block
@@ -196,23 +212,34 @@ public abstract class PauseEngine extends SiteProbe {
     return false;
   }
 
-  /** Reports a race if an access of the current thread conflicts with that of a paused thread. */
-  protected final void check(ArmedSite site, Place place, long bits, @Nullable Object value) {
+  /**
+   * Checks an access of the current thread against the threads that have paused since it arrived.
+   */
+  protected final void check(WaitingAccess access) {
+    check(access.site, access.place, access.bits, access.value);
+  }
+
+  /**
+   * Reports a race if an access of the current thread conflicts with that of a paused thread, and
+   * returns true if it did.
+   */
+  protected final boolean check(ArmedSite site, Place place, long bits, @Nullable Object value) {
     WaitingAccess paused;
     RaceRecord race;
     synchronized (lock) {
       if (!active) {
-        return;
+        return false;
       }
       paused = waiters.at(place, Thread.currentThread(), site.write);
       if (paused == null) {
         lock.notePossibleWrite(waiters, site, place);
-        return;
+        return false;
       }
       paused.caughtAt = clock.nanos();
       race = lock.caught(paused, site, place, bits, value);
       onRace(paused, site);
     }
     lock.tell(race, site, paused);
+    return true;
   }
 }

@@ -7,7 +7,7 @@ import java.lang.reflect.Array;
 /** A location that a thread is about to access: which memory it is, and what lies there. */
 public final class Place {
   /** The object, the array, or what holds the static fields of a class. */
-  private final Object holder;
+  public final Object holder;
 
   /** Offset in the holder; of an element its index. */
   private final long offset;
@@ -71,7 +71,7 @@ public final class Place {
   }
 
   /** Returns true if the access may write, given whether its instruction is a write. */
-  boolean mayBeWritten(boolean byInstruction) {
+  public boolean mayBeWritten(boolean byInstruction) {
     return call == null ? byInstruction : call != CallPlaces.Effect.READS;
   }
 
@@ -88,9 +88,11 @@ public final class Place {
    */
   public boolean mayBe(Object base, int accessed) {
     if (call != null) {
-      return accessed == CallPlaces.INDEX; // the receiver may be a view of the holder
+      return accessed <= CallPlaces.INDEX; // the receiver may be a view of the holder
     }
-    return kind == LocationKind.STATIC || holder == base && accessed == index;
+    return kind == LocationKind.STATIC
+        ? base instanceof Class
+        : holder == base && accessed == index;
   }
 
   /** What lies there now, for {@link #changed}: a reference, or the bits of a number. */

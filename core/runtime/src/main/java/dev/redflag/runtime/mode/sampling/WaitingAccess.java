@@ -47,6 +47,9 @@ public final class WaitingAccess {
   /** Whether another thread has come to the same location: it must see this one here. */
   public boolean caught;
 
+  /** Whether it waits only to see what the call of another paused thread changes. */
+  public boolean outlasts;
+
   /** When, by the clock of who let this one wait. */
   public long caughtAt;
 

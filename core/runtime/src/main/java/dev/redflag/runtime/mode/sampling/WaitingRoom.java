@@ -3,6 +3,7 @@ package dev.redflag.runtime.mode.sampling;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;
+import java.util.function.Predicate;
 
 /**
  * The lock under which threads wait before their accesses and are caught there: a thread that is
@@ -20,6 +21,12 @@ public final class WaitingRoom {
 
   private final String detector;
   private final HeldLocks locks;
+
+  /** Recognizes the conflicts that are no races; null if all are. */
+  private volatile Predicate<RaceRecord> excuse;
+
+  /** Guarded by this. */
+  private long excused;
 
   /**
    * Made once a detector.
@@ -123,16 +130,36 @@ public final class WaitingRoom {
 
   /** Reports the result of {@link #changed}, without this lock. */
   public void tellChanged(RaceRecord made, WaitingAccess w) {
-    Races.caught(made, w.site.number, w.possibleWriter == null ? 0 : w.possibleWriter.number);
+    report(made, w.site.number, w.possibleWriter == null ? 0 : w.possibleWriter.number);
   }
 
   /** Tells of a race, without this lock, and lets the thread go that was caught. */
   public void tell(RaceRecord made, ArmedSite site, WaitingAccess w) {
     try {
-      Races.caught(made, site.number, w.site.number);
+      report(made, site.number, w.site.number);
     } finally {
       synchronized (this) {
         letGo(w);
+      }
+    }
+  }
+
+  /** Leaves the conflicts that a predicate accepts unreported. It is called without this lock. */
+  public synchronized void excuse(Predicate<RaceRecord> conflicts) {
+    excuse = conflicts;
+    excused = 0;
+  }
+
+  public synchronized long excused() {
+    return excused;
+  }
+
+  private void report(RaceRecord made, int site, int otherSite) {
+    if (excuse == null || !excuse.test(made)) {
+      Races.caught(made, site, otherSite);
+    } else {
+      synchronized (this) {
+        excused++;
       }
     }
   }

@@ -53,12 +53,6 @@ final class Account {
     return Math.max(credit(now), limit() / 2 - spent);
   }
 
-  /** Returns what the last minute has left of its share, however short the run has been. */
-  long leftInMinute(long now) {
-    expire(now);
-    return limit() - spentRecently;
-  }
-
   /** Returns the largest possible credit. */
   long limit() {
     return (long) (share * MINUTE);

@@ -5,6 +5,7 @@ import dev.redflag.detectors.datacollider.Collider;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Charges what instrumentation has cost, and says what it may still spend. The agent's own work,
@@ -18,38 +19,36 @@ final class BatchBudget {
   /** The part of the budget for instrumentation. Pauses have the rest. */
   static final double INSTRUMENTATION = 0.5;
 
-  /**
-   * Once sampling has begun, instrumentation counts this many times against the budget. The JVM
-   * does not show all of its cost, such as the profiles and the inlining that the program loses.
-   */
-  private static final int SAFETY_FACTOR = 2;
+  /** What it costs to watch one access for near misses. */
+  private static final long WATCH_NANOS = 60;
 
-  /** The time between two attempts to find a class for an overdue sample. */
-  private static final long RETRY = 3_000_000_000L;
+  /** The part of the account for which lasting sites may be watched. */
+  private static final double WATCHING = 0.1;
+
+  /** How long the executions of the hooks are counted at a time. */
+  private static final long COUNTING_MILLIS = 10;
 
   /** A batch waits for this many times the cost of preparing it. */
   private static final int WORTHWHILE = 3;
 
-  /** A run that has no batch or no sample after this time gets an advance. */
-  private static final long ADVANCE_AFTER = 3_000_000_000L;
-
-  private static final long PRICE_LIFETIME = 10_000_000_000L;
-
   private final Collider collider;
   private final Supplier<CodeCache> codeCache;
   private final Account account;
-  private final Starvation starvation;
+
   private final ClassPrices prices;
   private final ProgramLoad load;
   private final HookCost hooks = new HookCost();
   private final JvmTime time = new JvmTime();
-  private final long start;
 
   private long lastCharge;
-  private long paused;
+  private long watched;
+  private long passes;
+  private long countingTime;
+  private @Nullable Recompilation recompilation;
   private long pricedAt;
 
   private boolean hadBatch;
+  private boolean flushed;
   private long overhead;
 
   /** After a batch that changed nothing, the next one waits for this credit. */
@@ -67,11 +66,10 @@ final class BatchBudget {
     this.prices = prices;
     this.collider = collider;
     this.codeCache = codeCache;
-    this.start = start;
+
     account = new Account(share * INSTRUMENTATION, start);
     load = new ProgramLoad(start, time.ofProcess(), time.compiling());
     lastCharge = start;
-    starvation = new Starvation(share, start);
   }
 
   /** Returns the processor time of the current thread. */
@@ -83,39 +81,40 @@ final class BatchBudget {
     return prices;
   }
 
-  ProgramLoad load() {
-    return load;
-  }
-
-  /** Charges the hooks since the last call, and the income that the program has not earned. */
-  void chargeElapsed() {
-    long now = System.nanoTime();
-    load.update(now, time.ofProcess() - threadTime(), time.compiling());
-    account.forfeit(now, (long) ((1 - load.income()) * (now - lastCharge)));
-    long pausedNow = collider.waitedNanos();
-    starvation.chargePauses(now, pausedNow - paused);
-    paused = pausedNow;
-    hooks.learn(collider.passes(), pausedNow);
-    long inHooks = (long) (hooks.share() * (now - lastCharge));
-    lastCharge = now;
-    collider.costs().addHooks(inHooks);
-    charge(inHooks);
+  /** Blocks for a moment, to count how often the hooks run. */
+  void measureHooks() throws InterruptedException {
+    long begun = System.nanoTime();
+    passes += collider.countPasses(COUNTING_MILLIS);
+    countingTime += System.nanoTime() - begun;
+    hooks.learn(passes, countingTime);
   }
 
   /**
-   * Charges the time spent on classes while they loaded. Most of it falls in the start of the
-   * program, before any pause, so this account pays only its part of it.
+   * Charges the hooks and the compilers since the last call, and the income that the program has
+   * not earned.
    */
-  void chargeLoading(long nanos) {
-    collider.costs().addInstrumentation(nanos);
-    account.charge(System.nanoTime(), (long) (INSTRUMENTATION * nanos));
-    starvation.charge(System.nanoTime(), nanos);
+  void chargeElapsed() {
+    long now = System.nanoTime();
+    long compiling = time.compiling();
+    load.update(now, time.ofProcess() - threadTime(), compiling);
+    account.forfeit(now, (long) ((1 - load.income()) * (now - lastCharge)));
+    long newlyWatched = Math.max(0, collider.nearMisses().watched() - watched);
+    long inHooks = (long) (hooks.share() * (now - lastCharge)) + WATCH_NANOS * newlyWatched;
+    watched += newlyWatched;
+    lastCharge = now;
+    collider.costs().addHooks(inHooks);
+    charge(inHooks);
+    if (recompilation != null) {
+      long cost = recompilation.takeCost(now, compiling);
+      recompilation = recompilation.isOver(now, load.areCompilersQuiet()) ? null : recompilation;
+      collider.costs().addRecompilation(cost);
+      charge(flushed ? 0 : cost);
+    }
   }
 
-  /** Returns true if work on loading classes, which cannot wait, leaves enough for the batches. */
-  boolean affordsLoading() {
-    long now = System.nanoTime();
-    return account.credit(now) > 0 || account.advance(now) > account.limit() / 4;
+  /** Returns how many executions of lasting sites may be watched in a period. */
+  long watchableIn(long period) {
+    return (long) (WATCHING * account.limit() * period / Account.MINUTE / WATCH_NANOS);
   }
 
   /** Charges the agent's work outside a batch. */
@@ -125,16 +124,15 @@ final class BatchBudget {
   }
 
   private void charge(long nanos) {
-    account.charge(System.nanoTime(), safetyFactor() * nanos);
-    starvation.charge(System.nanoTime(), safetyFactor() * nanos);
-  }
-
-  private int safetyFactor() {
-    return hasSampled() ? SAFETY_FACTOR : 1;
+    account.charge(System.nanoTime(), nanos);
   }
 
   boolean isInDebt() {
     return account.credit(System.nanoTime()) < 0;
+  }
+
+  boolean isDeepInDebt() {
+    return account.credit(System.nanoTime()) < -account.limit() / 2;
   }
 
   /** Returns true if the sites that have fired may fire again at the full rate. */
@@ -142,11 +140,22 @@ final class BatchBudget {
     return !isInDebt() && !load.isWarmingUp();
   }
 
-  /** Returns what a batch may spend on preferred code. */
+  /**
+   * Returns what a batch may spend on preferred code. A run without any sample, as after an attach,
+   * gets an advance, because running code may cost more than a short run earns.
+   */
   long credit() {
     long now = System.nanoTime();
-    long advance = needsAdvance() ? (long) (load.income() * account.advance(now)) : Long.MIN_VALUE;
+    long advance = hasSampled() ? Long.MIN_VALUE : (long) (load.income() * account.advance(now));
     return Math.max(account.credit(now), advance);
+  }
+
+  /**
+   * Returns what the users of a failed collection may cost. They may borrow two minutes of the
+   * whole budget.
+   */
+  long creditAfterFailure() {
+    return account.credit(System.nanoTime()) + (long) (2 * account.limit() / INSTRUMENTATION);
   }
 
   /** Returns true if so much credit is unused that cold code need not leave it to running code. */
@@ -155,37 +164,26 @@ final class BatchBudget {
   }
 
   private boolean hasSampled() {
-    return collider.fired() > 0;
+    return collider.sampled() > 0;
   }
 
-  /**
-   * The code that runs may cost more than a short run earns. A program that is still starting would
-   * waste the advance on code that never runs again.
-   */
-  private boolean needsAdvance() {
-    return !(hadBatch && hasSampled())
-        && !load.isWarmingUp()
-        && System.nanoTime() - start >= ADVANCE_AFTER;
-  }
-
-  /** Returns what one class may cost if a sample is overdue, and otherwise at most 0. */
-  long lastResortCredit() {
-    return starvation.credit(System.nanoTime(), load.isIdle()) / safetyFactor();
-  }
-
-  /** Returns true if code that runs in only one thread is probably start-up code. */
-  boolean isStarting() {
-    return load.isWarmingUp() && starvation.mayBeStarting(System.nanoTime());
+  /** Returns true if a batch may follow a failure now. It only waits for the end of a warm-up. */
+  boolean affordsBatchAfterFailure() {
+    return !load.isWarmingUp() && creditAfterFailure() > account.limit();
   }
 
   /** Returns what a batch may spend on other code, which waits while preferred code does. */
   long creditForRandomCode() {
-    return (savingFor == 0 || needsAdvance()) ? credit() : 0;
+    return (savingFor == 0 || !hasSampled()) ? credit() : 0;
   }
 
+  /**
+   * A batch also waits until the compilers are quiet, and the previous one has been charged in
+   * full.
+   */
   boolean affordsBatch() {
-    if (lastResortCredit() > 0 && System.nanoTime() - pricedAt >= RETRY) {
-      return true;
+    if (recompilation != null || !load.areCompilersQuiet()) {
+      return false;
     }
     long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), account.limit() / 4);
     return credit() >= (savingFor == 0 ? least : savingFor + overhead)
@@ -204,25 +202,15 @@ final class BatchBudget {
     return hooks.share() * Account.MINUTE > account.limit() / 2.0;
   }
 
-  /**
-   * Returns true if the hooks should be removed from some classes now. That discards compiled code
-   * again, so it waits for the credit, unless a minute with the hooks would cost even more.
-   */
-  boolean shouldRemoveHooks(Set<String> classes) {
-    long now = System.nanoTime();
-    if (now - pricedAt > PRICE_LIFETIME) {
-      long begun = threadTime();
-      startBatch(false);
-      chargeWork(threadTime() - begun);
-    }
-    return prices.of(classes)
-        <= Math.max(account.credit(now), (long) (hooks.share() * Account.MINUTE));
+  /** Forgets how often the hooks ran, because they have changed. */
+  void onHooksChanged() {
+    hooks.woven(passes, countingTime);
   }
 
-  /** Updates the prices for a batch. Before a warm-up, little code is there to be discarded. */
-  void startBatch(boolean beforeWarmUp) {
+  /** Updates the prices for a batch. */
+  void startBatch() {
     long begun = threadTime();
-    prices.update(codeCache.get(), time.compiling(), !beforeWarmUp && load.isWarmingUp());
+    prices.update(codeCache.get(), time.compiling());
     pricedAt = System.nanoTime();
     savingFor = 0;
     long cost = 2 * (threadTime() - begun); // A second snapshot follows the batch.
@@ -230,13 +218,13 @@ final class BatchBudget {
   }
 
   /**
-   * Charges a batch, with the compiled code that it has discarded.
+   * Charges a batch, and starts to measure the recompilation that it causes.
    *
    * @param work the time that the agent and the JVM took for it
    */
   void chargeBatch(Set<String> changed, long work) {
     inVain = changed.isEmpty() ? 2 * credit() : 0;
-    long discarded = 0;
+
     long cost = work;
     if (changed.isEmpty()) {
       collider.costs().addInstrumentation(cost);
@@ -245,16 +233,15 @@ final class BatchBudget {
       CodeCache after = codeCache.get();
       // Some JVMs discard everything at the first retransformation after an attach, whatever the
       // classes. That cost is shown, but no choice could avoid it, and it is not repaid.
-      boolean flushed = !hadBatch && prices.isFlushed(after);
+      flushed = !hadBatch && prices.isFlushed(after);
       hadBatch = true;
-      long lost = prices.learn(flushed ? Set.of() : changed, after);
-      discarded = flushed ? 0 : lost;
+      prices.learn(flushed ? Set.of() : changed, after);
+
       cost += threadTime() - begun;
       collider.costs().addBatch(changed.size(), cost);
-      collider.costs().addRecompilation(lost);
-
-      hooks.woven(collider.passes(), collider.waitedNanos());
+      recompilation = new Recompilation(System.nanoTime(), time.compiling(), load.compilerShare());
+      onHooksChanged();
     }
-    charge(cost + discarded);
+    charge(cost);
   }
 }

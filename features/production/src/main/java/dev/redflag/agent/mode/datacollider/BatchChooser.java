@@ -9,17 +9,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Chooses the accesses that a batch arms, within the credit. Suspects come first, then classes that
- * run in several threads, then classes that run often, then the rest. A class is armed as a whole,
- * so that it is recompiled once and not once per field. {@link #chooseUniformly} is the paper's
- * choice instead.
+ * Chooses the accesses that a batch arms, within the credit. Suspects come first, then classes with
+ * an untested near miss, then classes that run in several threads, then classes that run often,
+ * then the rest. A class is armed as a whole, so that it is recompiled once and not once per field.
+ * {@link #chooseUniformly} is the paper's choice instead.
  */
 @NullMarked
 final class BatchChooser {
@@ -31,6 +30,7 @@ final class BatchChooser {
   private final BatchBudget budget;
   private final Rotation all;
   private final Rotation suspected;
+  private final Rotation nearlyMissed;
   private final Rotation shared;
   private final Rotation running;
 
@@ -51,13 +51,17 @@ final class BatchChooser {
     suspected = new Rotation(new Chance(seed, 2));
     shared = new Rotation(new Chance(seed, 3));
     running = new Rotation(new Chance(seed, 4));
+    nearlyMissed = new Rotation(new Chance(seed, 6));
   }
 
   /** Takes in the classes that were loaded, or were seen to run, since the last call. */
-  void update(Set<String> sharedClasses) {
+  void update(Set<String> sharedClasses, Set<String> withNearMisses) {
     code.scan();
     code.count(all, suspected);
-    sharedClasses.forEach(name -> (hasMutableFields(name) ? shared : running).has(name, 1));
+    withNearMisses.stream().filter(code::isKnown).forEach(name -> nearlyMissed.has(name, 1));
+    sharedClasses.stream()
+        .filter(code::isKnown)
+        .forEach(name -> (hasMutableFields(name) ? shared : running).has(name, 1));
     budget.prices().compiled().stream()
         .filter(code::isKnown)
         .filter(this::hasMutableFields)
@@ -77,6 +81,7 @@ final class BatchChooser {
     beginWithSuspects(wanted, toChange, busy, credit);
     // Classes share their callers, so one large batch discards less than several small ones.
     int most = before < wanted ? Rate.MOST : before;
+    choose(nearlyMissed, this::wholeClass, Rate.MOST, credit);
     choose(shared, this::wholeClass, Math.max(most, sampling.size() + 1), credit);
     long rest = budget.creditForRandomCode();
     choose(running, this::wholeClass, most, rest);
@@ -110,24 +115,16 @@ final class BatchChooser {
     choose(suspected, block -> groupsOf(block, code::suspected), half, credit);
   }
 
-  /**
-   * Chooses only the cheapest of the classes that were seen running. A class that is merely
-   * compiled may have run only during the start of the program.
-   *
-   * @return whether the credit covers one
-   */
-  boolean chooseCheapest(Set<String> seen, long credit, Set<String> toChange, Set<String> busy) {
+  /** Adds the calls in the classes that may use a collection that has failed. */
+  void chooseAfterFailure(Set<String> users, Set<String> toChange, Set<String> busy) {
     changed = toChange;
     kept = busy;
-    List<String> candidates =
-        seen.stream()
-            .filter(name -> !busy.contains(name) && !sampling.hasGroupsOf(name))
-            .filter(name -> priceWith(name) <= credit && hasMutableFields(name))
-            .toList();
-    Optional<String> cheapest = budget.prices().cheapestRunning(candidates);
-    cheapest.ifPresent(name -> arm(code.groups(name), name, 0));
-    code.forget();
-    return cheapest.isPresent();
+    long credit = budget.creditAfterFailure();
+    for (String name : users) {
+      if (!busy.contains(name) && priceWith(name) <= credit) {
+        arm(List.of(Group.ofCalls(name)), name, credit);
+      }
+    }
   }
 
   private boolean hasMutableFields(String className) {
@@ -136,7 +133,9 @@ final class BatchChooser {
   }
 
   private List<Group> wholeClass(Rotation.Block block) {
-    return code.groups(block.className());
+    List<Group> groups = new ArrayList<>(code.groups(block.className()));
+    groups.add(Group.ofCalls(block.className()));
+    return groups;
   }
 
   private static List<Group> groupsOf(
@@ -150,7 +149,7 @@ final class BatchChooser {
   private void choose(
       Rotation from, Function<Rotation.Block, List<Group>> groups, int wanted, long credit) {
     ClassPrices prices = budget.prices();
-    boolean preferred = from == suspected || from == shared;
+    boolean preferred = from != running && from != all;
     from.again();
     long left = from.groups();
     while (left > 0 && sampling.size() < wanted && System.nanoTime() < deadline) {
@@ -160,7 +159,7 @@ final class BatchChooser {
       Rotation.Block block = from.next();
       String name = block.className();
       left -= block.numbers().length;
-      if (sampling.hasGroupsOf(name) && (from == shared || from == running)) {
+      if (sampling.hasGroupsOf(name) && from != suspected && from != all) {
         continue;
       }
       if (kept.contains(name)) {

@@ -34,6 +34,13 @@ final class BusyCode {
    *     look already
    */
   Set<String> look(Predicate<String> checked) {
+    return look(checked, frame -> true);
+  }
+
+  /**
+   * Returns the busy classes, given which methods have a loop. The others were merely called again.
+   */
+  Set<String> look(Predicate<String> checked, Predicate<StackTraceElement> mayLoop) {
     Set<String> now = new HashSet<>();
     Set<String> busy = new HashSet<>();
     Map<Thread, StackTraceElement[]> all = new HashMap<>(stacks.get());
@@ -48,7 +55,7 @@ final class BusyCode {
           if (i < stack.length && works) {
             String call = call(thread, stack.length - i, stack[i]);
             now.add(call);
-            if (last.contains(call)) {
+            if (last.contains(call) && mayLoop.test(stack[i])) {
               busy.add(stack[i].getClassName());
             }
           }

@@ -1,11 +1,9 @@
 package dev.redflag.agent.mode.datacollider;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -20,12 +18,6 @@ import org.jspecify.annotations.NullMarked;
 final class ClassPrices {
   /** The price of a class without compiled code. */
   static final long COLD = 3_000_000;
-
-  /**
-   * The surcharge for a running class while the compilers are saturated. A retransformation then
-   * aborts the compilations in progress, and the code cache does not show yet how hot a class is.
-   */
-  static final long WARM_UP = 250_000_000;
 
   /** The assumed share of the program's optimized code that has inlined a running class. */
   private static final double INLINED = 0.03;
@@ -58,20 +50,19 @@ final class ClassPrices {
   private long totalBytes;
   private long programBytes;
   private double nanosPerByte;
-  private boolean warmingUp;
 
   ClassPrices(Predicate<String> isHot) {
     this.isHot = isHot;
   }
 
   /** Takes the state before a batch, with the time that the JVM has spent compiling. */
-  void update(CodeCache now, long compilerNanos, boolean compilersSaturated) {
+  void update(CodeCache now, long compilerNanos) {
     cache = now;
-    warmingUp = compilersSaturated;
+
     totalBytes = now.bytes();
     programBytes =
         now.bytesByClass().entrySet().stream()
-            .filter(entry -> JDK.stream().noneMatch(entry.getKey()::startsWith))
+            .filter(entry -> !isJdk(entry.getKey()))
             .mapToLong(Map.Entry::getValue)
             .sum();
     nanosPerByte =
@@ -83,16 +74,8 @@ final class ClassPrices {
     return cache.bytesByClass().keySet();
   }
 
-  /**
-   * Returns the cheapest of some classes that were seen on a stack. A class without compiled code
-   * comes last: it is probably on the stack of a thread that waits in native code, such as a
-   * server's acceptor.
-   */
-  Optional<String> cheapestRunning(Collection<String> classes) {
-    return classes.stream()
-        .min(
-            Comparator.comparing((String name) -> !compiled().contains(name))
-                .thenComparingLong(this::bytes));
+  static boolean isJdk(String className) {
+    return JDK.stream().anyMatch(className::startsWith);
   }
 
   private boolean isExpensive(String className) {
@@ -102,11 +85,7 @@ final class ClassPrices {
   /** Returns the expected cost of retransforming classes in one batch. */
   long of(Collection<String> classes) {
     long bytes = Math.min(programBytes, classes.stream().mapToLong(this::bytes).sum());
-    return classes.size() * COLD + (long) (bytes * nanosPerByte) + surcharge(classes);
-  }
-
-  private long surcharge(Collection<String> classes) {
-    return warmingUp ? WARM_UP * classes.stream().filter(compiled()::contains).count() : 0;
+    return classes.size() * COLD + (long) (bytes * nanosPerByte);
   }
 
   private long bytes(String className) {
@@ -130,6 +109,6 @@ final class ClassPrices {
     for (String className : suspects) {
       measured.merge(className, discarded / suspects.size(), Math::max);
     }
-    return (long) (discarded * nanosPerByte) + surcharge(changed);
+    return (long) (discarded * nanosPerByte);
   }
 }

@@ -8,12 +8,14 @@ import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.detectors.datacollider.ColliderSettings;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
-import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.EndlessLoops;
+import dev.redflag.instrument.mode.sampling.ObjectCalls;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
@@ -25,7 +27,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The sampling of this JVM's accesses. As a thread of ours it changes once a period what is armed,
@@ -42,11 +47,8 @@ public final class Collide implements SiteRun {
   /** Stacks are sampled for at most one part in this many of the time. */
   private static final int STACK_SAMPLING = 500;
 
-  /**
-   * The part of the budget that stacks may take while a sample is overdue. They show which class
-   * can provide one, and the rest is saved for that class.
-   */
-  private static final double URGENT_STACK_SAMPLING = 0.4;
+  /** The same failure aims the sampler at most once in this time. */
+  private static final long BETWEEN_AIMS = 10 * Account.MINUTE;
 
   /** The part of the groups that makes room where too many are armed and never met. */
   private static final int SOME = 10;
@@ -60,7 +62,8 @@ public final class Collide implements SiteRun {
   private final Set<String> refused = ConcurrentHashMap.newKeySet();
   private final Sampling sampling;
   private final LoadedCode code;
-  private final BusyCode busy = new BusyCode(Thread::getAllStackTraces);
+  private final BusyCode busy = new BusyCode(this::sampleStacks);
+  private final CollectionFailures failures;
   private final Rate rate;
   private final SharedCode shared = new SharedCode();
   private final BatchChooser chooser;
@@ -72,7 +75,16 @@ public final class Collide implements SiteRun {
   /** Classes whose hooks are not as they shall be. */
   private final Set<String> stale = new HashSet<>();
 
-  private Reweaver reweaver;
+  /** The classes in which a collection has failed, and which the next batch samples. */
+  private final Set<String> failing = new LinkedHashSet<>();
+
+  /** When each class was last sampled for that reason. */
+  private final Map<String, Long> aimedAt = new HashMap<>();
+
+  private final boolean hooksLoadingClasses;
+  private final AtomicLong loadingNanos = new AtomicLong();
+
+  private volatile Reweaver reweaver;
 
   /** Classes that keep hooks after the end. */
   private int left;
@@ -96,8 +108,11 @@ public final class Collide implements SiteRun {
       Coverage coverage,
       Scope scope,
       Instrumentation instrumentation,
-      Consumer<String> says) {
+      Consumer<String> says,
+      ColdCode cold) {
     this.options = options;
+    this.failures = new CollectionFailures(instrumentation);
+    this.hooksLoadingClasses = cold != null;
     this.budget =
         new BatchBudget(
             collider,
@@ -109,7 +124,8 @@ public final class Collide implements SiteRun {
     this.says = says;
     this.collider = collider;
     this.rate = new Rate(options.rate());
-    this.sampling = new Sampling(collider, coverage, scope, refused, named);
+    this.sampling =
+        new Sampling(collider, coverage, scope, refused, named, options.watchesNearMisses(), cold);
     this.code = new LoadedCode(instrumentation, scope, suspects, refused);
     this.chooser = new BatchChooser(code, sampling, budget, options.seed());
     this.looked = start;
@@ -124,7 +140,7 @@ public final class Collide implements SiteRun {
    * @param suspects what is sampled before others
    * @param says takes sentences about what cannot be sampled, from any thread
    */
-  public static Collide begin(
+  public static Collide attach(
       CollideOptions options,
       Suspects suspects,
       Collider collider,
@@ -132,24 +148,44 @@ public final class Collide implements SiteRun {
       Scope scope,
       Instrumentation instrumentation,
       Consumer<String> says) {
-    Collide made = new Collide(options, suspects, collider, coverage, scope, instrumentation, says);
+    return begin(options, suspects, collider, coverage, scope, instrumentation, says, null);
+  }
+
+  /** Begins a run in which {@code cold}, unless it is null, instruments the classes that load. */
+  static Collide begin(
+      CollideOptions options,
+      Suspects suspects,
+      Collider collider,
+      Coverage coverage,
+      Scope scope,
+      Instrumentation instrumentation,
+      Consumer<String> says,
+      ColdCode cold) {
+    Collide made =
+        new Collide(options, suspects, collider, coverage, scope, instrumentation, says, cold);
     boolean named = !options.sites().isEmpty();
     double maxShare = options.maxShare() * (named ? 1 : 1 - BatchBudget.INSTRUMENTATION);
     long delay = options.delayMillis() * NANOS_A_MILLI;
+    // Nothing is retransformed in the first second, so cold code may pause for its whole budget.
+    long least = (cold == null ? 1 : 2) * WaitBudget.LEAST_NANOS;
     collider.begin(
         new ColliderSettings(
             maxShare,
             delay,
             named ? delay : ColliderSettings.shortNanos(maxShare, options.rate(), delay),
-            WaitBudget.LEAST_NANOS,
+            least,
             options.seed()));
+    collider.excuse(new OptimisticReads(instrumentation));
     made.met = collider.met();
     made.sampling.learning(made.code);
-    if (!named && options.rate() > 0 && !options.uniform()) {
-      made.sampling.hookEndlessLoops(true);
+    collider.nearMisses().begin(options.rate(), least, options.seed());
+    if (cold == null) {
+      warmUp();
+      made.look();
+    } else {
+      ObjectCalls.prepare();
+      made.failures.setInstalled(true);
     }
-    warmUp();
-    made.look();
     made.reweaver = Reweaver.begin(instrumentation, made.sampling);
     made.weaveNamed();
     return made;
@@ -161,10 +197,9 @@ public final class Collide implements SiteRun {
       if (in != null) {
         byte[] bytes = in.readAllBytes();
         Map<AccessSite, Integer> hooks = new HashMap<>();
-        SiteWeaver weaver = SiteWeaver.of(bytes, WatchableCalls::isWatchable);
+        SiteWeaver weaver = SiteWeaver.withObjectCalls(bytes);
         weaver.accesses().stream().filter(a -> a.bar() == null).forEach(a -> hooks.put(a, 1));
         weaver.weave(hooks);
-        EndlessLoops.accessesIn(bytes);
       }
     } catch (IOException e) {
       // the first batch costs more
@@ -174,9 +209,9 @@ public final class Collide implements SiteRun {
   /** Has what makes up a batch loaded, too, and reads the classes that are loaded already. */
   private void look() {
     if (options.rate() > 0 && options.sites().isEmpty()) {
-      budget.startBatch(false);
-      chooser.update(Set.of());
-      busy.look(code::isKnown);
+      budget.startBatch();
+      chooser.update(Set.of(), Set.of());
+      busy.look(Collide::isProgram);
     }
   }
 
@@ -224,6 +259,7 @@ public final class Collide implements SiteRun {
     collider.end();
     if (reweaver != null) {
       reweaver.detach();
+      failures.setInstalled(false);
       left = reweaver.left();
       reweaver = null;
     }
@@ -245,7 +281,7 @@ public final class Collide implements SiteRun {
 
   /** Returns a sentence if sampling was asked for but no access was sampled, and otherwise null. */
   public String nothingSampled() {
-    if (collider.fired() > 0 || options.rate() == 0) {
+    if (collider.sampled() > 0 || options.rate() == 0) {
       return null;
     }
     return "datacollider sampled no access, so nothing was checked. "
@@ -259,7 +295,7 @@ public final class Collide implements SiteRun {
    * null.
    */
   public String describeShortfall() {
-    return collider.fired() == 0 ? null : shortfall.describeRun();
+    return collider.sampled() == 0 ? null : shortfall.describeRun();
   }
 
   /** Returns a sentence about the cost of sampling at random, or null if sites were named. */
@@ -267,12 +303,29 @@ public final class Collide implements SiteRun {
     if (!options.sites().isEmpty() || options.rate() == 0) {
       return null;
     }
-    return String.format(
-        Locale.ROOT,
-        "datacollider took %d samples and spent %.1f%% of the run, of a budget of %.1f%%.",
-        collider.fired(),
-        100 * collider.spentShare(),
-        100 * options.maxShare());
+    String cost =
+        String.format(
+            Locale.ROOT,
+            "datacollider took %d samples and spent %.1f%% of the run, of a budget of %.1f%%.",
+            collider.fired(),
+            100 * collider.spentShare(),
+            100 * options.maxShare());
+    if (options.watchesNearMisses()) {
+      cost +=
+          " It watched "
+              + Plural.of(collider.nearMisses().watched(), "access")
+              + " for near misses.";
+    }
+    if (hooksLoadingClasses) {
+      Reweaver running = reweaver;
+      long nanos = loadingNanos.addAndGet(running == null ? 0 : running.takeLoading());
+      cost +=
+          String.format(
+              Locale.ROOT,
+              " Instrumenting classes as they loaded took %.1f s, outside the budget.",
+              nanos / NANOS_A_SECOND);
+    }
+    return cost;
   }
 
   // ---- a period ---------------------------------------------------------------------------------
@@ -289,12 +342,10 @@ public final class Collide implements SiteRun {
       measure();
       sampling.armAgain(1); // Even in debt, hooks that are paid for are used.
 
-      Set<String> hooked = new HashSet<>(sampling.classes());
-      hooked.addAll(stale);
-      boolean wokeUp = budget.load().takeWakeUp();
-      if (!hooked.isEmpty() && (wokeUp || budget.areHooksExpensive())) {
-        unweave(hooked, wokeUp);
-      } else if (budget.affordsBatch()) {
+      if (budget.areHooksExpensive() && budget.isInDebt()) {
+        retireBusiestHooks();
+      }
+      if (failing.isEmpty() ? budget.affordsBatch() : budget.affordsBatchAfterFailure()) {
         batch();
       }
     }
@@ -310,7 +361,7 @@ public final class Collide implements SiteRun {
     looked = now;
     fired = collider.fired();
     met = metNow;
-    String warning = shortfall.update(now, fired);
+    String warning = shortfall.update(now, collider.sampled());
     if (warning != null) {
       says.accept(warning);
     }
@@ -320,104 +371,121 @@ public final class Collide implements SiteRun {
    * Charges the latest costs. If too few sites have fired in this period, they are armed again,
    * which costs only the pauses.
    */
-  private synchronized void watch() {
+  private synchronized void watch() throws InterruptedException {
     if (reweaver == null || !options.sites().isEmpty() || options.rate() == 0) {
       return;
     }
-    budget.chargeLoading(reweaver.takeLoading());
-    sampling.hookEndlessLoops(!options.uniform() && budget.affordsLoading());
+    if (hooksLoadingClasses) {
+      loadingNanos.addAndGet(reweaver.takeLoading());
+    } else {
+      budget.chargeWork(reweaver.takeLoading());
+    }
+    budget.measureHooks();
     budget.chargeElapsed();
+    collider.nearMisses().renewCredit(budget.watchableIn(AGAIN_MILLIS * NANOS_A_MILLI));
     long now = System.nanoTime();
-    boolean isOverdue = budget.lastResortCredit() > 0;
-    if (!budget.isInDebt() || isOverdue) {
-      if (budget.affordsMorePauses()
-          && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
-        sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
+    for (String caller : failures.takeCallers()) {
+      if (!aimedAt.containsKey(caller) || now - aimedAt.get(caller) >= BETWEEN_AIMS) {
+        failing.add(caller);
       }
-      double urgentShare = isOverdue ? URGENT_STACK_SAMPLING * options.maxShare() : 0;
-      double share = Math.max(1.0 / STACK_SAMPLING, urgentShare);
-      if (!options.uniform() && share * (now - lastStackSample) >= stackSampleCost) {
-        sampleStacks();
-      }
+    }
+    if (budget.affordsMorePauses()
+        && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
+      sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
+    }
+    if ((now - lastStackSample) / STACK_SAMPLING >= stackSampleCost) {
+      long begun = budget.threadTime();
+      busy.look(Collide::isProgram);
+      stackSampleCost = budget.threadTime() - begun;
+      budget.chargeWork(stackSampleCost);
+      lastStackSample = now;
     }
   }
 
-  private void sampleStacks() {
-    long begun = budget.threadTime();
+  private static boolean isProgram(String className) {
+    return !ClassPrices.isJdk(className) && !OwnPackages.contains(className);
+  }
+
+  private Map<Thread, StackTraceElement[]> sampleStacks() {
     Map<Thread, StackTraceElement[]> stacks = Thread.getAllStackTraces();
     stacks.forEach(
         (thread, stack) -> {
           Thread.State state = thread.getState();
           if (state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED) {
-            shared.add(thread, stack, code::isKnown);
+            shared.add(thread, stack, Collide::isProgram);
           }
         });
-    stackSampleCost = budget.threadTime() - begun;
-    budget.chargeWork(stackSampleCost);
-    lastStackSample = System.nanoTime();
+    return stacks;
   }
 
   private void batch() {
     long begun = budget.threadTime();
-    budget.startBatch(false);
-    chooser.update(shared.classes());
-    Set<String> kept = busy.look(code::isKnown);
-    if (sampling.size() >= Rate.MOST) {
-      stale.addAll(sampling.removeSome(Rate.MOST / SOME));
-    }
-    if (options.uniform()) {
-      chooser.chooseUniformly(rate.groups(), stale, kept);
-    } else if (!tryLastResort(kept)) {
-      chooser.choose(rate.groups(), stale, kept);
+    budget.startBatch();
+    chooser.update(shared.classes(), collider.nearMisses().takeUndersampled());
+    // After a failure, it is worth the risk that a finite loop ends in the interpreter.
+    Predicate<MethodNode> loop =
+        failing.isEmpty() ? EndlessLoops::hasLoop : EndlessLoops::hasEndlessLoop;
+    Set<String> kept = busy.look(Collide::isProgram, frame -> code.mayHave(loop, frame));
+    Set<String> users = code.sharingCollectionsWith(failing);
+    if (!failing.isEmpty()) {
+      chooser.chooseAfterFailure(users, stale, kept);
+      failing.forEach(name -> aimedAt.put(name, System.nanoTime()));
+      failing.clear();
+    } else if (budget.prices().of(stale) > budget.credit() && !budget.isCreditFull()) {
+      budget.saveFor(
+          budget.prices().of(stale)); // Retired hooks are removed before others are added.
+      budget.chargeBatch(Set.of(), workSince(begun));
+      return;
+    } else {
+      if (sampling.size() >= Rate.MOST) {
+        stale.addAll(sampling.removeSome(Rate.MOST / SOME));
+      }
+      if (options.uniform()) {
+        chooser.chooseUniformly(rate.groups(), stale, kept);
+      } else {
+        chooser.choose(rate.groups(), stale, kept);
+      }
     }
     sampling.publish();
-    budget.chargeBatch(change(kept, false), workSince(begun));
+    Set<String> changed = change(kept);
+    collider.nearMisses().suspectCallsIn(users);
+
+    if (!changed.isEmpty() && options.watchesNearMisses()) {
+      failures.setInstalled(true); // After an attach, the first retransformation is expensive.
+    }
+    budget.chargeBatch(changed, workSince(begun));
     sampling.arm();
   }
 
-  /** Chooses one running class if a sample is overdue, preferably one that several threads run. */
-  private boolean tryLastResort(Set<String> kept) {
-    Set<String> running = shared.takeRecent();
-    Set<String> inSeveral = new LinkedHashSet<>(running);
-    inSeveral.retainAll(shared.classes());
-    long credit = budget.lastResortCredit();
-    if (chooser.chooseCheapest(inSeveral, credit, stale, kept)) {
-      return true;
-    }
-    return budget.isStarting() ? false : chooser.chooseCheapest(running, credit, stale, kept);
-  }
-
-  /** Removes all hooks that can be removed, if that is cheaper than keeping them. */
-  private void unweave(Set<String> hooked, boolean beforeWarmUp) {
-    if (!beforeWarmUp && !budget.shouldRemoveHooks(hooked)) {
-      return;
-    }
+  /**
+   * Turns off the hooks that run most often, which leaves a load and a branch of each. A later
+   * batch removes those too.
+   */
+  private void retireBusiestHooks() {
     long begun = budget.threadTime();
-    Set<String> kept = busy.look(code::isKnown);
-    if (kept.containsAll(hooked)) {
-      budget.chargeWork(budget.threadTime() - begun);
-      return;
+    Set<String> classes =
+        options.uniform() ? new HashSet<>(sampling.classes()) : collider.nearMisses().takeBusiest();
+    Set<String> rotated = new HashSet<>(classes);
+    rotated.retainAll(sampling.classes());
+    stale.addAll(rotated);
+    // A running loop cannot get its hooks back, so it keeps them for longer.
+    Set<String> retired = budget.isDeepInDebt() ? classes : rotated;
+    if (!retired.isEmpty()) {
+      sampling.removeClasses(retired);
+      budget.onHooksChanged();
     }
-    budget.startBatch(beforeWarmUp);
-    stale.addAll(sampling.removeSome(sampling.size()));
-    budget.chargeBatch(change(kept, true), workSince(begun));
+    budget.chargeWork(budget.threadTime() - begun);
   }
 
   private long workSince(long threadTime) {
     return Math.max(budget.threadTime() - threadTime, reweaver.takeChanging());
   }
 
-  /**
-   * Has the classes changed whose hooks are not as they shall be, but for those that keep them.
-   *
-   * @param all whether all of a name are, however many there are
-   */
-  private Set<String> change(Set<String> kept, boolean all) {
+  /** Has the classes changed whose hooks are not as they shall be, but for those that keep them. */
+  private Set<String> change(Set<String> kept) {
     Set<String> now = new TreeSet<>(stale);
     now.removeAll(kept);
-    if (all) {
-      reweaver.reweave(internal(now));
-    } else if (!now.isEmpty()) {
+    if (!now.isEmpty()) {
       reweaver.reweaveSome(internal(now));
       collider.costs().addSkipped(reweaver.takeLeftOut());
     }

@@ -13,6 +13,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.transform.ClassCaches;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.datacollider.DataColliderDetector;
@@ -24,7 +25,7 @@ import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.NullMarked;
 
-/** Instruments a few sites at a time, in rotation. It tracks no synchronization. */
+/** Samples classes as they load, and later in rotation. It tracks no synchronization. */
 @NullMarked
 public record DataColliderMode(Options options) implements AgentMode {
   /** Installs DataCollider as the detector of this JVM. */
@@ -60,6 +61,14 @@ public record DataColliderMode(Options options) implements AgentMode {
     }
     Scope scope = scope(options, suppressions, context.hidden());
     UnusedPatterns.reportAtEnd(scope, instrumentation);
+    ColdCode cold =
+        options.collide().watchesNearMisses()
+            ? new ColdCode(
+                detector.collider(),
+                scope,
+                context.coverage(),
+                ClassCaches.open(options, DataColliderDetector.NAME, StandardError::say))
+            : null;
     Collide collide =
         Collide.begin(
             options.collide(),
@@ -68,7 +77,8 @@ public record DataColliderMode(Options options) implements AgentMode {
             context.coverage(),
             scope,
             instrumentation,
-            StandardError::say);
+            StandardError::say,
+            cold);
     OwnThread.start(ProbeDetectors.THREAD_NAME, collide);
     return () -> {
       collide.complain();

@@ -1,9 +1,9 @@
 package dev.redflag.agent.mode.datacollider;
 
 /**
- * What the hooks that are there cost as long as they are: their passes are counted while a thread
- * waits, and are taken to be as many at any other time. Where hot code has them they may cost more
- * than all batches.
+ * What the hooks that are there cost as long as they are: their passes are counted for a moment,
+ * and are taken to be as many at any other time. Where hot code has them they may cost more than
+ * all batches.
  *
  * <p>Used by one thread at a time.
  */
@@ -12,7 +12,7 @@ final class HookCost {
   private static final long PASS_NANOS = 5;
 
   /**
-   * The time of waits after which a count has lost most of its weight, because the load changes.
+   * The counting time after which a count has lost most of its weight, because the load changes.
    */
   private static final double MEMORY_NANOS = 5e8;
 
@@ -21,8 +21,8 @@ final class HookCost {
   /**
    * There are other hooks from now on, of which nothing is known yet.
    *
-   * @param passesNow how often threads passed hooks so far while one waited
-   * @param waitedNow for how long threads waited so far, in nanoseconds
+   * @param passesNow how often threads passed hooks so far while they were counted
+   * @param waitedNow for how long they were counted so far, in nanoseconds
    */
   void woven(long passesNow, long waitedNow) {
     passes = new MovingRate(MEMORY_NANOS, waitedNow, passesNow);

@@ -3,23 +3,32 @@ package dev.redflag.agent.mode.datacollider;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.reflect.ConstantPool;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The classes that are checked and loaded, with the fields that their code names: read from their
@@ -34,6 +43,17 @@ import jdk.internal.reflect.ConstantPool;
 final class LoadedCode {
   /** Accesses to elements in a group. */
   static final int ELEMENTS = 4;
+
+  /** The descriptor of a field or a getter whose type is a collection, a calendar or a format. */
+  private static final Pattern COLLECTION =
+      Pattern.compile(
+          "(\\(\\))?Ljava/(util|text)/\\w*(Collection|List|Set|Map|Queue|Deque|Calendar|Format);");
+
+  private static final Set<ConstantPool.Tag> MEMBERS =
+      Set.of(
+          ConstantPool.Tag.FIELDREF,
+          ConstantPool.Tag.METHODREF,
+          ConstantPool.Tag.INTERFACEMETHODREF);
 
   private final Instrumentation instrumentation;
   private final Scope scope;
@@ -58,6 +78,9 @@ final class LoadedCode {
     /** The numbers of those that are suspected. */
     final int[] suspects;
 
+    /** Null until a collection has failed. */
+    Set<String> collectionOwners;
+
     Entry(String name, int[] fields, int[] suspects) {
       this.name = name;
       this.fields = fields;
@@ -66,7 +89,13 @@ final class LoadedCode {
   }
 
   /** A group of accesses of one class: those to a field, or, where that is null, to elements. */
-  record Group(String className, FieldName field, int number) {}
+  record Group(String className, FieldName field, int number) {
+
+    /** Returns the group of all calls on and with JDK objects in a class. */
+    static Group ofCalls(String className) {
+      return new Group(className, null, -1);
+    }
+  }
 
   /**
    * @param suspects what is to be told apart, since it is sampled before others
@@ -226,6 +255,56 @@ final class LoadedCode {
     return found;
   }
 
+  /**
+   * Returns some classes, followed by those that take a collection from one of them, or from the
+   * same class as they do.
+   */
+  Set<String> sharingCollectionsWith(Set<String> classes) {
+    Set<String> found = new LinkedHashSet<>(classes);
+    found.retainAll(entries.keySet());
+    Set<String> owners = new HashSet<>(found);
+    found.forEach(name -> owners.addAll(collectionOwners(entries.get(name))));
+    for (Entry e : entries.values()) {
+      if (!owners.isEmpty() && !Collections.disjoint(owners, collectionOwners(e))) {
+        found.add(e.name);
+      }
+    }
+    return found;
+  }
+
+  /** Returns the classes outside the JDK from whose fields or getters a class takes collections. */
+  private static Set<String> collectionOwners(Entry e) {
+    Class<?> c = e.loaded.get();
+    if (e.collectionOwners == null && canRun(c)) {
+      Set<String> owners = new HashSet<>();
+      ConstantPool pool = SharedSecrets.getJavaLangAccess().getConstantPool(c);
+      for (int i : references(pool, MEMBERS)) {
+        String[] parts = pool.getMemberRefInfoAt(i);
+        if (!parts[0].startsWith("java/") && COLLECTION.matcher(parts[2]).matches()) {
+          owners.add(parts[0].replace('/', '.'));
+        }
+      }
+      e.collectionOwners = Set.copyOf(owners);
+    }
+    return e.collectionOwners == null ? Set.of() : e.collectionOwners;
+  }
+
+  /** Returns false if the class file shows that the method of a frame has no such loop. */
+  boolean mayHave(Predicate<MethodNode> loop, StackTraceElement frame) {
+    Entry e = entries.get(frame.getClassName());
+    Class<?> c = e == null ? null : e.loaded.get();
+    ClassNode code = c == null ? null : parse(c);
+    return code == null
+        || code.methods.stream()
+            .anyMatch(m -> m.name.equals(frame.getMethodName()) && loop.test(m));
+  }
+
+  /** Returns the code of a class, or null if its loader does not provide it. */
+  static ClassNode parse(Class<?> c) {
+    return new ClassFiles.OfLoader(c.getClassLoader())
+        .parse(c.getName().replace('.', '/'), ClassReader.SKIP_DEBUG);
+  }
+
   /** A class that is not initialized has not run, and may be one that the JVM cannot link. */
   private static boolean canRun(Class<?> c) {
     return c != null && !Memory.U.shouldBeInitialized(c);
@@ -260,14 +339,22 @@ final class LoadedCode {
   private static Map<FieldName, Class<?>> read(Class<?> c) {
     ConstantPool pool = SharedSecrets.getJavaLangAccess().getConstantPool(c);
     Map<FieldName, Class<?>> found = new LinkedHashMap<>();
-    for (int i = 1; i < pool.getSize(); i++) {
+    for (int i : references(pool, Set.of(ConstantPool.Tag.FIELDREF))) {
+      String[] parts = pool.getMemberRefInfoAt(i);
+      String owner = parts[0].replace('/', '.');
+      found.put(
+          new FieldName(owner, parts[1], parts[2]),
+          owner.equals(c.getName()) ? c : pool.getClassAtIfLoaded(pool.getClassRefIndexAt(i)));
+    }
+    return found;
+  }
+
+  private static List<Integer> references(ConstantPool pool, Set<ConstantPool.Tag> tags) {
+    List<Integer> found = new ArrayList<>();
+    for (int i = 1, size = pool.getSize(); i < size; i++) {
       try {
-        if (pool.getTagAt(i) == ConstantPool.Tag.FIELDREF) {
-          String[] parts = pool.getMemberRefInfoAt(i);
-          String owner = parts[0].replace('/', '.');
-          found.put(
-              new FieldName(owner, parts[1], parts[2]),
-              owner.equals(c.getName()) ? c : pool.getClassAtIfLoaded(pool.getClassRefIndexAt(i)));
+        if (tags.contains(pool.getTagAt(i))) {
+          found.add(i);
         }
       } catch (IllegalArgumentException between) {
         // the second entry of a long or double, or one that the class's change left empty

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 final class ProgramLoad {
   private static final double MEMORY = 4e9;
   private static final double SATURATED = 0.5;
+  private static final double QUIET = 0.25;
 
   /** A program that uses this part of one core is fully active. */
   private static final double BUSY = 0.25;
@@ -27,8 +28,6 @@ final class ProgramLoad {
   private final MovingRate processor;
   private MovingRate compilers;
   private double activity = 1;
-  private boolean wasIdle;
-  private boolean wokeUp;
 
   ProgramLoad(long now, long processorTime, long compilerTime) {
     processor = new MovingRate(MEMORY, now, processorTime);
@@ -42,27 +41,22 @@ final class ProgramLoad {
       processor.update(now, processorTime);
       activity = Math.max(0, Math.min(1, processor.get() / BUSY));
     }
-    if (isIdle()) {
-      wasIdle = true;
+    if (activity < IDLE) {
+
       compilers = new MovingRate(MEMORY, now, compilerTime); // Idle time would hide a warm-up.
-    } else if (wasIdle && activity == 1) {
-      wasIdle = false;
-      wokeUp = isWarmingUp();
     }
   }
 
-  /**
-   * Returns true, once, if a warm-up has followed an idle phase. The existing hooks were then
-   * chosen without knowing the hot code, and are cheapest to remove before that code is compiled.
-   */
-  boolean takeWakeUp() {
-    boolean result = wokeUp;
-    wokeUp = false;
-    return result;
+  /** Returns the recent share of the time in which the compilers were working. */
+  double compilerShare() {
+    return compilers.get();
   }
 
-  boolean isIdle() {
-    return activity < IDLE;
+  /**
+   * Returns true if a retransformation would neither abort nor hide much of the compilers' work.
+   */
+  boolean areCompilersQuiet() {
+    return compilers.get() < QUIET;
   }
 
   /** Returns true if the program is waiting for the compilers. */

@@ -6,10 +6,9 @@ import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.mode.sampling.AccessSite;
-import dev.redflag.instrument.mode.sampling.EndlessLoops;
+import dev.redflag.runtime.mode.sampling.RetiredSites;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,8 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.objectweb.asm.Opcodes;
 
 /**
  * What is sampled now: groups of accesses that are armed, and with each all other accesses that may
@@ -56,21 +53,14 @@ final class Sampling implements SiteSelector {
   /** How often that was replaced. */
   private volatile int version;
 
-  /**
-   * By class, the accesses in loops that may never end. They get their hooks when the class loads.
-   */
-  private final Map<String, Set<EndlessLoops.Position>> endless = new ConcurrentHashMap<>();
-
-  /** By class, the hash of the code that was last searched for such loops. */
-  private final Map<String, Integer> analyzed = new ConcurrentHashMap<>();
-
-  /** The numbers of those hooks. */
-  private final Set<Integer> endlessNumbers = new LinkedHashSet<>();
-
   /** The sites that can be armed again, the next one first. */
   private final Set<Integer> queue = new LinkedHashSet<>();
 
-  private volatile boolean hooksEndlessLoops;
+  /** Whether sites fire after near misses, and not at their next execution. */
+  private final boolean nearMisses;
+
+  /** Null if classes get no hooks as they load. */
+  private final ColdCode cold;
 
   /** Learns how many accesses to elements a class has. */
   private LoadedCode code;
@@ -89,7 +79,15 @@ final class Sampling implements SiteSelector {
   }
 
   Sampling(
-      Collider collider, Coverage coverage, Scope scope, Set<String> refused, NamedSites named) {
+      Collider collider,
+      Coverage coverage,
+      Scope scope,
+      Set<String> refused,
+      NamedSites named,
+      boolean nearMisses,
+      ColdCode cold) {
+    this.nearMisses = nearMisses;
+    this.cold = cold;
     this.collider = collider;
     this.coverage = coverage;
     this.scope = scope;
@@ -133,15 +131,32 @@ final class Sampling implements SiteSelector {
 
   /** Takes out the oldest groups, to make room; returns the classes whose hooks change. */
   synchronized Set<String> removeSome(int some) {
+    return remove(armed.keySet().stream().limit(some).toList());
+  }
+
+  /** Takes the hooks out of some classes. The groups of other classes stay armed. */
+  synchronized void removeClasses(Set<String> classes) {
+    armed.values().forEach(a -> a.watched.keySet().removeAll(classes));
+    remove(armed.keySet().stream().filter(group -> classes.contains(group.className())).toList());
+    collider.nearMisses().retireIn(classes);
+    numbers.forEach(
+        (access, number) -> {
+          if (classes.contains(access.className())) {
+            collider.nearMisses().retire(number);
+          }
+        });
+  }
+
+  private Set<String> remove(List<Group> groups) {
     Set<String> changed = new HashSet<>();
-    for (Group group : armed.keySet().stream().limit(some).toList()) {
+    for (Group group : groups) {
       Armed a = armed.remove(group);
       a.sites.forEach(collider::disarm);
       queue.removeAll(a.sites);
       changed.add(group.className());
       changed.addAll(a.watched.keySet());
     }
-    queue.addAll(endlessNumbers);
+
     publish();
     return changed;
   }
@@ -167,16 +182,13 @@ final class Sampling implements SiteSelector {
     for (Armed a : armed.values()) {
       if (!a.woven) {
         a.woven = true;
-        a.sites.forEach(collider::arm);
-        queue.addAll(a.sites);
+        if (!nearMisses) {
+          a.sites.forEach(collider::arm);
+          queue.addAll(a.sites);
+        }
       }
     }
     named.armAll();
-  }
-
-  /** Sets whether loops that may never end get hooks when their class loads. */
-  void hookEndlessLoops(boolean wanted) {
-    hooksEndlessLoops = wanted;
   }
 
   /** Sites where the budget did not allow a wait fire still. */
@@ -196,24 +208,14 @@ final class Sampling implements SiteSelector {
   // ---- asked by the JVM -------------------------------------------------------------------------
 
   @Override
-  public void loads(String className, byte[] bytes) {
-    if (hooksEndlessLoops && scope.of(className) == Scope.Verdict.WHOLE) {
-      Integer hash = Arrays.hashCode(bytes);
-      if (hash.equals(analyzed.put(className, hash))) {
-        return; // A program that reloads its classes would spend its whole budget here.
-      }
-      Set<EndlessLoops.Position> positions = EndlessLoops.accessesIn(bytes);
-      if (!positions.isEmpty()) {
-        endless.put(className, positions);
-      }
-    }
+  public byte[] loads(String className, byte[] bytes) {
+    return cold == null ? null : cold.instrument(className, bytes);
   }
 
   @Override
   public boolean concerns(String internalName) {
     return named.classes().isEmpty()
         ? wanted.containsKey(internalName.replace('/', '.'))
-            || endless.containsKey(internalName.replace('/', '.'))
         : scope.of(internalName.replace('/', '.')) == Scope.Verdict.WHOLE;
   }
 
@@ -230,10 +232,13 @@ final class Sampling implements SiteSelector {
     }
     if (named.classes().isEmpty()) {
       chosen(className, accesses, hooks);
+      if (nearMisses) {
+        hooks.values().forEach(number -> collider.watch(number, false));
+      }
     } else {
       named(className, accesses, hooks);
     }
-    if (!hooks.isEmpty() && counted.add(className)) {
+    if (cold == null && !hooks.isEmpty() && counted.add(className)) {
       coverage.woven(true);
     }
     return hooks;
@@ -243,17 +248,15 @@ final class Sampling implements SiteSelector {
     Map<FieldName, Integer> fields = wanted.getOrDefault(className, Map.of());
     List<AccessSite> elements = new ArrayList<>();
     for (AccessSite access : accesses) {
-      if (!isSampled(access) || isInitialization(access)) {
+      if (!isSampled(scope, access) || access.isInitialization()) {
         continue;
-      }
-      if (endless.getOrDefault(className, Set.of()).contains(EndlessLoops.Position.of(access))
-          && hook(access, hooks) != 0) {
-        endlessNumbers.add(hooks.get(access));
-        queue.add(hooks.get(access));
       }
       FieldName field = FieldName.of(access);
       if (field == null) {
         elements.add(access);
+        if (access.isCall() && armed.containsKey(Group.ofCalls(className))) {
+          hook(access, hooks);
+        }
       } else if (fields.containsKey(field) && hook(access, hooks) != 0) {
         Armed group = armed.get(new Group(className, field, 0));
         if (group != null && !group.woven) {
@@ -276,17 +279,12 @@ final class Sampling implements SiteSelector {
     }
   }
 
-  /** A pause while a class or an object is initialized only delays its publication. */
-  private static boolean isInitialization(AccessSite access) {
-    return access.method().equals("<clinit>")
-        || (access.method().equals("<init>")
-            && access.opcode() == Opcodes.PUTFIELD
-            && access.className().equals(access.fieldOwner()));
-  }
-
-  private boolean isSampled(AccessSite access) {
+  static boolean isSampled(Scope scope, AccessSite access) {
     return access.bar() == null
         && !access.local()
+        && (access.isElement()
+            || access.isCall()
+            || !scope.hidden().hidesField(access.fieldOwner(), access.field()))
         && scope.watches(access.className(), access.method());
   }
 
@@ -312,7 +310,7 @@ final class Sampling implements SiteSelector {
     }
     for (AccessSite access : accesses) {
       FieldName field = FieldName.of(access);
-      if (field != null && isSampled(access) && named.mayAccess(field)) {
+      if (field != null && isSampled(scope, access) && named.mayAccess(field)) {
         hook(access, hooks);
       }
     }
@@ -323,6 +321,7 @@ final class Sampling implements SiteSelector {
     int number =
         numbers.computeIfAbsent(access, a -> collider.add(a.armed(Sites.register(a.site()))));
     if (number != 0) {
+      RetiredSites.RETIRED[number] = false;
       hooks.put(access, number);
     }
     return number;

@@ -23,7 +23,6 @@ final class SharedCode {
   private final Map<String, Long> firstThread = new HashMap<>();
   private final Set<String> hot = new HashSet<>();
   private final Set<String> shared = new LinkedHashSet<>();
-  private Set<String> recent = new LinkedHashSet<>();
 
   /** Adds the stack of a thread that is running, or is blocked on a monitor. */
   @SuppressWarnings("deprecation") // Its successor is newer than JDK 17.
@@ -35,7 +34,7 @@ final class SharedCode {
         if (i < HOT_FRAMES) {
           hot.add(className);
         }
-        recent.add(className);
+
         left--;
         if (firstThread.computeIfAbsent(className, name -> id) != id) {
           shared.add(className);
@@ -46,13 +45,6 @@ final class SharedCode {
 
   boolean isHot(String className) {
     return hot.contains(className);
-  }
-
-  /** Returns the classes that were seen running since the last call. */
-  Set<String> takeRecent() {
-    Set<String> taken = recent;
-    recent = new LinkedHashSet<>();
-    return taken;
   }
 
   Set<String> classes() {

@@ -3,7 +3,6 @@ package dev.redflag.agent.mode.reweave;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
-import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.instrument.mode.sampling.AccessSite;
 import dev.redflag.instrument.mode.sampling.SiteWeaver;
 import java.lang.instrument.ClassFileTransformer;
@@ -106,8 +105,9 @@ public final class Reweaver implements ClassFileTransformer {
         && name != null
         && redefined == null
         && !(loader instanceof AgentLoader)
-        && !CodeOrigin.isJdk(name, module, loader)) {
-      announce(name, bytes);
+        && !CodeOrigin.isJdk(name, module, loader)
+        && !selector.concerns(name)) {
+      return OtherAgents.own(loader) ? null : announce(name, bytes);
     }
     if (detached || name == null || !selector.concerns(name)) {
       if (redefined != null) {
@@ -152,7 +152,7 @@ public final class Reweaver implements ClassFileTransformer {
     if (known != null && known.version == version && Arrays.equals(known.bytes, bytes)) {
       return known.result;
     }
-    SiteWeaver weaver = SiteWeaver.of(bytes, WatchableCalls::isWatchable);
+    SiteWeaver weaver = SiteWeaver.withObjectCalls(bytes);
     Map<AccessSite, Integer> armed = selector.armed(name.replace('/', '.'), weaver.accesses());
     byte[] result = armed.isEmpty() ? null : weaver.weave(armed);
     if (version != SiteSelector.UNKNOWN) {
@@ -161,12 +161,13 @@ public final class Reweaver implements ClassFileTransformer {
     return result;
   }
 
-  private void announce(String name, byte[] bytes) {
+  private byte[] announce(String name, byte[] bytes) {
     long start = System.nanoTime();
     try {
-      selector.loads(name.replace('/', '.'), bytes);
+      return selector.loads(name.replace('/', '.'), bytes);
     } catch (RuntimeException unreadable) {
-      // The class is reported if one of its sites is chosen.
+      failed(name, "it could not be instrumented: " + unreadable);
+      return null;
     } finally {
       loading.add(System.nanoTime() - start);
     }

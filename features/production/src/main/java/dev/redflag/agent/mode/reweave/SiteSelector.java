@@ -31,8 +31,13 @@ public interface SiteSelector {
     return UNKNOWN;
   }
 
-  /** Receives each class outside the JDK when it is loaded, before {@link #concerns} is asked. */
-  default void loads(String className, byte[] bytes) {}
+  /**
+   * Returns the code of a new class outside the JDK that it is not concerned with, or null to keep
+   * its code.
+   */
+  default byte[] loads(String className, byte[] bytes) {
+    return null;
+  }
 
   /** A class of a name that it is concerned with is the JDK's, which keeps its code. */
   void ofJdk(String className);

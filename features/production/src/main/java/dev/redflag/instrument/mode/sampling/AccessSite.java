@@ -63,6 +63,12 @@ public record AccessSite(
     return field == null;
   }
 
+  /** Returns true if a pause here would only delay the publication of a class or an object. */
+  public boolean isInitialization() {
+    return method.equals("<clinit>")
+        || (method.equals("<init>") && opcode == Opcodes.PUTFIELD && className.equals(fieldOwner));
+  }
+
   /** Its name, in full. */
   public SiteName name() {
     return new SiteName(

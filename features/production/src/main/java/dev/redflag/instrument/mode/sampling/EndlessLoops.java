@@ -1,22 +1,17 @@
 package dev.redflag.instrument.mode.sampling;
 
-import dev.redflag.instrument.classfile.RecordedMethod;
-import dev.redflag.instrument.flow.Instructions;
-import dev.redflag.instrument.jdk.WatchableCalls;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds the accesses in loops that may run for the life of their thread. A running method keeps its
@@ -31,64 +26,45 @@ public final class EndlessLoops {
   private static final Set<String> CONDITIONS =
       Set.of("nanoTime", "currentTimeMillis", "interrupted", "isInterrupted");
 
-  /** An instruction of a class. */
-  public record Position(String method, String descriptor, int index) {
-    /** Returns the position of an access. */
-    public static Position of(AccessSite access) {
-      return new Position(access.method(), access.descriptor(), access.index());
-    }
-  }
-
   private EndlessLoops() {}
 
   /**
-   * Returns the accesses and calls in such loops. Those in nested loops are left out, because they
-   * run most often.
+   * Returns the instructions in such loops. Those in nested loops are left out, because they run
+   * most often.
    */
-  public static Set<Position> accessesIn(byte[] classFile) {
-    Set<Position> found = new HashSet<>();
-    RecordedMethod.Reader reader = new RecordedMethod.Reader(classFile);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
-              @Override
-              public void visitEnd() {
-                addAccesses(this, found);
-              }
-            };
-          }
-        },
-        ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+  static Set<AbstractInsnNode> instructionsIn(MethodNode method) {
+    InsnList code = method.instructions;
+    Map<Integer, Integer> loops = loops(code);
+    Set<AbstractInsnNode> found = new HashSet<>();
+    for (Map.Entry<Integer, Integer> loop : loops.entrySet()) {
+      if (isEndless(code, loop.getKey(), loop.getValue())) {
+        for (int i = loop.getKey() + 1; i < loop.getValue(); i = loops.getOrDefault(i, i) + 1) {
+          found.add(code.get(i));
+        }
+      }
+    }
     return found;
   }
 
-  private static void addAccesses(RecordedMethod method, Set<Position> found) {
-    InsnList code = method.instructions;
-    Map<Integer, Integer> loops = new HashMap<>(); // from the first instruction to the last
+  /** Returns true if a method has any loop, and so may stay busy without calling others. */
+  public static boolean hasLoop(MethodNode method) {
+    return !loops(method.instructions).isEmpty();
+  }
+
+  public static boolean hasEndlessLoop(MethodNode method) {
+    return !instructionsIn(method).isEmpty();
+  }
+
+  /** Maps the first instruction of each loop to its last. */
+  private static Map<Integer, Integer> loops(InsnList code) {
+    Map<Integer, Integer> loops = new HashMap<>();
     for (AbstractInsnNode instruction : code) {
       if (instruction instanceof JumpInsnNode jump
           && code.indexOf(jump.label) < code.indexOf(jump)) {
-        loops.merge(code.indexOf(jump.label), code.indexOf(jump), Math::max);
+        loops.put(code.indexOf(jump.label), code.indexOf(jump));
       }
     }
-    loops.forEach(
-        (first, last) -> {
-          if (!isEndless(code, first, last)) {
-            return;
-          }
-          int[] indices = method.indices();
-          for (int i = first + 1; i < last; i = loops.getOrDefault(i, i) + 1) {
-            AbstractInsnNode instruction = code.get(i);
-            if (Instructions.isAccess(instruction.getOpcode())
-                || (instruction instanceof MethodInsnNode call
-                    && WatchableCalls.isWatchable(call))) {
-              found.add(new Position(method.name, method.desc, indices[i]));
-            }
-          }
-        });
+    return loops;
   }
 
   private static boolean isEndless(InsnList code, int first, int last) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -23,6 +24,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -42,14 +44,19 @@ public final class SiteWeaver {
   private final byte[] bytes;
   private final String internalName;
   private final List<AccessSite> accesses = new ArrayList<>();
-  private final Predicate<MethodInsnNode> calls;
-  private String file;
 
-  private SiteWeaver(byte[] bytes, Predicate<MethodInsnNode> calls) {
-    this.calls = calls;
+  /** The methods with their code, which weaving does not change. */
+  private final List<RecordedMethod> methods = new ArrayList<>();
+
+  private String file;
+  private boolean nested;
+
+  /** Reads a class file, and lists none of its accesses yet. */
+  SiteWeaver(byte[] bytes) {
     this.bytes = bytes;
     this.reader = new RecordedMethod.Reader(bytes);
     this.internalName = reader.getClassName();
+    reader.accept(new Finder(), 0);
   }
 
   /**
@@ -63,9 +70,35 @@ public final class SiteWeaver {
 
   /** Reads a class file, and lists the calls that a predicate accepts among its accesses. */
   public static SiteWeaver of(byte[] bytes, Predicate<MethodInsnNode> calls) {
-    SiteWeaver weaver = new SiteWeaver(bytes, calls);
-    weaver.reader.accept(weaver.new Finder(), 0);
+    return withCalls(bytes, insn -> insn instanceof MethodInsnNode call && calls.test(call));
+  }
+
+  /** Reads a class file, and lists the calls on and with JDK objects among its accesses. */
+  public static SiteWeaver withObjectCalls(byte[] bytes) {
+    return withCalls(bytes, ObjectCalls::isSampled);
+  }
+
+  private static SiteWeaver withCalls(byte[] bytes, Predicate<AbstractInsnNode> calls) {
+    SiteWeaver weaver = new SiteWeaver(bytes);
+    for (RecordedMethod method : weaver.methods) {
+      Set<AbstractInsnNode> local = LocalObjects.accesses(method, weaver.internalName);
+      weaver.find(
+          method, insn -> Instructions.isAccess(insn.getOpcode()) || calls.test(insn), local);
+    }
     return weaver;
+  }
+
+  RecordedMethod.Reader reader() {
+    return reader;
+  }
+
+  List<RecordedMethod> methods() {
+    return methods;
+  }
+
+  /** Returns true if other classes can access the private members of this one. */
+  boolean hasNestmates() {
+    return nested;
   }
 
   /** All accesses of the class to fields and array elements, in the order of its code. */
@@ -99,20 +132,40 @@ public final class SiteWeaver {
     }
 
     @Override
+    public void visitNestHost(String host) {
+      nested = true;
+    }
+
+    @Override
+    public void visitNestMember(String member) {
+      nested = true;
+    }
+
+    @Override
     public MethodVisitor visitMethod(
         int access, String name, String descriptor, String signature, String[] exceptions) {
-      return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
-        @Override
-        public void visitEnd() {
-          find(this);
-        }
-      };
+      methods.add(new Indexed(reader, access, name, descriptor, signature, exceptions));
+      return methods.get(methods.size() - 1);
     }
   }
 
-  private void find(RecordedMethod method) {
+  /** A method that also knows the bytecode indices of its string concatenations. */
+  private static class Indexed extends RecordedMethod {
+    Indexed(Reader reader, int access, String name, String type, String generics, String[] thrown) {
+      super(reader, access, name, type, generics, thrown);
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String method, String type, Handle linker, Object... more) {
+      super.visitInvokeDynamicInsn(method, type, linker, more);
+      recordIndex();
+    }
+  }
+
+  /** Lists the wanted accesses and calls of a method. */
+  void find(
+      RecordedMethod method, Predicate<AbstractInsnNode> wanted, Set<AbstractInsnNode> local) {
     Set<AbstractInsnNode> uninitialized = Uninitialized.uses(method, internalName);
-    Set<AbstractInsnNode> local = LocalObjects.accesses(method, internalName);
     Map<AbstractInsnNode, Long> shapes = AccessShapes.of(method);
     int[] indices = method.indices();
     int line = -1;
@@ -120,7 +173,8 @@ public final class SiteWeaver {
       AbstractInsnNode insn = method.instructions.get(i);
       if (insn instanceof LineNumberNode number) {
         line = number.line;
-      } else if (insn instanceof MethodInsnNode call && calls.test(call)) {
+      } else if (isCall(insn) && wanted.test(insn)) {
+        MethodInsnNode call = ObjectCalls.named(insn);
         accesses.add(
             new AccessSite(
                 internalName.replace('/', '.'),
@@ -136,7 +190,7 @@ public final class SiteWeaver {
                 0,
                 null,
                 false));
-      } else if (Instructions.isAccess(insn.getOpcode())) {
+      } else if (Instructions.isAccess(insn.getOpcode()) && wanted.test(insn)) {
         FieldInsnNode field = insn instanceof FieldInsnNode f ? f : null;
         accesses.add(
             new AccessSite(
@@ -165,6 +219,10 @@ public final class SiteWeaver {
     return old && isStatic(insn.getOpcode())
         ? "its class file is older than Java 5, and cannot name the class of a static field"
         : null;
+  }
+
+  private static boolean isCall(AbstractInsnNode insn) {
+    return insn instanceof MethodInsnNode || insn instanceof InvokeDynamicInsnNode;
   }
 
   private static boolean isStatic(int opcode) {
@@ -197,7 +255,7 @@ public final class SiteWeaver {
       if (hooks == null) {
         return to;
       }
-      return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
+      return new Indexed(reader, access, name, descriptor, signature, exceptions) {
         @Override
         public void visitEnd() {
           insert(this, hooks);
@@ -212,11 +270,11 @@ public final class SiteWeaver {
     AbstractInsnNode[] code = method.instructions.toArray();
     int[] indices = method.indices();
     for (int i = 0; i < code.length; i++) {
-      boolean isSite =
-          Instructions.isAccess(code[i].getOpcode()) || code[i] instanceof MethodInsnNode;
+      boolean isSite = Instructions.isAccess(code[i].getOpcode()) || isCall(code[i]);
       Integer number = isSite ? hooks.get(indices[i]) : null;
-      if (number != null && code[i] instanceof MethodInsnNode call) {
-        method.instructions.insertBefore(call, ObjectCalls.hook(call, method.maxLocals, number));
+      if (number != null && isCall(code[i])) {
+        method.instructions.insertBefore(
+            code[i], ObjectCalls.hook(code[i], method.maxLocals, number));
       } else if (number != null) {
         method.instructions.insertBefore(
             code[i],

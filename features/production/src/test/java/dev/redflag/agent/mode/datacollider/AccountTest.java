@@ -29,7 +29,6 @@ class AccountTest {
   void aForfeitedPeriodEarnsNothing() {
     account.forfeit(8 * SECOND, 4 * SECOND);
     assertThat(account.credit(8 * SECOND)).isEqualTo(SECOND);
-    assertThat(account.leftInMinute(8 * SECOND)).isEqualTo(14 * SECOND);
   }
 
   @Test
@@ -53,13 +52,6 @@ class AccountTest {
     assertThat(account.advance(SECOND)).isEqualTo(15 * SECOND / 2);
     account.charge(SECOND, 15 * SECOND / 2);
     assertThat(account.advance(2 * SECOND)).isZero();
-  }
-
-  @Test
-  void aShortRunInDebtMayHaveSomeOfItsMinuteLeft() {
-    account.charge(0, 5 * SECOND);
-    assertThat(account.credit(SECOND)).isNegative();
-    assertThat(account.leftInMinute(SECOND)).isEqualTo(10 * SECOND);
   }
 
   @Test

@@ -20,20 +20,20 @@ class ClassPricesTest {
 
   @Test
   void aClassWithoutCompiledCodeIsCheap() {
-    prices.update(BEFORE, COMPILER_TIME, true);
+    prices.update(BEFORE, COMPILER_TIME);
     assertThat(prices.of(List.of("a.Cold"))).isEqualTo(ClassPrices.COLD);
   }
 
   @Test
   void aFlushDiscardsNearlyEverything() {
-    prices.update(BEFORE, COMPILER_TIME, false);
+    prices.update(BEFORE, COMPILER_TIME);
     assertThat(prices.isFlushed(CodeCache.EMPTY)).isTrue();
     assertThat(prices.isFlushed(new CodeCache(Map.of(), Map.of(2, 900_000L), 0))).isFalse();
   }
 
   @Test
   void aBatchPaysForTheCallersThatItDiscarded() {
-    prices.update(BEFORE, COMPILER_TIME, false);
+    prices.update(BEFORE, COMPILER_TIME);
     assertThat(prices.of(List.of("a.Warm"))).isEqualTo(ClassPrices.COLD + 260_000);
 
     assertThat(prices.learn(List.of("a.Warm", "a.Cold"), CodeCache.EMPTY)).isEqualTo(2_000_000);
@@ -44,31 +44,16 @@ class ClassPricesTest {
 
   @Test
   void aHotClassIsExpensiveWithoutOptimizedCodeOfItsOwn() {
-    prices.update(BEFORE, COMPILER_TIME, false);
+    prices.update(BEFORE, COMPILER_TIME);
     assertThat(prices.of(List.of("a.Hot"))).isEqualTo(ClassPrices.COLD + 500_000);
-  }
-
-  @Test
-  void aRunningClassCostsMoreDuringTheWarmUp() {
-    prices.update(BEFORE, COMPILER_TIME, true);
-    assertThat(prices.of(List.of("a.Warm"))).isGreaterThan(ClassPrices.WARM_UP);
-    assertThat(prices.learn(List.of("a.Warm"), BEFORE)).isEqualTo(ClassPrices.WARM_UP);
   }
 
   @Test
   void allClassesOfASmallProgramDiscardNoMoreThanOne() {
     Map<String, Long> classes =
         Map.of("a.Main", 9_000L, "a.Inlined", 0L, "java.util.HashMap", 91_000L);
-    prices.update(
-        new CodeCache(classes, Map.of(1, 9_000L, 2, 91_000L), 100_000), COMPILER_TIME, false);
+    prices.update(new CodeCache(classes, Map.of(1, 9_000L, 2, 91_000L), 100_000), COMPILER_TIME);
     assertThat(prices.of(List.of("a.Main", "a.Inlined")))
         .isEqualTo(prices.of(List.of("a.Inlined")) + ClassPrices.COLD);
-  }
-
-  @Test
-  void aClassThatOnlyWaitsIsTheLastChoiceAmongThoseOnAStack() {
-    prices.update(BEFORE, COMPILER_TIME, true);
-    assertThat(prices.cheapestRunning(List.of("a.Cold", "a.Hot", "a.Warm"))).contains("a.Warm");
-    assertThat(prices.cheapestRunning(List.of("a.Cold"))).contains("a.Cold");
   }
 }

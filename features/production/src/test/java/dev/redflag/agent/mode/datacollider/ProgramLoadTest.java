@@ -38,20 +38,13 @@ class ProgramLoadTest {
   }
 
   @Test
-  void aWarmUpAfterAnIdlePhaseIsReportedOnce() {
+  void anIdlePhaseDoesNotHideTheWarmUpAfterIt() {
     load.update(40 * SECOND, 1, 0);
-    assertThat(load.takeWakeUp()).isFalse();
-    load.update(52 * SECOND, 12 * SECOND, 12 * SECOND);
-    assertThat(load.takeWakeUp()).isTrue();
-    load.update(53 * SECOND, 13 * SECOND, 13 * SECOND);
-    assertThat(load.takeWakeUp()).isFalse();
-  }
-
-  @Test
-  void compiledCodeThatWakesUpKeepsItsHooks() {
-    load.update(40 * SECOND, 1, 0);
-    load.update(60 * SECOND, 20 * SECOND, 0);
-    assertThat(load.takeWakeUp()).isFalse();
+    assertThat(load.areCompilersQuiet()).isTrue();
+    load.update(42 * SECOND, 2 * SECOND, 2 * SECOND);
+    assertThat(load.areCompilersQuiet()).isFalse();
+    load.update(50 * SECOND, 10 * SECOND, 2 * SECOND);
+    assertThat(load.areCompilersQuiet()).isTrue();
   }
 
   @Test

@@ -16,12 +16,10 @@ class SharedCodeTest {
   }
 
   @Test
-  void onlyTheInnermostFramesAreHotButAllAreRecentOnce() {
+  void onlyTheInnermostFramesAreHot() {
     add(new Thread(() -> {}), "java.lang.String", "a.Parser", "a.Parser", "a.Server");
     assertThat(shared.isHot("a.Parser")).isTrue();
     assertThat(shared.isHot("a.Server")).isFalse();
-    assertThat(shared.takeRecent()).containsExactly("a.Parser", "a.Server");
-    assertThat(shared.takeRecent()).isEmpty();
   }
 
   @Test

@@ -48,9 +48,10 @@ class EndlessLoopsTest {
   void onlyLoopsThatMayLastForeverAreFound() throws IOException {
     try (InputStream in = Loops.class.getResourceAsStream("EndlessLoopsTest$Loops.class")) {
       assertThat(
-              EndlessLoops.accessesIn(in.readAllBytes()).stream()
-                  .map(EndlessLoops.Position::method)
-                  .distinct())
+              new SiteWeaver(in.readAllBytes())
+                  .methods().stream()
+                      .filter(method -> !EndlessLoops.instructionsIn(method).isEmpty())
+                      .map(method -> method.name))
           .containsExactlyInAnyOrder("forever", "untilStopped", "untilDeadline");
     }
   }
