@@ -71,6 +71,9 @@ public final class NearMisses {
   /** The time up to which the pauses that the rate allows have been used. */
   private long usedUntil;
 
+  /** When the lasting sites that have had all their pauses last got one more. */
+  private long lastRepeat;
+
   private long watched;
   private long found;
 
@@ -87,6 +90,7 @@ public final class NearMisses {
     chance = new Chance(seed, 5);
     interval = (long) (1e9 / Math.max(rate, 1e-3));
     usedUntil = clock.nanos() - Math.max(interval, savedNanos);
+    lastRepeat = clock.nanos();
     watched = 0;
     found = 0;
   }
@@ -139,10 +143,12 @@ public final class NearMisses {
 
   /** Shares a number of executions among the lasting sites that have spent their credit. */
   public synchronized void renewCredit(long executions) {
-    boolean pausesAreLeft = clock.nanos() - usedUntil >= 2 * MAX_PAUSES * interval;
+    long now = clock.nanos();
+    boolean repeats = now - lastRepeat >= BURST * interval;
+    lastRepeat = repeats ? now : lastRepeat;
     List<WatchedSite> spent = new ArrayList<>();
     for (WatchedSite site : lasting) {
-      if (pausesAreLeft && site.pauses >= MAX_PAUSES) {
+      if (repeats && site.pauses >= MAX_PAUSES) {
         site.pauses = MAX_PAUSES - 1;
         site.suspected = false;
       }

@@ -141,12 +141,12 @@ final class BatchBudget {
   }
 
   /**
-   * Returns what a batch may spend on preferred code. A run without any sample, as after an attach,
-   * gets an advance, because running code may cost more than a short run earns.
+   * Returns what a batch may spend on preferred code. The first one gets an advance, because a
+   * single running class may cost more than a short run earns.
    */
   long credit() {
     long now = System.nanoTime();
-    long advance = hasSampled() ? Long.MIN_VALUE : (long) (load.income() * account.advance(now));
+    long advance = needsAdvance() ? (long) (load.income() * account.advance(now)) : Long.MIN_VALUE;
     return Math.max(account.credit(now), advance);
   }
 
@@ -163,8 +163,8 @@ final class BatchBudget {
     return account.credit(System.nanoTime()) > account.limit() * 3 / 4;
   }
 
-  private boolean hasSampled() {
-    return collider.sampled() > 0;
+  private boolean needsAdvance() {
+    return !hadBatch || collider.sampled() == 0;
   }
 
   /** Returns true if a batch may follow a failure now. It only waits for the end of a warm-up. */
@@ -174,7 +174,7 @@ final class BatchBudget {
 
   /** Returns what a batch may spend on other code, which waits while preferred code does. */
   long creditForRandomCode() {
-    return (savingFor == 0 || !hasSampled()) ? credit() : 0;
+    return (savingFor == 0 || collider.sampled() == 0) ? credit() : 0;
   }
 
   /**
