@@ -308,13 +308,13 @@ public enum Option {
       Type.NUMBER,
       Place.BOTH,
       "10",
-      "For datacollider: samples per second, or 0 for none."),
+      "For datacollider: the most pauses per second, or 0 for no sampling."),
   CHOICE(
       "choice",
       Type.NAME,
       Place.BOTH,
       "suspects",
-      "For datacollider: suspects samples shared and hot classes first. With uniform, all accesses are equally likely, as in the paper."),
+      "For datacollider: suspects pauses only after a near miss. With uniform, all accesses are equally likely, as in the paper."),
   SITES(
       "sites",
       Type.SITES,
@@ -326,7 +326,7 @@ public enum Option {
       Type.DURATION,
       Place.BOTH,
       "until the end",
-      "For racechaser and datacollider: how long detection runs. Afterwards the original code is restored. For exploration: the time for a program or for each test; 10s in a suite."),
+      "For racechaser and datacollider: how long detection runs. Afterwards the hooks are removed or turned off. For exploration: the time for a program or for each test; 10s in a suite."),
   HISTORY(
       "history",
       Type.NUMBER,

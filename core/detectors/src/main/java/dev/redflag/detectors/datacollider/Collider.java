@@ -310,8 +310,7 @@ public final class Collider extends PauseEngine {
 
   @DontInline
   private void passed(Object base, int index, long bits, Object value, int number) {
-    boolean watched = mayBeWatched(base, index);
-    byte state = states[number];
+
     WatchedSite watcher = nearMisses.site(number);
     if (counting && (watcher == null || !watcher.fades)) {
       counted++;
@@ -322,45 +321,55 @@ public final class Collider extends PauseEngine {
     if (waiting() != 0) {
       passes++;
     }
-    if (!watched && state <= 0) {
+    if (states[number] <= 0 && !mayBeWatched(base, index)) {
       return;
     }
     boolean[] isBusy = null;
     try {
       isBusy = enter();
-      if (isBusy == null) {
-        return;
-      }
-      boolean fires =
-          state > 0
-              && (watcher != null
-                  ? nearMisses.onAccess(watcher, base, index)
-                  : Memory.U.compareAndSetByte(states, Memory.BYTES + number, state, (byte) 0));
-      ArmedSite site = sites[number];
-      Place place = (watched || fires) ? site.place(base, index) : null;
-      if (place == null) {
-        if (watcher != null && site.safe() != null) {
-          nearMisses.retire(number);
-        }
-        return;
-      }
-      boolean proved = watched ? check(site, place, bits, value) : false;
-      if (proved && watcher != null) {
-        watcher.due = false;
-      } else if (watcher != null) {
-        fireWatched(watcher, place, bits, value, fires);
-      } else if (fires
-          && !tryFire(
-              new WaitingAccess(Thread.currentThread(), site, place, bits, value),
-              0,
-              state == AGAIN)) {
-        missed(number, state == AGAIN);
+      if (isBusy != null && watcher != null) {
+        passWatched(watcher, base, index, bits, value);
+      } else if (isBusy != null) {
+        passArmed(number, base, index, bits, value);
       }
     } catch (Throwable error) {
       Faults.caught("a sampled access", error);
     } finally {
       if (isBusy != null) {
         isBusy[0] = false;
+      }
+    }
+  }
+
+  private void passArmed(int number, Object base, int index, long bits, Object value) {
+    byte state = states[number];
+    boolean fires =
+        state > 0 && Memory.U.compareAndSetByte(states, Memory.BYTES + number, state, (byte) 0);
+    ArmedSite site = sites[number];
+    Place place = site.place(base, index);
+    if (place != null && mayBeWatched(base, index)) {
+      check(site, place, bits, value);
+    }
+    if (place != null && fires) {
+      WaitingAccess access = new WaitingAccess(Thread.currentThread(), site, place, bits, value);
+      if (!tryFire(access, 0, state == AGAIN)) {
+        missed(number, state == AGAIN);
+      }
+    }
+  }
+
+  private void passWatched(WatchedSite site, Object base, int index, long bits, Object value) {
+    boolean due = nearMisses.onAccess(site, base, index);
+    Place place = (due || mayBeWatched(base, index)) ? site.access.place(base, index) : null;
+    if (place == null) {
+      if (site.access.safe() != null) {
+        nearMisses.retire(site.number);
+      }
+    } else if (due || isPausedAt(place)) {
+      if (check(site.access, place, bits, value)) {
+        site.due = false;
+      } else {
+        fireWatched(site, place, bits, value, due);
       }
     }
   }

@@ -218,6 +218,9 @@ public final class NearMisses {
 
   /** Spends credit on an access, and returns true if the thread should pause before it. */
   boolean onAccess(WatchedSite site, @Nullable Object base, int index) {
+    if (states[site.number] != WATCHING) {
+      return false;
+    }
     watched++;
     boolean canRace = base != null;
     if (base != null) {

@@ -106,6 +106,16 @@ public abstract class PauseEngine extends SiteProbe {
     return budget.charged();
   }
 
+  /** Returns true if a thread is paused at a place. It takes no lock. */
+  protected final boolean isPausedAt(Place place) {
+    for (WaitingAccess access : watched) {
+      if (access.place.is(place)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns false if no thread is paused at a location. It takes no lock. */
   protected final boolean mayBeWatched(Object base, int index) {
     for (WaitingAccess access : watched) {

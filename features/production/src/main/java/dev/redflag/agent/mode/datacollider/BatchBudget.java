@@ -202,6 +202,13 @@ final class BatchBudget {
     return hooks.share() * Account.MINUTE > account.limit() / 2.0;
   }
 
+  /**
+   * Returns the credit that removing hooks waits for. It must be reachable, because they cost too.
+   */
+  long priceOfRemoval(Set<String> classes) {
+    return Math.min(prices.of(classes), (long) (account.limit() * load.income() / 2));
+  }
+
   /** Forgets how often the hooks ran, because they have changed. */
   void onHooksChanged() {
     hooks.woven(passes, countingTime);

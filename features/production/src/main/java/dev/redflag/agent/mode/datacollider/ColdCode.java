@@ -21,8 +21,11 @@ import org.objectweb.asm.Opcodes;
 @NullMarked
 final class ColdCode {
 
-  /** A program that generates classes without end must leave numbers to the rotation. */
-  private static final int MAX_SITES = RetiredSites.MAX_SITES / 2;
+  private static final int BYTES_PER_SITE = 200;
+
+  /** These sites may take a tenth of the heap, and leave half of the numbers to the rotation. */
+  private static final long MAX_SITES =
+      Math.min(RetiredSites.MAX_SITES / 2, Runtime.getRuntime().maxMemory() / 10 / BYTES_PER_SITE);
 
   private final Collider collider;
   private final Scope scope;
@@ -59,7 +62,9 @@ final class ColdCode {
 
   private synchronized byte @Nullable [] link(String className, String key, byte[] woven) {
     if (sites >= MAX_SITES) {
-      coverage.untouched(className, "too many accesses have a hook already");
+      coverage.untouched(
+          className,
+          "the hooks of earlier classes use all the memory that they may; only the rotation can sample it");
       return null;
     }
     List<Integer> known = numbers.computeIfAbsent(key, absent -> new ArrayList<>());

@@ -9,8 +9,10 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,12 @@ final class CollectionFailures implements ClassFileTransformer {
   /** The innermost caller is often a helper that was given the collection, such as a serializer. */
   private static final int CALLERS = 3;
 
+  /** A class aims the sampler at most once in this time. */
+  private static final long BETWEEN_AIMS = 10 * Account.MINUTE;
+
   private final Instrumentation instrumentation;
+  private final Map<String, Long> lastFailure = new HashMap<>();
+  private Set<String> callers = new LinkedHashSet<>();
   private boolean installed;
 
   CollectionFailures(Instrumentation instrumentation) {
@@ -68,16 +75,28 @@ final class CollectionFailures implements ClassFileTransformer {
         : null;
   }
 
-  /** Returns the classes whose calls on a collection have failed since the last call. */
-  Set<String> takeCallers() {
-    Set<String> callers = new LinkedHashSet<>();
+  /** Examines the latest exceptions. */
+  void collect(long now) {
+    lastFailure.values().removeIf(time -> now - time >= BETWEEN_AIMS);
     for (Class<?> kind : FailureTraces.KINDS) {
       StackTraceElement[] trace = FailureTraces.take(kind);
-      if (trace != null) {
-        callers.addAll(callersIn(trace));
+      List<String> classes = trace == null ? List.of() : callersIn(trace);
+      if (!lastFailure.keySet().containsAll(classes)) {
+        classes.forEach(name -> lastFailure.put(name, now));
+        callers.addAll(classes);
       }
     }
-    return callers;
+  }
+
+  boolean hasCallers() {
+    return !callers.isEmpty();
+  }
+
+  /** Returns the classes whose calls on a collection have failed since the last call. */
+  Set<String> takeCallers() {
+    Set<String> taken = callers;
+    callers = new LinkedHashSet<>();
+    return taken;
   }
 
   /** Returns the innermost classes of the program, if a non-thread-safe JDK object has thrown. */

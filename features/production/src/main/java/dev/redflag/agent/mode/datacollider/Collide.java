@@ -21,7 +21,6 @@ import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -47,9 +46,6 @@ public final class Collide implements SiteRun {
   /** Stacks are sampled for at most one part in this many of the time. */
   private static final int STACK_SAMPLING = 500;
 
-  /** The same failure aims the sampler at most once in this time. */
-  private static final long BETWEEN_AIMS = 10 * Account.MINUTE;
-
   /** The part of the groups that makes room where too many are armed and never met. */
   private static final int SOME = 10;
 
@@ -74,12 +70,6 @@ public final class Collide implements SiteRun {
 
   /** Classes whose hooks are not as they shall be. */
   private final Set<String> stale = new HashSet<>();
-
-  /** The classes in which a collection has failed, and which the next batch samples. */
-  private final Set<String> failing = new LinkedHashSet<>();
-
-  /** When each class was last sampled for that reason. */
-  private final Map<String, Long> aimedAt = new HashMap<>();
 
   private final boolean hooksLoadingClasses;
   private final AtomicLong loadingNanos = new AtomicLong();
@@ -286,7 +276,9 @@ public final class Collide implements SiteRun {
     }
     return "datacollider sampled no access, so nothing was checked. "
         + (options.sites().isEmpty()
-            ? "It needs a program that is busy for several seconds; use the default detector for short runs."
+            ? (hooksLoadingClasses
+                ? "No selected class used a mutable field or a collection; check the options 'includes' and 'excludes'."
+                : "It needs a program that is busy for several seconds; use the default detector for short runs.")
             : "Check that the program reaches the sites that option 'sites' names.");
   }
 
@@ -345,7 +337,7 @@ public final class Collide implements SiteRun {
       if (budget.areHooksExpensive() && budget.isInDebt()) {
         retireBusiestHooks();
       }
-      if (failing.isEmpty() ? budget.affordsBatch() : budget.affordsBatchAfterFailure()) {
+      if (failures.hasCallers() ? budget.affordsBatchAfterFailure() : budget.affordsBatch()) {
         batch();
       }
     }
@@ -384,11 +376,7 @@ public final class Collide implements SiteRun {
     budget.chargeElapsed();
     collider.nearMisses().renewCredit(budget.watchableIn(AGAIN_MILLIS * NANOS_A_MILLI));
     long now = System.nanoTime();
-    for (String caller : failures.takeCallers()) {
-      if (!aimedAt.containsKey(caller) || now - aimedAt.get(caller) >= BETWEEN_AIMS) {
-        failing.add(caller);
-      }
-    }
+    failures.collect(now);
     if (budget.affordsMorePauses()
         && collider.fired() - fired < options.rate() * (now - looked) / NANOS_A_SECOND) {
       sampling.armAgain((int) Math.ceil(options.rate() * AGAIN_MILLIS / PERIOD_MILLIS));
@@ -422,6 +410,7 @@ public final class Collide implements SiteRun {
     long begun = budget.threadTime();
     budget.startBatch();
     chooser.update(shared.classes(), collider.nearMisses().takeUndersampled());
+    Set<String> failing = failures.takeCallers();
     // After a failure, it is worth the risk that a finite loop ends in the interpreter.
     Predicate<MethodNode> loop =
         failing.isEmpty() ? EndlessLoops::hasLoop : EndlessLoops::hasEndlessLoop;
@@ -429,11 +418,9 @@ public final class Collide implements SiteRun {
     Set<String> users = code.sharingCollectionsWith(failing);
     if (!failing.isEmpty()) {
       chooser.chooseAfterFailure(users, stale, kept);
-      failing.forEach(name -> aimedAt.put(name, System.nanoTime()));
-      failing.clear();
-    } else if (budget.prices().of(stale) > budget.credit() && !budget.isCreditFull()) {
-      budget.saveFor(
-          budget.prices().of(stale)); // Retired hooks are removed before others are added.
+    } else if (!stale.isEmpty() && budget.priceOfRemoval(stale) > budget.credit()) {
+      // Retired hooks are removed before others are added.
+      budget.saveFor(budget.priceOfRemoval(stale));
       budget.chargeBatch(Set.of(), workSince(begun));
       return;
     } else {
