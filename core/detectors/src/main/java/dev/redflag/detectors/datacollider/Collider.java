@@ -469,7 +469,9 @@ public final class Collider extends PauseEngine {
 
   @Override
   protected boolean await(WaitingAccess w, long start, long nanos) {
-    for (int part = 1; part <= PARTS && isActive() && !w.caught; part++) {
+    for (int part = 1;
+        part <= PARTS && isActive() && !w.caught && !lock.wasChangedByCall(w);
+        part++) {
       long progress = passes;
       if (awaitDeadline(w, start + nanos * part / PARTS)) {
         return true;

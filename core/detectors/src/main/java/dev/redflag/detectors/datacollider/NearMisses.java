@@ -190,9 +190,23 @@ public final class NearMisses {
    */
   public synchronized void suspectCallsIn(Set<String> classes) {
     for (WatchedSite site : lasting) {
-      if (classes.contains(site.className()) && site.access.site.operation() != null) {
+      if (site.isCallIn(classes)) {
         site.suspected = true;
         site.pauses = 0;
+      }
+    }
+  }
+
+  /**
+   * Watches the faded call sites of some classes again, because one of their collections has
+   * failed. That needs no retransformation, but reaches only code that is not optimized.
+   */
+  public synchronized void reviveCallsIn(Set<String> classes) {
+    for (WatchedSite site : sites) {
+      if (site != null && site.fades && site.pauses < MAX_PAUSES && site.isCallIn(classes)) {
+        site.due = true;
+        RetiredSites.RETIRED[site.number] = false;
+        grant(site, CREDIT);
       }
     }
   }

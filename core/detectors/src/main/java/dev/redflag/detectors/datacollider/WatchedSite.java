@@ -1,6 +1,7 @@
 package dev.redflag.detectors.datacollider;
 
 import dev.redflag.runtime.mode.sampling.ArmedSite;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,5 +46,9 @@ final class WatchedSite {
 
   String className() {
     return access.site.className();
+  }
+
+  boolean isCallIn(Set<String> classes) {
+    return classes.contains(className()) && access.site.operation() != null;
   }
 }

@@ -7,8 +7,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RetiredSites {
 
-  /** The number of sites that can have hooks in the life of a JVM. */
-  public static final int MAX_SITES = 1 << 20;
+  /**
+   * The number of sites that can have hooks in the life of a JVM. An array of as many bytes still
+   * fits one heap region.
+   */
+  public static final int MAX_SITES = (1 << 20) - 64;
 
   /**
    * The optimizing compiler treats an entry that is set as a constant. Clearing it again therefore

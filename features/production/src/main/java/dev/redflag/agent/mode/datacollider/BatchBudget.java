@@ -179,10 +179,10 @@ final class BatchBudget {
 
   /**
    * A batch also waits until the compilers are quiet, and the previous one has been charged in
-   * full.
+   * full. A run without any hooks, as after an attach, cannot wait for that.
    */
   boolean affordsBatch() {
-    if (recompilation != null || !load.areCompilersQuiet()) {
+    if (collider.sampled() > 0 && (recompilation != null || !load.areCompilersQuiet())) {
       return false;
     }
     long least = Math.min(Math.max(WORTHWHILE * overhead, inVain), account.limit() / 4);

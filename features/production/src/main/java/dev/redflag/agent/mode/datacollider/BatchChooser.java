@@ -90,7 +90,6 @@ final class BatchChooser {
         || (changed.isEmpty() && !running.isWaiting() && !shared.isWaiting())) {
       choose(all, this::wholeClass, wanted, rest);
     }
-    code.forget();
   }
 
   /**
@@ -104,7 +103,6 @@ final class BatchChooser {
   void chooseUniformly(int wanted, Set<String> toChange, Set<String> busy) {
     beginWithSuspects(wanted, toChange, busy, budget.credit());
     choose(all, block -> groupsOf(block, code::group), wanted, budget.creditForRandomCode());
-    code.forget();
   }
 
   private void beginWithSuspects(int wanted, Set<String> toChange, Set<String> busy, long credit) {

@@ -76,7 +76,7 @@ final class CollectionFailures implements ClassFileTransformer {
   }
 
   /** Examines the latest exceptions. */
-  void collect(long now) {
+  synchronized void collect(long now) {
     lastFailure.values().removeIf(time -> now - time >= BETWEEN_AIMS);
     for (Class<?> kind : FailureTraces.KINDS) {
       StackTraceElement[] trace = FailureTraces.take(kind);
@@ -88,12 +88,16 @@ final class CollectionFailures implements ClassFileTransformer {
     }
   }
 
-  boolean hasCallers() {
+  synchronized Set<String> callers() {
+    return new LinkedHashSet<>(callers);
+  }
+
+  synchronized boolean hasCallers() {
     return !callers.isEmpty();
   }
 
   /** Returns the classes whose calls on a collection have failed since the last call. */
-  Set<String> takeCallers() {
+  synchronized Set<String> takeCallers() {
     Set<String> taken = callers;
     callers = new LinkedHashSet<>();
     return taken;

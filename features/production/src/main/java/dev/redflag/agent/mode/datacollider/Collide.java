@@ -201,6 +201,7 @@ public final class Collide implements SiteRun {
     if (options.rate() > 0 && options.sites().isEmpty()) {
       budget.startBatch();
       chooser.update(Set.of(), Set.of());
+      code.forget();
       busy.look(Collide::isProgram);
     }
   }
@@ -278,7 +279,7 @@ public final class Collide implements SiteRun {
         + (options.sites().isEmpty()
             ? (hooksLoadingClasses
                 ? "No selected class used a mutable field or a collection; check the options 'includes' and 'excludes'."
-                : "It needs a program that is busy for several seconds; use the default detector for short runs.")
+                : "It needs a program that is busy for several seconds, and a budget that pays for recompiling a running class. Sample for longer, or use the default detector for short runs.")
             : "Check that the program reaches the sites that option 'sites' names.");
   }
 
@@ -317,6 +318,13 @@ public final class Collide implements SiteRun {
               " Instrumenting classes as they loaded took %.1f s, outside the budget.",
               nanos / NANOS_A_SECOND);
     }
+    Set<String> waiting = failures.callers();
+    if (!waiting.isEmpty()) {
+      cost +=
+          " A JDK collection threw an exception in "
+              + waiting.iterator().next()
+              + ", but the run ended before its users could be instrumented.";
+    }
     return cost;
   }
 
@@ -339,6 +347,9 @@ public final class Collide implements SiteRun {
       }
       if (failures.hasCallers() ? budget.affordsBatchAfterFailure() : budget.affordsBatch()) {
         batch();
+        code.forget();
+      } else if (failures.hasCallers()) {
+        collider.nearMisses().reviveCallsIn(failures.callers());
       }
     }
   }

@@ -126,9 +126,12 @@ final class LockNames implements HeldLocks {
     return names.toArray(new String[0]);
   }
 
-  /** Our own lock is none to a reader. */
+  /**
+   * Our own lock is none to a reader, nor is the one that a pool's worker holds during each task.
+   */
   private static void add(LockInfo lock, List<String> names) {
-    if (!lock.getClassName().startsWith("dev.redflag.")) {
+    if (!lock.getClassName().startsWith("dev.redflag.")
+        && !lock.getClassName().endsWith(".ThreadPoolExecutor$Worker")) {
       names.add(lock.getClassName() + "@" + Integer.toHexString(lock.getIdentityHashCode()));
     }
   }
