@@ -2,6 +2,7 @@ package dev.redflag.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
@@ -58,8 +59,8 @@ class RowReportsTest {
         new Rehearsals(
             Stream.of(races).map(RowRace::method).toList(),
             List.of(races),
-            List.of(new Rehearsals.Entry("com.acme.Desk.wipe", "it truncates")),
-            List.of(new Rehearsals.Entry("com.acme.DeskTest#counts", "expected 1")));
+            List.of(new Remark("com.acme.Desk.wipe", "it truncates")),
+            List.of(new Remark("com.acme.DeskTest#counts", "expected 1")));
     return new Run(new Tool("0.8.0", "fasttrack", "17"), List.of(), Coverage.NONE)
         .withRehearsals(rehearsals);
   }

@@ -3,7 +3,7 @@ package dev.redflag.cli.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.FrameworkJars;
@@ -150,7 +150,7 @@ class RowsIT {
 
   private Map<String, String> notRehearsed() throws IOException {
     return report().rehearsals().notRehearsed().stream()
-        .collect(Collectors.toMap(Rehearsals.Entry::name, Rehearsals.Entry::reason));
+        .collect(Collectors.toMap(Remark::name, Remark::reason));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.run.Twinning;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.cli.twins.SampleShop.Result;
 import dev.redflag.report.json.JsonInput;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class TwinDecisionsIT {
 
     assertThat(result.stdout()).doesNotContain("REAL mail").contains("7 tests successful");
     assertThat(result.twins().notTwinned())
-        .extracting(Twinning.Entry::name)
+        .extracting(Remark::name)
         .containsExactlyInAnyOrder(
             "ClassMockTest#sends", "FieldMockTest#delivers", "LazyMockTest#sends");
     assertThat(result.stderr()).contains("Not twinned, because a static or constructor mock");
@@ -107,7 +107,7 @@ class TwinDecisionsIT {
     assertThat(result.problems(false)).containsExactly("Office$Tickets.next");
     assertThat(result.twins().twinned()).isEqualTo(2);
     assertThat(result.twins().notTwinned())
-        .extracting(Twinning.Entry::name)
+        .extracting(Remark::name)
         .containsExactly("UncheckedTest#arranges");
     assertThat(result.twins().failedAssertions()).containsExactly("UncheckedTest#overbooks");
     assertThat(result.stderr())

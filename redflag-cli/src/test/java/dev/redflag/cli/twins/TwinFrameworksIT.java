@@ -2,7 +2,7 @@ package dev.redflag.cli.twins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.run.Twinning;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.cli.twins.SampleShop.Result;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class TwinFrameworksIT {
         .isEqualTo(tests - 1);
     assertThat(result.twins().unfinished())
         .singleElement()
-        .extracting(Twinning.Entry::name)
+        .extracting(Remark::name)
         .asString()
         .contains("testThrows");
     for (String twin : List.of("twin 1", "twin 2")) {

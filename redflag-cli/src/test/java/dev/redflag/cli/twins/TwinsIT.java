@@ -3,8 +3,8 @@ package dev.redflag.cli.twins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Twinning;
 import dev.redflag.cli.twins.SampleShop.Result;
 import dev.redflag.report.json.JsonInput;
 import java.io.IOException;
@@ -80,10 +80,10 @@ class TwinsIT {
     assertThat(result.problems(true)).containsExactly("Shop$Till.receipts");
     assertThat(result.status()).as(result.stdout()).isZero();
     assertThat(result.twins().unfinished())
-        .extracting(Twinning.Entry::name)
+        .extracting(Remark::name)
         .containsExactlyInAnyOrder("ThrowingTest#first", "ThrowingTest#second", "ThrowingTest");
     assertThat(result.twins().notTwinned())
-        .extracting(Twinning.Entry::name)
+        .extracting(Remark::name)
         .containsExactlyInAnyOrder(
             "OnceTest#annotated",
             "OnceTest#byPattern",
@@ -195,7 +195,7 @@ class TwinsIT {
 
     assertThat(result.status()).as(result.stderr()).isZero();
     assertThat(result.twins().unfinished())
-        .extracting(Twinning.Entry::name)
+        .extracting(Remark::name)
         .containsExactly("MemoryTest#runsOutOfMemory");
     assertThat(result.twins().twinned()).isEqualTo(2);
   }

@@ -1,5 +1,6 @@
 package dev.redflag.agent.output;
 
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -15,14 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** Collects the results of this JVM's rehearsals for its report. Safe for several threads. */
 @NullMarked
 public final class RehearsalLog {
-  private static final int MAX_REASON = 300;
 
   private final Suppressions suppressions;
   private final Runnable save;
   private final Set<String> methods = new HashSet<>();
   private final List<RowRace> races = new ArrayList<>();
-  private final Map<String, Rehearsals.Entry> notRehearsed = new LinkedHashMap<>();
-  private final List<Rehearsals.Entry> unfinished = new ArrayList<>();
+  private final Map<String, Remark> notRehearsed = new LinkedHashMap<>();
+  private final List<Remark> unfinished = new ArrayList<>();
   private boolean hasBegun;
 
   RehearsalLog(Suppressions suppressions, Runnable save) {
@@ -51,14 +51,13 @@ public final class RehearsalLog {
 
   /** Adds a method that was not rehearsed, with a clause that says why. The latest one counts. */
   public synchronized void addNotRehearsed(String method, String reason) {
-    notRehearsed.put(method, new Rehearsals.Entry(method, reason));
+    notRehearsed.put(method, new Remark(method, reason));
   }
 
   /** Notes a failure that is reported as a skip, and returns the message of that skip. */
   public synchronized String addUnfinished(String test, Throwable failure) {
-    String reason = String.valueOf(failure).strip().replaceAll("\\s+", " ");
-    String shown = reason.length() <= MAX_REASON ? reason : reason.substring(0, MAX_REASON) + "...";
-    unfinished.add(new Rehearsals.Entry(test, shown));
+    String shown = Remark.reasonOf(failure);
+    unfinished.add(new Remark(test, shown));
     return "With rehearsals, only a race fails a test. This test failed after a rehearsal: "
         + shown;
   }

@@ -1,6 +1,6 @@
 package dev.redflag.analysis.rows;
 
-import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Remark;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param unfinished the tests that failed after a rehearsal, and are reported as skipped
  */
 public record Rehearsals(
-    List<String> methods, List<RowRace> races, List<Entry> notRehearsed, List<Entry> unfinished) {
+    List<String> methods, List<RowRace> races, List<Remark> notRehearsed, List<Remark> unfinished) {
   public static final Rehearsals NONE = new Rehearsals(List.of(), List.of(), List.of(), List.of());
-
-  /** A method or a test, and a clause that says why it is listed. */
-  public record Entry(String name, String reason) {
-    public Entry {
-      name = Printable.wellFormed(name);
-      reason = Printable.wellFormed(reason);
-    }
-  }
 
   public Rehearsals {
     Set<String> rehearsed = new TreeSet<>(methods);
@@ -53,7 +45,7 @@ public record Rehearsals(
             .toList();
     notRehearsed =
         notRehearsed.stream()
-            .filter(method -> !rehearsed.contains(method.name))
+            .filter(method -> !rehearsed.contains(method.name()))
             .distinct()
             .toList();
     unfinished = unfinished.stream().distinct().toList();

@@ -1,6 +1,7 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Remark;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -24,19 +25,12 @@ public record Twinning(
     boolean all,
     long tests,
     long twinned,
-    List<Entry> unfinished,
+    List<Remark> unfinished,
     List<String> failedAssertions,
-    List<Entry> notTwinned,
-    List<Entry> dropped,
+    List<Remark> notTwinned,
+    List<Remark> dropped,
     boolean onlyStatic,
     List<String> unshared) {
-  /** A test or a variable, and a clause that says why it is listed. */
-  public record Entry(String name, String reason) {
-    public Entry {
-      name = Printable.wellFormed(name);
-      reason = Printable.wellFormed(reason);
-    }
-  }
 
   public Twinning {
     unfinished = List.copyOf(unfinished);

@@ -6,12 +6,10 @@ import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.runtime.format.BlockReader;
-import dev.redflag.runtime.format.BlockWriter;
 import dev.redflag.runtime.format.ContainerException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,20 +29,8 @@ final class ContextRecords {
 
   /** A context record as it was read. It applies to the finding that follows it. */
   record Read(FindingContext finding, AccessContext current, AccessContext earlier) {
-    Read inTestCode() {
-      return new Read(finding.withTestCode(true), current, earlier);
-    }
-
-    Read withFix(@Nullable String fix) {
-      return new Read(finding.withFix(fix), current, earlier);
-    }
-
-    Read withSharedThrough(List<String> fields) {
-      return new Read(finding.withSharedThrough(fields), current, earlier);
-    }
-
-    Read withSharedField(@Nullable String field) {
-      return new Read(finding.withSharedThrough(finding.sharedThrough(), field), current, earlier);
+    Read with(FindingContext other) {
+      return new Read(other, current, earlier);
     }
 
     Finding applyTo(Finding f) {
@@ -52,59 +38,37 @@ final class ContextRecords {
     }
   }
 
-  /**
-   * Writes the context of a finding, if it has one.
-   *
-   * @param text defines a text, and returns its number
-   */
-  static void write(Finding f, BlockWriter out, ToIntFunction<@Nullable String> text) {
+  /** Writes the context of a finding, if it has one. */
+  static void write(Finding f, SessionWriter writer) {
     FindingContext context = f.context();
     List<AccessContext> accesses = List.of(f.current().context(), f.earlier().context());
     if (context.equals(FindingContext.UNKNOWN)
         && accesses.stream().allMatch(AccessContext.UNKNOWN::equals)) {
       return;
     }
-    List<Integer> numbers = new ArrayList<>(); // texts must be defined before the record begins
+    PendingRecord record = new PendingRecord(writer);
     SharedObject object = context.object();
-    numbers.add(text.applyAsInt(context.origin().key()));
-    numbers.add(text.applyAsInt(context.jar()));
-    numbers.add(text.applyAsInt(context.module()));
-    numbers.add(text.applyAsInt(context.doubt()));
-    numbers.add(text.applyAsInt(object == null ? null : object.type()));
-    numbers.add(text.applyAsInt(object == null ? null : object.place()));
-    numbers.add(context.holder() == null ? 0 : 1);
-    addAll(numbers, context.tests(), text);
+    record.text(context.origin().key()).text(context.jar()).text(context.module());
+    record.text(context.doubt());
+    record.text(object == null ? null : object.type()).text(object == null ? null : object.place());
+    record.number(context.holder() == null ? 0 : 1).texts(context.tests());
     for (AccessContext access : accesses) {
-      numbers.add(text.applyAsInt(access.projectFrame()));
-      numbers.add(text.applyAsInt(access.test()));
-      numbers.add(access.startedByTest() ? 1 : 0);
-      addAll(numbers, access.submittedAt(), text);
+      record.text(access.projectFrame()).text(access.test());
+      record.number(access.startedByTest() ? 1 : 0).texts(access.submittedAt());
     }
-    int fix = text.applyAsInt(context.fix());
-    int sharedField = text.applyAsInt(context.sharedField());
-    List<Integer> path = new ArrayList<>();
-    addAll(path, context.sharedThrough(), text);
-    out.begin(SessionFormat.CONTEXT);
-    numbers.forEach(out::number);
+    record.writeAs(SessionFormat.CONTEXT);
     if (context.inTestCode()) {
-      out.begin(SessionFormat.TEST_CODE);
+      new PendingRecord(writer).writeAs(SessionFormat.TEST_CODE);
     }
     if (context.fix() != null) {
-      out.begin(SessionFormat.FIX);
-      out.number(fix);
+      new PendingRecord(writer).text(context.fix()).writeAs(SessionFormat.FIX);
     }
     if (context.root() != null) {
-      out.begin(SessionFormat.SHARED_THROUGH);
-      path.forEach(out::number);
-      out.begin(SessionFormat.SHARED_FIELD);
-      out.number(sharedField);
+      new PendingRecord(writer)
+          .texts(context.sharedThrough())
+          .writeAs(SessionFormat.SHARED_THROUGH);
+      new PendingRecord(writer).text(context.sharedField()).writeAs(SessionFormat.SHARED_FIELD);
     }
-  }
-
-  static void addAll(
-      List<Integer> numbers, List<String> texts, ToIntFunction<@Nullable String> text) {
-    numbers.add(texts.size());
-    texts.forEach(one -> numbers.add(text.applyAsInt(one)));
   }
 
   static Read read(BlockReader in, Texts texts) throws ContainerException {

@@ -3,15 +3,12 @@ package dev.redflag.report.binary;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Evidence.Step;
 import dev.redflag.runtime.format.BlockReader;
-import dev.redflag.runtime.format.BlockWriter;
 import dev.redflag.runtime.format.ContainerException;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads the {@link SessionFormat#EVIDENCE} record: fix, note, harm, the witness, and for
@@ -24,26 +21,15 @@ final class EvidenceRecords {
 
   private EvidenceRecords() {}
 
-  /**
-   * Writes the record.
-   *
-   * @param text defines a text, and returns its number
-   */
-  static void write(Evidence evidence, BlockWriter out, ToIntFunction<@Nullable String> text) {
-    List<Integer> numbers = new ArrayList<>(); // texts must be defined before the record begins
-    numbers.add(text.applyAsInt(evidence.fix()));
-    numbers.add(text.applyAsInt(evidence.note()));
-    numbers.add(text.applyAsInt(evidence.harm()));
-    ContextRecords.addAll(numbers, evidence.witness(), text);
-    numbers.add(evidence.steps().size());
+  static void write(Evidence evidence, SessionWriter writer) {
+    PendingRecord record = new PendingRecord(writer);
+    record.text(evidence.fix()).text(evidence.note()).text(evidence.harm());
+    record.texts(evidence.witness()).number(evidence.steps().size());
     for (Step step : evidence.steps()) {
-      numbers.add(ROLES.indexOf(step.role()));
-      numbers.add(text.applyAsInt(step.thread()));
-      numbers.add(text.applyAsInt(step.subject()));
-      ContextRecords.addAll(numbers, step.stack(), text);
+      record.number(ROLES.indexOf(step.role()));
+      record.text(step.thread()).text(step.subject()).texts(step.stack());
     }
-    out.begin(SessionFormat.EVIDENCE);
-    numbers.forEach(out::number);
+    record.writeAs(SessionFormat.EVIDENCE);
   }
 
   static Evidence read(BlockReader in, ContextRecords.Texts texts) throws ContainerException {

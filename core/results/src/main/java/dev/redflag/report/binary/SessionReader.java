@@ -1,5 +1,8 @@
 package dev.redflag.report.binary;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Evidence;
@@ -36,6 +39,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -147,28 +152,20 @@ public final class SessionReader {
             coverage = coverage.withFast(new FastCoverage(in.longNumber(), in.longNumber()));
         case SessionFormat.EVIDENCE -> evidence = EvidenceRecords.read(in, this::text);
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
-        case SessionFormat.TEST_CODE -> context = context == null ? null : context.inTestCode();
-        case SessionFormat.FIX -> {
-          String fix = text();
-          context = context == null ? null : context.withFix(fix);
-        }
-        case SessionFormat.SHARED_THROUGH -> {
-          List<String> fields = ContextRecords.list(in, this::text);
-          context = context == null ? null : context.withSharedThrough(fields);
-        }
-        case SessionFormat.SHARED_FIELD -> {
-          String field = text();
-          context = context == null ? null : context.withSharedField(field);
-        }
+        case SessionFormat.TEST_CODE -> amend(true, FindingContext::withTestCode);
+        case SessionFormat.FIX -> amend(text(), FindingContext::withFix);
+        case SessionFormat.SHARED_THROUGH ->
+            amend(ContextRecords.list(in, this::text), FindingContext::withSharedThrough);
+        case SessionFormat.SHARED_FIELD ->
+            amend(text(), (known, field) -> known.withSharedThrough(known.sharedThrough(), field));
         case SessionFormat.SHARING ->
             coverage =
-                coverage.withSharing(json(SharingJson::ofText, "the record of sharing is damaged"));
-        case SessionFormat.SCAN ->
-            scan = json(ScanJson::ofText, "the record of the scan is damaged");
+                coverage.withSharing(json(SharingJson::read, "the record of sharing is damaged"));
+        case SessionFormat.SCAN -> scan = json(ScanJson::read, "the record of the scan is damaged");
         case SessionFormat.REHEARSALS ->
-            rehearsals = json(RowsJson::ofText, "the record of the rehearsals is damaged");
+            rehearsals = json(RowsJson::read, "the record of the rehearsals is damaged");
         case SessionFormat.EXPLORATION ->
-            exploration = json(ExplorationJson::ofText, "the results of exploration are damaged");
+            exploration = json(ExplorationJson::read, "the results of exploration are damaged");
         case SessionFormat.NOTICE ->
             notices.add(new Notice(Notice.Kind.ofKey(in.text()), in.text()));
         default -> throw in.wrong("there is no record " + operation);
@@ -176,13 +173,23 @@ public final class SessionReader {
     }
   }
 
-  /** Reads a record that holds JSON. The reader returns null if the text is damaged. */
-  private <T> T json(Function<String, T> reader, String damage) throws ContainerException {
-    T read = reader.apply(String.join("\n", ContextRecords.list(in, this::text)));
-    if (read == null) {
+  /** Reads a record that holds JSON. The reader returns null if its key is missing. */
+  private <T> T json(Function<JsonObject, T> reader, String damage) throws ContainerException {
+    String text = String.join("\n", ContextRecords.list(in, this::text));
+    try {
+      return Optional.ofNullable(reader.apply(JsonParser.parseString(text).getAsJsonObject()))
+          .orElseThrow(() -> in.wrong(damage));
+    } catch (JsonParseException
+        | IllegalStateException
+        | IllegalArgumentException
+        | UnsupportedOperationException e) {
       throw in.wrong(damage);
     }
-    return read;
+  }
+
+  /** Applies a record that adds to the context of the next finding. */
+  private <T> void amend(T value, BiFunction<FindingContext, T, FindingContext> change) {
+    context = context == null ? null : context.with(change.apply(context.finding(), value));
   }
 
   /** A text by its number; null for 0. */

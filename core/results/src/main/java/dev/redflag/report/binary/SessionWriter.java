@@ -1,5 +1,6 @@
 package dev.redflag.report.binary;
 
+import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.run.Coverage;
@@ -18,16 +19,17 @@ import dev.redflag.runtime.format.ContainerFormat;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Writes a session file, finding by finding. Guarded by whoever holds it. */
 public final class SessionWriter {
-  private final BlockWriter out;
+  final BlockWriter out;
   private final Map<String, Integer> texts = new HashMap<>();
 
   /** Begins a session's file. */
@@ -63,18 +65,18 @@ public final class SessionWriter {
     int raceClass = text(f.raceClass().key());
     int reason = text(f.reason());
     int suppression = text(f.suppression());
-    Access current = new Access(f.current());
-    Access earlier = new Access(f.earlier());
-    ContextRecords.write(f, out, this::text);
+    PendingRecord current = access(f.current(), f.caught() ? SessionFormat.CAUGHT : 0);
+    PendingRecord earlier = access(f.earlier(), 0);
+    ContextRecords.write(f, this);
     if (f.context().evidence() != null) {
-      EvidenceRecords.write(f.context().evidence(), out, this::text);
+      EvidenceRecords.write(f.context().evidence(), this);
     }
     out.begin(SessionFormat.FINDING);
     out.number(id).number(variable).number(f.kind().ordinal()).number(f.index() + 1);
     out.number(f.confidence().ordinal()).number(f.level()).number(accuracy);
     out.number(raceClass).number(reason).longNumber(f.count()).number(suppression);
-    current.write(f.caught() ? SessionFormat.CAUGHT : 0);
-    earlier.write(0);
+    current.appendTo(out);
+    earlier.appendTo(out);
   }
 
   /** Sets the count of a finding that was added. */
@@ -102,31 +104,37 @@ public final class SessionWriter {
       out.longNumber(coverage.fast().retiredSites()).longNumber(coverage.fast().rearmings());
     }
     if (coverage.sharing() != null) {
-      json(SessionFormat.SHARING, SharingJson.toText(coverage.sharing()));
+      json(SessionFormat.SHARING, json -> SharingJson.write(json, coverage.sharing()));
     }
     if (run.scan() != null) {
-      json(SessionFormat.SCAN, ScanJson.toText(run.scan()));
+      json(SessionFormat.SCAN, json -> ScanJson.write(json, run.scan()));
     }
     if (run.rehearsals() != null) {
-      json(SessionFormat.REHEARSALS, RowsJson.toText(run.rehearsals()));
+      json(SessionFormat.REHEARSALS, json -> RowsJson.write(json, run.rehearsals()));
     }
   }
 
-  private void json(int record, String text) {
-    List<Integer> lines = new ArrayList<>();
-    for (String line : text.split("\n", -1)) {
-      lines.add(text(line));
+  private interface Members {
+    void write(JsonWriter json) throws IOException;
+  }
+
+  /** Writes a record that holds a JSON object, with one text per line. */
+  private void json(int record, Members members) {
+    StringWriter text = new StringWriter();
+    try (JsonWriter json = new JsonWriter(text)) {
+      json.setIndent(" ");
+      members.write(json.beginObject());
+      json.endObject();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    out.begin(record).number(lines.size());
-    for (int line : lines) {
-      out.number(line);
-    }
+    new PendingRecord(this).texts(List.of(text.toString().split("\n", -1))).writeAs(record);
   }
 
   /** Adds the results of exploration, if a run has any. */
   public void exploration(Run run) {
     if (run.exploration() != null) {
-      json(SessionFormat.EXPLORATION, ExplorationJson.toText(run));
+      json(SessionFormat.EXPLORATION, json -> ExplorationJson.writeWithSchedules(json, run));
     }
   }
 
@@ -149,7 +157,7 @@ public final class SessionWriter {
   }
 
   /** The number of a text, defined here where it is new. */
-  private int text(String text) {
+  int text(String text) {
     if (text == null) {
       return 0;
     }
@@ -165,61 +173,23 @@ public final class SessionWriter {
   }
 
   /** An access whose texts are defined. */
-  private final class Access {
-    private final FindingAccess access;
-    private final int thread;
-    private final int operation;
-    private final int synchronization;
-    private final int site;
-    private final int value;
-    private final int replaced;
-    private final int[][] lists;
-
-    Access(FindingAccess access) {
-      this.access = access;
-      thread = text(access.thread());
-      operation = text(access.operation());
-      synchronization = text(access.synchronization());
-      site = text(access.site());
-      value = text(access.value());
-      replaced = text(access.replaced());
-      lists = new int[][] {all(access.locks()), all(access.stack()), all(access.startedAt())};
-    }
-
-    private int[] all(List<String> list) {
-      int[] numbers = new int[list.size()];
-      for (int i = 0; i < numbers.length; i++) {
-        numbers[i] = text(list.get(i));
-      }
-      return numbers;
-    }
-
-    void write(int flags) {
-      out.number(
-          flags
-              | (access.write() ? SessionFormat.WRITE : 0)
-              | (access.locksKnown() ? SessionFormat.LOCKS_KNOWN : 0)
-              | (access.wholeStack() ? SessionFormat.WHOLE_STACK : 0)
-              | (site != 0 ? SessionFormat.SITE : 0)
-              | (value != 0 ? SessionFormat.VALUE : 0)
-              | (replaced != 0 ? SessionFormat.REPLACED : 0));
-      out.number(thread);
-      for (int[] list : lists) {
-        out.number(list.length);
-        for (int number : list) {
-          out.number(number);
-        }
-      }
-      out.number(operation).number(synchronization);
-      if (site != 0) {
-        out.number(site);
-      }
-      if (value != 0) {
-        out.number(value);
-      }
-      if (replaced != 0) {
-        out.number(replaced);
+  private PendingRecord access(FindingAccess access, int flags) {
+    PendingRecord record = new PendingRecord(this);
+    record.number(
+        flags
+            | (access.write() ? SessionFormat.WRITE : 0)
+            | (access.locksKnown() ? SessionFormat.LOCKS_KNOWN : 0)
+            | (access.wholeStack() ? SessionFormat.WHOLE_STACK : 0)
+            | (access.site() != null ? SessionFormat.SITE : 0)
+            | (access.value() != null ? SessionFormat.VALUE : 0)
+            | (access.replaced() != null ? SessionFormat.REPLACED : 0));
+    record.text(access.thread()).texts(access.locks()).texts(access.stack());
+    record.texts(access.startedAt()).text(access.operation()).text(access.synchronization());
+    for (String flagged : new String[] {access.site(), access.value(), access.replaced()}) {
+      if (flagged != null) {
+        record.text(flagged);
       }
     }
+    return record;
   }
 }

@@ -29,16 +29,9 @@ final class RowSection {
         "Rehearsed methods",
         List.of("Method"),
         rehearsals.methods().stream().map(List::of).toList());
-    writeEntries(html, "Methods that were not rehearsed", "Method", rehearsals.notRehearsed());
-    writeEntries(html, "Tests that failed after a rehearsal", "Test", rehearsals.unfinished());
-  }
-
-  private static void writeEntries(
-      Html html, String title, String column, List<Rehearsals.Entry> entries) throws IOException {
-    Table.writeFolded(
-        html,
-        title,
-        List.of(column, "Reason"),
-        entries.stream().map(entry -> List.of(entry.name(), entry.reason())).toList());
+    Table.writeRemarks(
+        html, "Methods that were not rehearsed", "Method", rehearsals.notRehearsed());
+    Table.writeRemarks(
+        html, "Tests that failed after a rehearsal", "Test", rehearsals.unfinished());
   }
 }

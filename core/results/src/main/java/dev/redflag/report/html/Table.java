@@ -1,5 +1,6 @@
 package dev.redflag.report.html;
 
+import dev.redflag.analysis.finding.Remark;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -65,5 +66,12 @@ final class Table {
     }
     table.end();
     html.markup("</details>\n");
+  }
+
+  /** Writes a folded table of names and reasons. */
+  static void writeRemarks(Html html, String title, String column, List<Remark> remarks)
+      throws IOException {
+    List<List<String>> rows = remarks.stream().map(r -> List.of(r.name(), r.reason())).toList();
+    writeFolded(html, title, List.of(column, "Reason"), rows);
   }
 }

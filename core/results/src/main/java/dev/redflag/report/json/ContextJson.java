@@ -1,6 +1,10 @@
 package dev.redflag.report.json;
 
-import com.google.gson.JsonElement;
+import static dev.redflag.report.json.JsonMembers.optionalStrings;
+import static dev.redflag.report.json.JsonMembers.text;
+import static dev.redflag.report.json.JsonMembers.textIfPresent;
+import static dev.redflag.report.json.JsonMembers.writeIfPresent;
+
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.AccessContext;
@@ -12,7 +16,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the JSON keys of contexts and notices. Files of release 0.1.0 have none. */
 @NullMarked
@@ -22,9 +25,9 @@ final class ContextJson {
   static void write(JsonWriter out, FindingContext context) throws IOException {
     out.name("origin").value(context.origin().key());
     out.name("scope").value(context.inTestCode() ? FindingContext.TEST_SCOPE : "main");
-    optional(out, "jar", context.jar());
-    optional(out, "module", context.module());
-    JsonReport.strings(out.name("tests"), context.tests());
+    writeIfPresent(out, "jar", context.jar());
+    writeIfPresent(out, "module", context.module());
+    JsonMembers.writeAll(out, "tests", context.tests());
     SharedObject object = context.object();
     if (object != null) {
       out.name("object").beginObject();
@@ -32,12 +35,10 @@ final class ContextJson {
       out.name(object.held() ? "holder" : "usedIn").value(object.place());
       out.endObject();
     }
-    if (context.root() != null) {
-      JsonReport.strings(out.name("sharedThrough"), context.sharedThrough());
-    }
-    optional(out, "sharedField", context.sharedField());
-    optional(out, "doubt", context.doubt());
-    optional(out, "advice", context.fix());
+    JsonMembers.writeIfAny(out, "sharedThrough", context.sharedThrough());
+    writeIfPresent(out, "sharedField", context.sharedField());
+    writeIfPresent(out, "doubt", context.doubt());
+    writeIfPresent(out, "advice", context.fix());
     if (context.evidence() != null) {
       EvidenceJson.write(out, context.evidence());
     }
@@ -49,39 +50,37 @@ final class ContextJson {
       JsonObject object = o.getAsJsonObject("object");
       boolean held = object.has("holder");
       String place = object.get(held ? "holder" : "usedIn").getAsString();
-      shared = new SharedObject(object.get("type").getAsString(), place, held);
+      shared = new SharedObject(text(object, "type"), place, held);
     }
     return new FindingContext(
-        Origin.ofKey(optional(o, "origin")),
-        optional(o, "jar"),
-        optional(o, "module"),
-        JsonInput.strings(o, "tests"),
+        Origin.ofKey(textIfPresent(o, "origin")),
+        textIfPresent(o, "jar"),
+        textIfPresent(o, "module"),
+        optionalStrings(o, "tests"),
         shared,
-        optional(o, "doubt"),
+        textIfPresent(o, "doubt"),
         EvidenceJson.read(o),
-        FindingContext.TEST_SCOPE.equals(optional(o, "scope")),
-        optional(o, "advice"),
-        JsonInput.strings(o, "sharedThrough"),
-        optional(o, "sharedField"));
+        FindingContext.TEST_SCOPE.equals(textIfPresent(o, "scope")),
+        textIfPresent(o, "advice"),
+        optionalStrings(o, "sharedThrough"),
+        textIfPresent(o, "sharedField"));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {
-    optional(out, "projectFrame", context.projectFrame());
-    optional(out, "test", context.test());
+    writeIfPresent(out, "projectFrame", context.projectFrame());
+    writeIfPresent(out, "test", context.test());
     if (context.startedByTest()) {
       out.name("startedByTest").value(true);
     }
-    if (!context.submittedAt().isEmpty()) {
-      JsonReport.strings(out.name("submittedAt"), context.submittedAt());
-    }
+    JsonMembers.writeIfAny(out, "submittedAt", context.submittedAt());
   }
 
   static AccessContext access(JsonObject o) {
     return new AccessContext(
-        optional(o, "projectFrame"),
-        optional(o, "test"),
-        JsonInput.strings(o, "submittedAt"),
-        o.has("startedByTest") && o.get("startedByTest").getAsBoolean());
+        textIfPresent(o, "projectFrame"),
+        textIfPresent(o, "test"),
+        optionalStrings(o, "submittedAt"),
+        JsonMembers.isSet(o, "startedByTest"));
   }
 
   static void write(JsonWriter out, List<Notice> notices) throws IOException {
@@ -98,22 +97,11 @@ final class ContextJson {
   static List<Notice> notices(JsonObject root) {
     List<Notice> notices = new ArrayList<>();
     if (root.has("notices")) {
-      for (JsonElement element : root.getAsJsonArray("notices")) {
-        JsonObject notice = element.getAsJsonObject();
-        Notice.Kind kind = Notice.Kind.ofKey(notice.get("kind").getAsString());
-        notices.add(new Notice(kind, notice.get("text").getAsString()));
+      for (JsonObject notice : JsonMembers.objects(root, "notices")) {
+        Notice.Kind kind = Notice.Kind.ofKey(text(notice, "kind"));
+        notices.add(new Notice(kind, text(notice, "text")));
       }
     }
     return notices;
-  }
-
-  static void optional(JsonWriter out, String name, @Nullable String value) throws IOException {
-    if (value != null) {
-      out.name(name).value(value);
-    }
-  }
-
-  static @Nullable String optional(JsonObject o, String name) {
-    return o.has(name) ? o.get(name).getAsString() : null;
   }
 }

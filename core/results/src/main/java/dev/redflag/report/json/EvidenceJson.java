@@ -1,6 +1,9 @@
 package dev.redflag.report.json;
 
-import com.google.gson.JsonElement;
+import static dev.redflag.report.json.JsonMembers.textIfPresent;
+import static dev.redflag.report.json.JsonMembers.writeAll;
+import static dev.redflag.report.json.JsonMembers.writeIfPresent;
+
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.Evidence;
@@ -21,10 +24,10 @@ final class EvidenceJson {
   private EvidenceJson() {}
 
   static void write(JsonWriter out, Evidence evidence) throws IOException {
-    JsonReport.strings(out.name("witness"), evidence.witness());
-    ContextJson.optional(out, "fix", evidence.fix());
-    ContextJson.optional(out, "note", evidence.note());
-    ContextJson.optional(out, "harm", evidence.harm());
+    writeAll(out, "witness", evidence.witness());
+    writeIfPresent(out, "fix", evidence.fix());
+    writeIfPresent(out, "note", evidence.note());
+    writeIfPresent(out, "harm", evidence.harm());
     List<Step> holds = evidence.steps(Role.HOLDS);
     if (!holds.isEmpty()) {
       writeCycle(out, holds, evidence.steps(Role.WANTS));
@@ -34,7 +37,7 @@ final class EvidenceJson {
         out.name(step.key()).beginObject();
         out.name("thread").value(step.thread());
         out.name("operation").value(step.subject());
-        JsonReport.strings(out.name("stack"), step.stack());
+        writeAll(out, "stack", step.stack());
         out.endObject();
       }
     }
@@ -42,15 +45,15 @@ final class EvidenceJson {
 
   private static void writeCycle(JsonWriter out, List<Step> holds, List<Step> wants)
       throws IOException {
-    JsonReport.strings(out.name("locks"), holds.stream().map(Step::subject).toList());
+    writeAll(out, "locks", holds.stream().map(Step::subject).toList());
     out.name("threads").beginArray();
     for (int i = 0; i < Math.min(holds.size(), wants.size()); i++) {
       out.beginObject();
       out.name("name").value(holds.get(i).thread());
       out.name("holds").value(holds.get(i).subject());
       out.name("wants").value(wants.get(i).subject());
-      JsonReport.strings(out.name("stack"), wants.get(i).stack());
-      JsonReport.strings(out.name("holdsStack"), holds.get(i).stack());
+      writeAll(out, "stack", wants.get(i).stack());
+      writeAll(out, "holdsStack", holds.get(i).stack());
       out.endObject();
     }
     out.endArray();
@@ -62,9 +65,9 @@ final class EvidenceJson {
     }
     List<Step> steps = new ArrayList<>();
     if (finding.has("threads")) {
-      for (JsonElement element : finding.getAsJsonArray("threads")) {
-        steps.add(step(Role.HOLDS, element.getAsJsonObject(), "name", "holds", "holdsStack"));
-        steps.add(step(Role.WANTS, element.getAsJsonObject(), "name", "wants", "stack"));
+      for (JsonObject thread : JsonMembers.objects(finding, "threads")) {
+        steps.add(step(Role.HOLDS, thread, "name", "holds", "holdsStack"));
+        steps.add(step(Role.WANTS, thread, "name", "wants", "stack"));
       }
     }
     for (Role role : CALLS) {
@@ -74,18 +77,18 @@ final class EvidenceJson {
       }
     }
     return new Evidence(
-        JsonInput.strings(finding, "witness"),
+        JsonMembers.optionalStrings(finding, "witness"),
         steps,
-        ContextJson.optional(finding, "fix"),
-        ContextJson.optional(finding, "note"),
-        ContextJson.optional(finding, "harm"));
+        textIfPresent(finding, "fix"),
+        textIfPresent(finding, "note"),
+        textIfPresent(finding, "harm"));
   }
 
   private static Step step(Role role, JsonObject o, String thread, String subject, String stack) {
     return new Step(
         role,
-        o.get(thread).getAsString(),
-        o.get(subject).getAsString(),
-        JsonInput.strings(o, stack));
+        JsonMembers.text(o, thread),
+        JsonMembers.text(o, subject),
+        JsonMembers.optionalStrings(o, stack));
   }
 }

@@ -6,10 +6,11 @@ import static dev.redflag.report.json.JsonMembers.optional;
 import static dev.redflag.report.json.JsonMembers.optionalStrings;
 import static dev.redflag.report.json.JsonMembers.required;
 import static dev.redflag.report.json.JsonMembers.strings;
+import static dev.redflag.report.json.JsonMembers.text;
+import static dev.redflag.report.json.JsonMembers.writeAll;
+import static dev.redflag.report.json.JsonMembers.writeIfPresent;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
@@ -18,8 +19,6 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,34 +37,14 @@ public final class ExplorationJson {
     return run.exploration() == null ? null : run.exploration().raceSchedules().get(finding.id());
   }
 
-  /** Returns the parts of a JSON report that hold the results of exploration. */
-  public static String toText(Run run) {
-    StringWriter text = new StringWriter();
-    try (JsonWriter out = new JsonWriter(text)) {
-      out.setIndent(" ");
-      out.beginObject().name("findings").beginArray();
-      for (Finding finding : run.findings()) {
-        out.beginObject().name("id").value(finding.id());
-        out.name("schedule").value(scheduleOf(finding, run)).endObject();
-      }
-      write(out.endArray(), run.exploration());
-      out.endObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** Writes the parts of a JSON report that hold the results of exploration. */
+  public static void writeWithSchedules(JsonWriter out, Run run) throws IOException {
+    out.name("findings").beginArray();
+    for (Finding finding : run.findings()) {
+      out.beginObject().name("id").value(finding.id());
+      out.name("schedule").value(scheduleOf(finding, run)).endObject();
     }
-    return text.toString();
-  }
-
-  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
-  public static @Nullable Exploration ofText(String text) {
-    try {
-      return read(JsonParser.parseString(text).getAsJsonObject());
-    } catch (JsonParseException
-        | IllegalStateException
-        | IllegalArgumentException
-        | UnsupportedOperationException e) {
-      return null;
-    }
+    write(out.endArray(), run.exploration());
   }
 
   static void write(JsonWriter out, @Nullable Exploration exploration) throws IOException {
@@ -101,53 +80,34 @@ public final class ExplorationJson {
     writeIfPresent(out, "sharedId", failure.names().sharedId());
     out.name("message").value(failure.message());
     out.name("location").value(failure.location());
-    write(out.name("details"), failure.details());
+    writeAll(out, "details", failure.details());
     out.name("schedule").value(failure.schedule());
     out.name("replayable").value(failure.replayable());
     out.name("suppressed").value(failure.suppressed());
-    if (failure.suppressed()) {
-      out.name("suppression").value(failure.suppression());
-    }
+    writeIfPresent(out, "suppression", failure.suppression());
     out.name("suspected").value(failure.suspected());
-    write(out.name("needs"), failure.needs());
+    writeAll(out, "needs", failure.needs());
     Failure.Margin margin = failure.margin();
     if (margin != null) {
       out.name("stallMillis").value(margin.millis()).name("stalledThread").value(margin.thread());
       out.name("stalledAt").value(margin.location());
     }
-    write(out.name("notes"), failure.notes());
+    writeAll(out, "notes", failure.notes());
     out.name("steps").beginArray();
     for (Result.Step step : failure.steps()) {
       out.beginObject().name("number").value(step.number()).name("thread").value(step.thread());
       out.name("action").value(step.action()).name("location").value(step.location());
       out.name("critical").value(step.critical()).name("librarySteps").value(step.librarySteps());
-      write(out.name("libraryLines"), step.libraryLines());
+      writeAll(out, "libraryLines", step.libraryLines());
       writeIfPresent(out, "value", step.value());
-      if (!step.omitted().isEmpty()) {
-        write(out.name("omitted"), step.omitted());
-      }
+      JsonMembers.writeIfAny(out, "omitted", step.omitted());
       out.endObject();
     }
-    write(out.endArray().name("output"), failure.output());
+    writeAll(out.endArray(), "output", failure.output());
     out.endObject();
   }
 
-  private static void writeIfPresent(JsonWriter out, String key, @Nullable String value)
-      throws IOException {
-    if (value != null) {
-      out.name(key).value(value);
-    }
-  }
-
-  private static void write(JsonWriter out, List<String> lines) throws IOException {
-    out.beginArray();
-    for (String line : lines) {
-      out.value(line);
-    }
-    out.endArray();
-  }
-
-  static @Nullable Exploration read(JsonObject root) {
+  public static @Nullable Exploration read(JsonObject root) {
     if (!root.has("exploration")) {
       return null;
     }
@@ -155,7 +115,7 @@ public final class ExplorationJson {
     for (JsonObject finding : objects(root, "findings")) {
       String schedule = optional(finding, "schedule");
       if (schedule != null) {
-        schedules.put(required(finding, "id").getAsString(), schedule);
+        schedules.put(text(finding, "id"), schedule);
       }
     }
     JsonObject counts = required(root, "exploration").getAsJsonObject();
@@ -176,9 +136,9 @@ public final class ExplorationJson {
   }
 
   private static ExploredTest test(JsonObject o) {
-    String stopped = required(o, "stopped").getAsString();
+    String stopped = text(o, "stopped");
     return new ExploredTest(
-        required(o, "test").getAsString(),
+        text(o, "test"),
         required(o, "schedules").getAsLong(),
         required(o, "distinct").getAsLong(),
         required(o, "uncontrolled").getAsLong(),
@@ -195,9 +155,9 @@ public final class ExplorationJson {
       steps.add(
           new Result.Step(
               required(step, "number").getAsInt(),
-              required(step, "thread").getAsString(),
-              required(step, "action").getAsString(),
-              required(step, "location").getAsString(),
+              text(step, "thread"),
+              text(step, "action"),
+              text(step, "location"),
               isSet(step, "critical"),
               step.has("librarySteps") ? step.get("librarySteps").getAsInt() : 0,
               optionalStrings(step, "libraryLines"),
@@ -205,11 +165,11 @@ public final class ExplorationJson {
               optionalStrings(step, "omitted")));
     }
     return new Failure(
-        required(o, "id").getAsString(),
-        Failure.Kind.valueOf(required(o, "kind").getAsString().toUpperCase(Locale.ROOT)),
+        text(o, "id"),
+        Failure.Kind.valueOf(text(o, "kind").toUpperCase(Locale.ROOT)),
         optional(o, "test"),
-        required(o, "message").getAsString(),
-        required(o, "location").getAsString(),
+        text(o, "message"),
+        text(o, "location"),
         strings(o, "details"),
         optional(o, "schedule"),
         required(o, "replayable").getAsBoolean(),

@@ -1,5 +1,9 @@
 package dev.redflag.report.json;
 
+import static dev.redflag.report.json.JsonMembers.optionalStrings;
+import static dev.redflag.report.json.JsonMembers.text;
+import static dev.redflag.report.json.JsonMembers.textIfPresent;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -77,15 +81,15 @@ public final class JsonInput {
         o.has("index") ? o.get("index").getAsInt() : -1,
         Confidence.valueOf(upper(text(o, "confidence"))),
         o.has("level") ? o.get("level").getAsInt() : 0,
-        o.has("accuracy") ? text(o, "accuracy") : null,
+        textIfPresent(o, "accuracy"),
         RaceClass.ofKey(text(o, "class")),
-        o.has("reason") ? text(o, "reason") : null,
+        textIfPresent(o, "reason"),
         o.get("rank").getAsInt(),
         o.get("count").getAsLong(),
         !o.get("suppressed").getAsBoolean()
             ? null
             : o.has("suppression") ? text(o, "suppression") : "",
-        o.has("caught") && o.get("caught").getAsBoolean(),
+        JsonMembers.isSet(o, "caught"),
         access(accesses.get(0).getAsJsonObject()),
         access(accesses.get(1).getAsJsonObject()),
         ContextJson.finding(o));
@@ -95,28 +99,26 @@ public final class JsonInput {
     return new FindingAccess(
         text(o, "kind").equals("write"),
         text(o, "thread"),
-        strings(o, "locks"),
+        optionalStrings(o, "locks"),
         !o.has("locksKnown") || o.get("locksKnown").getAsBoolean(),
-        strings(o, "stack"),
+        optionalStrings(o, "stack"),
         !o.has("wholeStack") || o.get("wholeStack").getAsBoolean(),
-        strings(o, "startedAt"),
-        o.has("operation") ? text(o, "operation") : null,
-        o.has("synchronization") ? text(o, "synchronization") : null,
-        o.has("site") ? text(o, "site") : null,
-        o.has("value") ? text(o, "value") : null,
-        o.has("replaced") ? text(o, "replaced") : null,
+        optionalStrings(o, "startedAt"),
+        textIfPresent(o, "operation"),
+        textIfPresent(o, "synchronization"),
+        textIfPresent(o, "site"),
+        textIfPresent(o, "value"),
+        textIfPresent(o, "replaced"),
         ContextJson.access(o));
   }
 
   private static Coverage coverage(JsonObject o) {
     List<Untouched> untouched = new ArrayList<>();
-    for (JsonElement e : o.getAsJsonArray("untouched")) {
-      JsonObject u = e.getAsJsonObject();
+    for (JsonObject u : JsonMembers.objects(o, "untouched")) {
       untouched.add(new Untouched(text(u, "class"), text(u, "reason")));
     }
     List<Unmodelled> unmodelled = new ArrayList<>();
-    for (JsonElement e : o.getAsJsonArray("unmodelled")) {
-      JsonObject u = e.getAsJsonObject();
+    for (JsonObject u : JsonMembers.objects(o, "unmodelled")) {
       unmodelled.add(
           new Unmodelled(
               text(u, "method"), u.has("site") ? text(u, "site") : "", u.get("calls").getAsLong()));
@@ -130,20 +132,6 @@ public final class JsonInput {
             ? new FastCoverage(o.get("retiredSites").getAsLong(), o.get("rearmings").getAsLong())
             : null,
         null);
-  }
-
-  static List<String> strings(JsonObject o, String name) {
-    List<String> strings = new ArrayList<>();
-    if (o.has(name)) {
-      for (JsonElement e : o.getAsJsonArray(name)) {
-        strings.add(e.getAsString());
-      }
-    }
-    return strings;
-  }
-
-  private static String text(JsonObject o, String name) {
-    return o.get(name).getAsString();
   }
 
   private static String upper(String name) {

@@ -2,11 +2,17 @@ package dev.redflag.report.json;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.finding.Remark;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the members of a JSON object. A missing key causes an IllegalArgumentException. */
+/**
+ * Reads and writes the members of a JSON object. Reading a missing key causes an
+ * IllegalArgumentException.
+ */
 @NullMarked
 final class JsonMembers {
   private JsonMembers() {}
@@ -40,5 +46,50 @@ final class JsonMembers {
     return required(o, key).getAsJsonArray().asList().stream()
         .map(JsonElement::getAsString)
         .toList();
+  }
+
+  static String text(JsonObject o, String key) {
+    return required(o, key).getAsString();
+  }
+
+  /** Returns a text whose key may be missing, but whose value must not be null. */
+  static @Nullable String textIfPresent(JsonObject o, String key) {
+    return o.has(key) ? text(o, key) : null;
+  }
+
+  static List<Remark> remarks(JsonObject o, String key) {
+    return objects(o, key).stream()
+        .map(e -> new Remark(text(e, "name"), text(e, "reason")))
+        .toList();
+  }
+
+  static void writeIfPresent(JsonWriter out, String key, @Nullable String value)
+      throws IOException {
+    if (value != null) {
+      out.name(key).value(value);
+    }
+  }
+
+  static void writeIfAny(JsonWriter out, String key, List<String> values) throws IOException {
+    if (!values.isEmpty()) {
+      writeAll(out, key, values);
+    }
+  }
+
+  static void writeAll(JsonWriter out, String key, List<String> values) throws IOException {
+    out.name(key).beginArray();
+    for (String value : values) {
+      out.value(value);
+    }
+    out.endArray();
+  }
+
+  static void writeRemarks(JsonWriter out, String key, List<Remark> remarks) throws IOException {
+    out.name(key).beginArray();
+    for (Remark remark : remarks) {
+      out.beginObject().name("name").value(remark.name());
+      out.name("reason").value(remark.reason()).endObject();
+    }
+    out.endArray();
   }
 }

@@ -1,5 +1,7 @@
 package dev.redflag.report.json;
 
+import static dev.redflag.report.json.JsonMembers.writeIfPresent;
+
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Finding;
@@ -105,9 +107,7 @@ public final class JsonReport {
     if (finding.raceClass().benign()) {
       out.name("benign").value(true);
     }
-    if (finding.reason() != null) {
-      out.name("reason").value(finding.reason());
-    }
+    writeIfPresent(out, "reason", finding.reason());
     out.name("problem").value(Problem.of(finding));
     out.name("rank").value(finding.rank());
     score(out.name("score"), Score.of(finding));
@@ -116,9 +116,7 @@ public final class JsonReport {
     if (finding.suppressed() && !finding.suppression().isEmpty()) {
       out.name("suppression").value(finding.suppression());
     }
-    if (schedule != null) {
-      out.name("schedule").value(schedule);
-    }
+    writeIfPresent(out, "schedule", schedule);
     out.name("accesses").beginArray();
     for (FindingAccess access : finding.accesses()) {
       access(out, access);
@@ -140,32 +138,20 @@ public final class JsonReport {
     out.beginObject();
     out.name("kind").value(access.kind());
     out.name("thread").value(access.thread());
-    strings(out.name("locks"), access.locks());
+    JsonMembers.writeAll(out, "locks", access.locks());
     if (!access.locksKnown()) {
       out.name("locksKnown").value(false);
     }
-    strings(out.name("stack"), access.stack());
+    JsonMembers.writeAll(out, "stack", access.stack());
     if (!access.wholeStack()) {
       out.name("wholeStack").value(false);
     }
-    if (!access.startedAt().isEmpty()) {
-      strings(out.name("startedAt"), access.startedAt());
-    }
-    if (access.operation() != null) {
-      out.name("operation").value(access.operation());
-    }
-    if (access.synchronization() != null) {
-      out.name("synchronization").value(access.synchronization());
-    }
-    if (access.site() != null) {
-      out.name("site").value(access.site());
-    }
-    if (access.value() != null) {
-      out.name("value").value(access.value());
-    }
-    if (access.replaced() != null) {
-      out.name("replaced").value(access.replaced());
-    }
+    JsonMembers.writeIfAny(out, "startedAt", access.startedAt());
+    writeIfPresent(out, "operation", access.operation());
+    writeIfPresent(out, "synchronization", access.synchronization());
+    writeIfPresent(out, "site", access.site());
+    writeIfPresent(out, "value", access.value());
+    writeIfPresent(out, "replaced", access.replaced());
     ContextJson.write(out, access.context());
     out.endObject();
   }
@@ -199,14 +185,6 @@ public final class JsonReport {
       out.name("rearmings").value(coverage.fast().rearmings());
     }
     out.endObject();
-  }
-
-  static void strings(JsonWriter out, List<String> strings) throws IOException {
-    out.beginArray();
-    for (String s : strings) {
-      out.value(s);
-    }
-    out.endArray();
   }
 
   private static String lower(Enum<?> constant) {

@@ -4,6 +4,8 @@ import static dev.redflag.report.json.JsonMembers.objects;
 import static dev.redflag.report.json.JsonMembers.optional;
 import static dev.redflag.report.json.JsonMembers.required;
 import static dev.redflag.report.json.JsonMembers.strings;
+import static dev.redflag.report.json.JsonMembers.text;
+import static dev.redflag.report.json.JsonMembers.writeAll;
 
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
@@ -11,7 +13,6 @@ import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,17 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowsJson {
   private RowsJson() {}
 
-  /** Returns a JSON object that has only these keys. */
-  public static String toText(Rehearsals rehearsals) {
-    return EmbeddedJson.toText(out -> write(out, rehearsals));
-  }
-
-  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
-  public static @Nullable Rehearsals ofText(String text) {
-    return EmbeddedJson.ofText(text, RowsJson::read);
-  }
-
-  static void write(JsonWriter out, @Nullable Rehearsals rehearsals) throws IOException {
+  public static void write(JsonWriter out, @Nullable Rehearsals rehearsals) throws IOException {
     if (rehearsals == null) {
       return;
     }
@@ -39,9 +30,9 @@ public final class RowsJson {
       writeRace(out, race);
     }
     out.endArray().name("rehearsals").beginObject();
-    JsonReport.strings(out.name("methods"), rehearsals.methods());
-    writeEntries(out.name("notRehearsed"), rehearsals.notRehearsed());
-    writeEntries(out.name("unfinishedTests"), rehearsals.unfinished());
+    writeAll(out, "methods", rehearsals.methods());
+    JsonMembers.writeRemarks(out, "notRehearsed", rehearsals.notRehearsed());
+    JsonMembers.writeRemarks(out, "unfinishedTests", rehearsals.unfinished());
     out.endObject();
   }
 
@@ -53,9 +44,9 @@ public final class RowsJson {
     out.name("suppressed").value(race.suppressed()).name("suppression").value(race.suppression());
     out.name("class").value(race.pattern().key()).name("test").value(race.test());
     out.name("difference").value(race.difference()).name("fix").value(race.fix());
-    JsonReport.strings(out.name("otherTables"), race.cause().otherTables());
+    writeAll(out, "otherTables", race.cause().otherTables());
     out.name("idTable").value(race.cause().idTable()).name("unread").value(race.cause().isUnread());
-    JsonReport.strings(out.name("notes"), race.notes());
+    writeAll(out, "notes", race.notes());
     out.name("steps").beginArray();
     for (RowRace.Step step : race.steps()) {
       out.beginObject().name("call").value(step.call()).name("sql").value(step.sql());
@@ -64,17 +55,7 @@ public final class RowsJson {
     out.endArray().endObject();
   }
 
-  private static void writeEntries(JsonWriter out, List<Rehearsals.Entry> entries)
-      throws IOException {
-    out.beginArray();
-    for (Rehearsals.Entry entry : entries) {
-      out.beginObject().name("name").value(entry.name());
-      out.name("reason").value(entry.reason()).endObject();
-    }
-    out.endArray();
-  }
-
-  static @Nullable Rehearsals read(JsonObject root) {
+  public static @Nullable Rehearsals read(JsonObject root) {
     if (!root.has("rehearsals")) {
       return null;
     }
@@ -82,8 +63,8 @@ public final class RowsJson {
     return new Rehearsals(
         strings(rehearsals, "methods"),
         objects(root, "rows").stream().map(RowsJson::race).toList(),
-        entries(rehearsals, "notRehearsed"),
-        entries(rehearsals, "unfinishedTests"));
+        JsonMembers.remarks(rehearsals, "notRehearsed"),
+        JsonMembers.remarks(rehearsals, "unfinishedTests"));
   }
 
   private static RowRace race(JsonObject o) {
@@ -103,21 +84,11 @@ public final class RowsJson {
             .toList(),
         strings(o, "notes"),
         new RowRace.Cause(
-            o.has("otherTables") ? strings(o, "otherTables") : List.of(),
+            JsonMembers.optionalStrings(o, "otherTables"),
             text(o, o.has("idTable") ? "idTable" : "table"),
-            o.has("unread") && o.get("unread").getAsBoolean(),
+            JsonMembers.isSet(o, "unread"),
             text(o, "fix")),
         optional(o, "doubt"),
         optional(o, "suppression"));
-  }
-
-  private static List<Rehearsals.Entry> entries(JsonObject o, String key) {
-    return objects(o, key).stream()
-        .map(entry -> new Rehearsals.Entry(text(entry, "name"), text(entry, "reason")))
-        .toList();
-  }
-
-  private static String text(JsonObject o, String key) {
-    return required(o, key).getAsString();
   }
 }

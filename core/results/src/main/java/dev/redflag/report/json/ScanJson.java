@@ -4,6 +4,8 @@ import static dev.redflag.report.json.JsonMembers.objects;
 import static dev.redflag.report.json.JsonMembers.optional;
 import static dev.redflag.report.json.JsonMembers.required;
 import static dev.redflag.report.json.JsonMembers.strings;
+import static dev.redflag.report.json.JsonMembers.text;
+import static dev.redflag.report.json.JsonMembers.writeAll;
 
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
@@ -24,27 +26,17 @@ import org.jspecify.annotations.Nullable;
 public final class ScanJson {
   private ScanJson() {}
 
-  /** Returns a JSON object that has only these keys. */
-  public static String toText(Scan scan) {
-    return EmbeddedJson.toText(out -> write(out, scan));
-  }
-
-  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
-  public static @Nullable Scan ofText(String text) {
-    return EmbeddedJson.ofText(text, ScanJson::read);
-  }
-
-  static void write(JsonWriter out, @Nullable Scan scan) throws IOException {
+  public static void write(JsonWriter out, @Nullable Scan scan) throws IOException {
     if (scan == null) {
       return;
     }
     out.name("scan").beginObject().name("classes").value(scan.classes());
-    JsonReport.strings(out.name("skipped"), scan.skipped());
-    JsonReport.strings(out.name("limited"), scan.limited());
+    writeAll(out, "skipped", scan.skipped());
+    writeAll(out, "limited", scan.limited());
     out.endObject().name("candidates").beginArray();
     for (Candidate c : scan.candidates()) {
       out.beginObject().name("id").value(c.id()).name("variable").value(c.variable());
-      JsonReport.strings(out.name("sharedThrough"), c.sharedThrough());
+      writeAll(out, "sharedThrough", c.sharedThrough());
       out.name("object").value(c.object()).name("threadSafe").value(c.undeclaredClass());
       out.name("class").value(c.pattern().key()).name("score").value(c.score());
       out.name("likely")
@@ -59,8 +51,8 @@ public final class ScanJson {
       out.name("accesses").beginArray();
       for (Candidate.Use access : c.accesses()) {
         out.beginObject().name("kind").value(access.isWrite() ? "write" : "read");
-        JsonReport.strings(out.name("locks"), access.locks());
-        JsonReport.strings(out.name("stack"), access.stack());
+        writeAll(out, "locks", access.locks());
+        writeAll(out, "stack", access.stack());
         out.name("operation").value(access.operation());
         out.name("startedAt").value(access.startedAt()).name("table").value(access.table());
         out.name("staticEntry").value(access.isEntryStatic()).endObject();
@@ -70,7 +62,7 @@ public final class ScanJson {
     out.endArray();
   }
 
-  static @Nullable Scan read(JsonObject root) {
+  public static @Nullable Scan read(JsonObject root) {
     if (!root.has("scan")) {
       return null;
     }
@@ -88,14 +80,14 @@ public final class ScanJson {
       throw new IllegalArgumentException("a candidate needs two accesses");
     }
     return new Candidate(
-        required(o, "variable").getAsString(),
+        text(o, "variable"),
         optional(o, "object"),
         strings(o, "sharedThrough"),
         optional(o, "threadSafe"),
-        RaceClass.ofKey(required(o, "class").getAsString()),
+        RaceClass.ofKey(text(o, "class")),
         required(o, "score").getAsInt(),
-        required(o, "reason").getAsString(),
-        required(o, "fix").getAsString(),
+        text(o, "reason"),
+        text(o, "fix"),
         access(accesses.get(0)),
         access(accesses.get(1)),
         optional(o, "suppression"),

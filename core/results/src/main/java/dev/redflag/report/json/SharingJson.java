@@ -4,6 +4,7 @@ import static dev.redflag.report.json.JsonMembers.objects;
 import static dev.redflag.report.json.JsonMembers.optional;
 import static dev.redflag.report.json.JsonMembers.optionalStrings;
 import static dev.redflag.report.json.JsonMembers.required;
+import static dev.redflag.report.json.JsonMembers.text;
 
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
@@ -22,17 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharingJson {
   private SharingJson() {}
 
-  /** Returns a JSON object that has only these keys. */
-  public static String toText(Sharing sharing) {
-    return EmbeddedJson.toText(out -> write(out, sharing));
-  }
-
-  /** Reads what {@link #toText} wrote, and returns null if it is damaged. */
-  public static @Nullable Sharing ofText(String text) {
-    return EmbeddedJson.ofText(text, SharingJson::read);
-  }
-
-  static void write(JsonWriter out, @Nullable Sharing sharing) throws IOException {
+  public static void write(JsonWriter out, @Nullable Sharing sharing) throws IOException {
     if (sharing == null) {
       return;
     }
@@ -41,18 +32,14 @@ public final class SharingJson {
     out.name("total").value(sharing.tests()).name("concurrent").value(sharing.concurrentTests());
     out.name("sharing").value(sharing.sharingTests());
     out.endObject();
-    if (sharing.unknown() != null) {
-      out.name("unknown").value(sharing.unknown());
-    }
+    JsonMembers.writeIfPresent(out, "unknown", sharing.unknown());
     out.name("classes").beginArray();
     for (ProjectClass type : sharing.classes()) {
       out.beginObject().name("class").value(type.name());
       out.name("synchronizes").value(type.synchronizes()).name("shared").value(type.shared());
       out.name("location").value(type.location());
-      JsonReport.strings(out.name("tests"), type.tests());
-      if (!type.sharedState().isEmpty()) {
-        JsonReport.strings(out.name("sharedState"), type.sharedState());
-      }
+      JsonMembers.writeAll(out, "tests", type.tests());
+      JsonMembers.writeIfAny(out, "sharedState", type.sharedState());
       out.name("fields").beginArray();
       for (Map.Entry<String, Sharing.Use> field : type.fields().entrySet()) {
         out.beginObject().name("name").value(field.getKey());
@@ -63,7 +50,7 @@ public final class SharingJson {
     out.endArray().endObject();
   }
 
-  static @Nullable Sharing read(JsonObject root) {
+  public static @Nullable Sharing read(JsonObject root) {
     if (!root.has("sharing")) {
       return null;
     }
@@ -81,11 +68,11 @@ public final class SharingJson {
   private static ProjectClass classOf(JsonObject type) {
     Map<String, Sharing.Use> fields = new LinkedHashMap<>();
     for (JsonObject field : objects(type, "fields")) {
-      String use = required(field, "use").getAsString().toUpperCase(Locale.ROOT).replace('-', '_');
-      fields.put(required(field, "name").getAsString(), Sharing.Use.valueOf(use));
+      String use = text(field, "use").toUpperCase(Locale.ROOT).replace('-', '_');
+      fields.put(text(field, "name"), Sharing.Use.valueOf(use));
     }
     return new ProjectClass(
-        required(type, "class").getAsString(),
+        text(type, "class"),
         required(type, "synchronizes").getAsBoolean(),
         required(type, "shared").getAsBoolean(),
         fields,

@@ -1,6 +1,7 @@
 package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
@@ -77,7 +78,7 @@ public final class RowText {
       out.append(shortNames(rehearsals.unfinished(), "^[^#]*\\.") + ".");
     }
     rehearsals.notRehearsed().stream()
-        .collect(Collectors.groupingBy(Rehearsals.Entry::reason, TreeMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(Remark::reason, TreeMap::new, Collectors.toList()))
         .forEach(
             (reason, methods) ->
                 out.append(" Not rehearsed, because " + reason + ": ")
@@ -85,7 +86,7 @@ public final class RowText {
     return Printable.of(out.toString());
   }
 
-  private static String shortNames(List<Rehearsals.Entry> entries, String packageName) {
+  private static String shortNames(List<Remark> entries, String packageName) {
     return FirstNames.of(
         entries.stream().map(entry -> entry.name().replaceFirst(packageName, "")).toList());
   }

@@ -1,6 +1,7 @@
 package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Twinning;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
@@ -34,7 +35,7 @@ public final class TwinsText {
       out.append(" Skipped " + unfinished + " that threw or blocked, or ran too long.");
     }
     Map<String, Set<String>> byReason = new TreeMap<>();
-    for (Twinning.Entry test : twins.notTwinned()) {
+    for (Remark test : twins.notTwinned()) {
       byReason
           .computeIfAbsent(test.reason(), reason -> new LinkedHashSet<>())
           .add(withoutPackage(test.name()));

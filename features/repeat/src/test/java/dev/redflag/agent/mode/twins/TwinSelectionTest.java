@@ -9,7 +9,7 @@ import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.TwinOptions;
-import dev.redflag.analysis.run.Twinning;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.instrument.config.NamePattern;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,7 @@ class TwinSelectionTest {
     assertThat(decide(selection(true, Base.class.getName()), "sells", null))
         .isEqualTo(Mode.LENIENT);
     assertThat(log.summary().notTwinned())
-        .extracting(Twinning.Entry::reason)
+        .extracting(Remark::reason)
         .containsExactly(
             "it is excluded",
             "it is excluded",

@@ -4,6 +4,7 @@ import dev.redflag.agent.mode.twins.roots.Ruling;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Twinning;
 import java.util.ArrayList;
@@ -23,9 +24,9 @@ public final class TwinLog {
 
   private final boolean all;
   private final boolean verbose;
-  private final List<Twinning.Entry> unfinished = new ArrayList<>();
+  private final List<Remark> unfinished = new ArrayList<>();
   private final List<String> failedAssertions = new ArrayList<>();
-  private final List<Twinning.Entry> notTwinned = new ArrayList<>();
+  private final List<Remark> notTwinned = new ArrayList<>();
   private final Map<String, Set<Ruling>> dropped = new LinkedHashMap<>();
   private final Map<String, Integer> unshared = new TreeMap<>();
 
@@ -73,7 +74,7 @@ public final class TwinLog {
 
   /** Counts a test that did not run in two threads at once. */
   public synchronized void addNotTwinned(String test, String reason) {
-    notTwinned.add(new Twinning.Entry(test, reason));
+    notTwinned.add(new Remark(test, reason));
     if (verbose) {
       StandardError.say(Printable.of(test + " is not twinned, because " + reason + "."));
     }
@@ -81,10 +82,9 @@ public final class TwinLog {
 
   /** Notes a failure that is reported as a skip, and returns the message of that skip. */
   public String addUnfinished(String test, Throwable failure) {
-    String reason = String.valueOf(failure).strip().replaceAll("\\s+", " ");
-    String shown = reason.length() <= 300 ? reason : reason.substring(0, 300) + "...";
+    String shown = Remark.reasonOf(failure);
     synchronized (this) {
-      unfinished.add(new Twinning.Entry(test, shown));
+      unfinished.add(new Remark(test, shown));
       if (TwinFailures.isAssertion(failure) && overlapped.contains(test)) {
         failedAssertions.add(test);
       }
@@ -109,10 +109,9 @@ public final class TwinLog {
 
   /** Returns the results so far, or null if no test was to run as twins. */
   public synchronized @Nullable Twinning summary() {
-    List<Twinning.Entry> races = new ArrayList<>();
+    List<Remark> races = new ArrayList<>();
     dropped.forEach(
-        (variable, drops) ->
-            drops.forEach(drop -> races.add(new Twinning.Entry(variable, drop.reason()))));
+        (variable, drops) -> drops.forEach(drop -> races.add(new Remark(variable, drop.reason()))));
     List<String> likely =
         unshared.entrySet().stream()
             .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())

@@ -1,0 +1,20 @@
+package dev.redflag.analysis.finding;
+
+import org.jspecify.annotations.NullMarked;
+
+/** A test, a method or a variable, and a clause that says why a report lists it. */
+@NullMarked
+public record Remark(String name, String reason) {
+  private static final int MAX_REASON = 300;
+
+  public Remark {
+    name = Printable.wellFormed(name);
+    reason = Printable.wellFormed(reason);
+  }
+
+  /** Returns a failure as a reason: one line of limited length. */
+  public static String reasonOf(Throwable failure) {
+    String reason = String.valueOf(failure).strip().replaceAll("\\s+", " ");
+    return reason.length() <= MAX_REASON ? reason : reason.substring(0, MAX_REASON) + "...";
+  }
+}
