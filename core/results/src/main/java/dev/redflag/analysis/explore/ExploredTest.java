@@ -1,6 +1,6 @@
 package dev.redflag.analysis.explore;
 
-import java.util.Locale;
+import dev.redflag.text.Keyed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,17 +42,12 @@ public record ExploredTest(
   public static final String NONE_ENDED = "no schedule ended within its limits";
 
   /** Why a search stopped. If several searches are added up, the first kind counts. */
-  public enum Stopped {
+  public enum Stopped implements Keyed {
     FAILURE,
     TIME,
     SCHEDULES,
     NOTHING_NEW,
-    NOT_EXPLORED;
-
-    /** Returns the name of this kind in files. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NOT_EXPLORED
   }
 
   /** Returns the entry of a test that has run no schedule. */

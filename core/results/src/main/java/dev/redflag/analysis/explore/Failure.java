@@ -4,8 +4,8 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.Result;
+import dev.redflag.text.Keyed;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,31 +67,21 @@ public record Failure(
   }
 
   /** How a schedule failed. */
-  public enum Kind {
+  public enum Kind implements Keyed {
     /** A thread did not catch an exception, or the test failed. */
     EXCEPTION,
     /** The program exited with a status other than 0. */
     EXIT,
     /** Some threads would never have finished. */
-    HANG;
-
-    /** Returns the name of this kind in files. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    HANG
   }
 
   /** What a failure may need besides an order of threads. */
-  public enum Need {
+  public enum Need implements Keyed {
     STALL,
     SPURIOUS_WAKEUP,
     EARLY_TIMEOUT,
-    STALE_READ;
-
-    /** Returns the name of this need in files. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    STALE_READ
   }
 
   public Failure {
@@ -124,23 +114,7 @@ public record Failure(
 
   /** Returns this failure with other names. */
   public Failure withNames(Names other) {
-    return new Failure(
-        id,
-        kind,
-        test,
-        message,
-        location,
-        details,
-        schedule,
-        replayable,
-        steps,
-        output,
-        suppression,
-        needs,
-        notes,
-        suspected,
-        other,
-        margin);
+    return with(schedule, replayable, suppression, notes, suspected, other);
   }
 
   /** Returns this failure with the name that its test's framework shows. */
@@ -160,50 +134,28 @@ public record Failure(
 
   @Override
   public Failure withSuppression(@Nullable String other) {
-    return new Failure(
-        id,
-        kind,
-        test,
-        message,
-        location,
-        details,
-        schedule,
-        replayable,
-        steps,
-        output,
-        other,
-        needs,
-        notes,
-        suspected,
-        names,
-        margin);
+    return with(schedule, replayable, other, notes, suspected, names);
   }
 
   /** Returns this failure with its schedule file. */
   public Failure withSchedule(@Nullable String file, boolean reproduces) {
     boolean usable = reproduces && file != null;
-    return new Failure(
-        id,
-        kind,
-        test,
-        message,
-        location,
-        details,
-        file,
-        usable,
-        steps,
-        output,
-        suppression,
-        needs,
-        notes,
-        suspected,
-        names,
-        margin);
+    return with(file, usable, suppression, notes, suspected, names);
   }
 
   /** Returns this failure as one that does not fail the run, with a sentence that says why. */
   public Failure asSuspected(String why) {
     List<String> more = Stream.concat(notes.stream(), Stream.of(why)).toList();
+    return with(schedule, replayable, suppression, more, true, names);
+  }
+
+  private Failure with(
+      @Nullable String schedule,
+      boolean replayable,
+      @Nullable String suppression,
+      List<String> notes,
+      boolean suspected,
+      Names names) {
     return new Failure(
         id,
         kind,
@@ -217,8 +169,8 @@ public record Failure(
         output,
         suppression,
         needs,
-        more,
-        true,
+        notes,
+        suspected,
         names,
         margin);
   }

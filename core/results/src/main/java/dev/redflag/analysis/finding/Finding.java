@@ -1,5 +1,6 @@
 package dev.redflag.analysis.finding;
 
+import dev.redflag.text.Keyed;
 import java.util.Comparator;
 import java.util.List;
 
@@ -48,7 +49,7 @@ public record Finding(
   public static final String BASELINE = "baseline";
 
   /** What the variable is. */
-  public enum Kind {
+  public enum Kind implements Keyed {
     FIELD,
     STATIC,
     ARRAY,
@@ -75,7 +76,7 @@ public record Finding(
   }
 
   /** How sure the detector is. */
-  public enum Confidence {
+  public enum Confidence implements Keyed {
     /** Happens-before proves the race. */
     PROVED,
     /** The accesses share no lock, but may be ordered otherwise. */

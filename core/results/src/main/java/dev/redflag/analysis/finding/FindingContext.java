@@ -1,7 +1,7 @@
 package dev.redflag.analysis.finding;
 
+import dev.redflag.text.Keyed;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -58,16 +58,11 @@ public record FindingContext(
   private static final int MAX_TESTS = 100;
 
   /** Who has to fix a race. */
-  public enum Origin {
+  public enum Origin implements Keyed {
     /** The race is in the project's code, or on a non-thread-safe object that it shares. */
     PROJECT,
     /** The race is inside a library that is meant to be thread-safe. */
     DEPENDENCY;
-
-    /** Returns the name of this origin in reports. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Returns the origin with this name. An unknown name stands for the project. */
     public static Origin ofKey(@Nullable String key) {
@@ -103,88 +98,42 @@ public record FindingContext(
     }
     TreeSet<String> all = new TreeSet<>(tests);
     all.addAll(more);
-    return new FindingContext(
-        origin,
-        jar,
-        module,
-        List.copyOf(all),
-        object,
-        doubt,
-        evidence,
-        inTestCode,
-        fix,
-        sharedThrough,
-        sharedField);
+    return with(List.copyOf(all), doubt, evidence, inTestCode, fix);
   }
 
   /** Returns this context with other names for its tests. */
   public FindingContext withTestNames(UnaryOperator<String> names) {
-    return new FindingContext(
-        origin,
-        jar,
-        module,
-        tests.stream().map(names).toList(),
-        object,
-        doubt,
-        evidence,
-        inTestCode,
-        fix,
-        sharedThrough,
-        sharedField);
+    return with(tests.stream().map(names).toList(), doubt, evidence, inTestCode, fix);
   }
 
   /** Returns this context with another doubt. */
   public FindingContext withDoubt(@Nullable String newDoubt) {
-    return new FindingContext(
-        origin,
-        jar,
-        module,
-        tests,
-        object,
-        newDoubt,
-        evidence,
-        inTestCode,
-        fix,
-        sharedThrough,
-        sharedField);
+    return with(tests, newDoubt, evidence, inTestCode, fix);
   }
 
   /** Returns this context with other evidence. */
   public FindingContext withEvidence(@Nullable Evidence newEvidence) {
-    return new FindingContext(
-        origin,
-        jar,
-        module,
-        tests,
-        object,
-        doubt,
-        newEvidence,
-        inTestCode,
-        fix,
-        sharedThrough,
-        sharedField);
+    return with(tests, doubt, newEvidence, inTestCode, fix);
   }
 
   /** Returns this context for a finding that does or does not lie wholly in test code. */
   public FindingContext withTestCode(boolean test) {
-    return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, test, fix, sharedThrough, sharedField);
+    return with(tests, doubt, evidence, test, fix);
   }
 
   /** Returns this context with another fix. */
   public FindingContext withFix(@Nullable String newFix) {
+    return with(tests, doubt, evidence, inTestCode, newFix);
+  }
+
+  private FindingContext with(
+      List<String> tests,
+      @Nullable String doubt,
+      @Nullable Evidence evidence,
+      boolean test,
+      @Nullable String fix) {
     return new FindingContext(
-        origin,
-        jar,
-        module,
-        tests,
-        object,
-        doubt,
-        evidence,
-        inTestCode,
-        newFix,
-        sharedThrough,
-        sharedField);
+        origin, jar, module, tests, object, doubt, evidence, test, fix, sharedThrough, sharedField);
   }
 
   /**

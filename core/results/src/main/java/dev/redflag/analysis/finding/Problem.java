@@ -2,6 +2,7 @@ package dev.redflag.analysis.finding;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,11 +14,7 @@ public final class Problem {
 
   /** The id of a finding's problem, the same in every run and however lines shift. */
   public static String of(Finding f) {
-    String one = NormalizedNames.place(f.current());
-    String other = NormalizedNames.place(f.earlier());
-    boolean ordered = one.compareTo(other) <= 0;
-    return FindingId.hash(
-        NormalizedNames.className(owner(f)), ordered ? one : other, ordered ? other : one);
+    return hashWithMethods(FindingNames.declaringClass(f), f);
   }
 
   /**
@@ -26,18 +23,12 @@ public final class Problem {
    * methods.
    */
   public static String fingerprint(Finding f) {
-    String one = NormalizedNames.place(f.current());
-    String other = NormalizedNames.place(f.earlier());
-    boolean ordered = one.compareTo(other) <= 0;
-    return FindingId.hash(
-        NormalizedNames.className(f.variable()), ordered ? one : other, ordered ? other : one);
+    return hashWithMethods(f.variable(), f);
   }
 
-  private static String owner(Finding f) {
-    return switch (f.kind()) {
-      case FIELD, STATIC -> f.variable().substring(0, Math.max(0, f.variable().lastIndexOf('.')));
-      case ARRAY, OBJECT, DEADLOCK, ATOMICITY -> f.variable();
-    };
+  private static String hashWithMethods(String subject, Finding f) {
+    List<String> names = FindingNames.raceNames(f);
+    return FindingId.hash(NormalizedNames.className(subject), names.get(1), names.get(2));
   }
 
   /** How many findings each problem has. */

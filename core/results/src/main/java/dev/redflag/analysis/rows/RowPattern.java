@@ -1,9 +1,9 @@
 package dev.redflag.analysis.rows;
 
-import java.util.Locale;
+import dev.redflag.text.Keyed;
 
 /** How two overlapping calls differ from two calls in turn. */
-public enum RowPattern {
+public enum RowPattern implements Keyed {
   EXTRA_ROW(
       "both calls check the data before either has inserted its row",
       "add a unique constraint and handle its violation. If the rule is a limit, first lock the"
@@ -31,20 +31,6 @@ public enum RowPattern {
   RowPattern(String sentence, String fix) {
     this.sentence = sentence;
     this.fix = fix;
-  }
-
-  /** Returns the name of this pattern in files. */
-  public String key() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /**
-   * Returns the pattern with this name in files.
-   *
-   * @throws IllegalArgumentException if there is none
-   */
-  public static RowPattern ofKey(String key) {
-    return valueOf(key.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
   /** Returns what goes wrong, as a clause. */

@@ -1,9 +1,9 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.text.Keyed;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,7 +42,7 @@ public record Notice(Kind kind, String text) {
   }
 
   /** How a notice affects the result of a run. */
-  public enum Kind {
+  public enum Kind implements Keyed {
     /** The result stands. */
     WARNING,
     /**
@@ -63,11 +63,6 @@ public record Notice(Kind kind, String text) {
     NOTHING_CHECKED,
     /** A finding may have been lost, so the run cannot pass. The status is 70. */
     INCOMPLETE;
-
-    /** Returns the name of this kind in files. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
 
     /** Returns the kind with this name in files. An unknown name stands for a warning. */
     public static Kind ofKey(String key) {

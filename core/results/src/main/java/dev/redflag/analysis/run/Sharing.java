@@ -1,10 +1,10 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.text.Keyed;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -31,16 +31,11 @@ public record Sharing(
   private static final int MAX_TESTS = 20;
 
   /** How threads have used a field. If several apply, the last one counts. */
-  public enum Use {
+  public enum Use implements Keyed {
     ONE_THREAD,
     READ_ONLY,
     ORDERED,
-    RACED;
-
-    /** Returns the name of this use in files. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    RACED
   }
 
   /**

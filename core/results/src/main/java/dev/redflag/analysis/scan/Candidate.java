@@ -130,6 +130,10 @@ public record Candidate(
 
   /** Returns this candidate with another suppression and proof. */
   public Candidate withStatus(@Nullable String newSuppression, @Nullable String finding) {
+    return with(fix, newSuppression, finding);
+  }
+
+  private Candidate with(String fix, @Nullable String newSuppression, @Nullable String finding) {
     return new Candidate(
         variable,
         object,
@@ -150,20 +154,7 @@ public record Candidate(
   Candidate withProof(@Nullable Finding finding) {
     return finding == null
         ? withStatus(suppression, null)
-        : new Candidate(
-            variable,
-            object,
-            sharedThrough,
-            undeclaredClass,
-            pattern,
-            score,
-            reason,
-            Advice.of(finding),
-            write,
-            other,
-            suppression,
-            finding.id(),
-            traits);
+        : with(Advice.of(finding), suppression, finding.id());
   }
 
   /**

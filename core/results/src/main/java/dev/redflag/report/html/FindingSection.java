@@ -65,7 +65,7 @@ final class FindingSection {
     boolean ofProject = f.context().origin() == Origin.PROJECT;
     tag("", ofProject ? "project" : "dependency " + f.context().jar());
     tag("", f.raceClass().key());
-    tag("", f.confidence().name().toLowerCase(Locale.ROOT));
+    tag("", f.confidence().key());
     tag("", Plural.of(group.count(), "time"));
     tag(f.suppressed() || !ofProject ? "" : " open", state);
     html.markup("</summary>\n");

@@ -18,11 +18,11 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.text.Keyed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -136,14 +136,14 @@ public final class ExplorationJson {
   }
 
   private static ExploredTest test(JsonObject o) {
-    String stopped = text(o, "stopped");
+
     return new ExploredTest(
         text(o, "test"),
         required(o, "schedules").getAsLong(),
         required(o, "distinct").getAsLong(),
         required(o, "uncontrolled").getAsLong(),
         required(o, "millis").getAsLong(),
-        ExploredTest.Stopped.valueOf(stopped.toUpperCase(Locale.ROOT).replace('-', '_')),
+        Keyed.parse(ExploredTest.Stopped.class, text(o, "stopped")),
         optional(o, "reason"),
         optional(o, "outside"),
         optional(o, "displayName"));
@@ -166,7 +166,7 @@ public final class ExplorationJson {
     }
     return new Failure(
         text(o, "id"),
-        Failure.Kind.valueOf(text(o, "kind").toUpperCase(Locale.ROOT)),
+        Keyed.parse(Failure.Kind.class, text(o, "kind")),
         optional(o, "test"),
         text(o, "message"),
         text(o, "location"),

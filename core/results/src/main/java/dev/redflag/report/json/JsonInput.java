@@ -20,13 +20,13 @@ import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.text.Keyed;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Reads a run that {@link JsonReport} wrote, this version's or an older one's of the same schema.
@@ -77,9 +77,9 @@ public final class JsonInput {
     return new Finding(
         text(o, "id"),
         text(o, "variable"),
-        Kind.valueOf(upper(text(o, "kind"))),
+        Keyed.parse(Kind.class, text(o, "kind")),
         o.has("index") ? o.get("index").getAsInt() : -1,
-        Confidence.valueOf(upper(text(o, "confidence"))),
+        Keyed.parse(Confidence.class, text(o, "confidence")),
         o.has("level") ? o.get("level").getAsInt() : 0,
         textIfPresent(o, "accuracy"),
         RaceClass.ofKey(text(o, "class")),
@@ -132,9 +132,5 @@ public final class JsonInput {
             ? new FastCoverage(o.get("retiredSites").getAsLong(), o.get("rearmings").getAsLong())
             : null,
         null);
-  }
-
-  private static String upper(String name) {
-    return name.toUpperCase(Locale.ROOT);
   }
 }

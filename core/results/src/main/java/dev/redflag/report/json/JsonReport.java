@@ -20,7 +20,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 
 /** Writes a run as JSON. */
 public final class JsonReport {
@@ -90,11 +89,11 @@ public final class JsonReport {
     out.beginObject();
     out.name("id").value(finding.id());
     out.name("variable").value(finding.variable());
-    out.name("kind").value(lower(finding.kind()));
+    out.name("kind").value(finding.kind().key());
     if (finding.index() >= 0) {
       out.name("index").value(finding.index());
     }
-    out.name("confidence").value(lower(finding.confidence()));
+    out.name("confidence").value(finding.confidence().key());
     if (finding.accuracy() != null) {
       out.name("level").value(finding.level());
       out.name("accuracy").value(finding.accuracy());
@@ -185,9 +184,5 @@ public final class JsonReport {
       out.name("rearmings").value(coverage.fast().rearmings());
     }
     out.endObject();
-  }
-
-  private static String lower(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -12,6 +12,7 @@ import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.text.Keyed;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ public final class RowsJson {
     return new RowRace(
         text(o, "method"),
         text(o, "table"),
-        RowPattern.ofKey(text(o, "class")),
+        Keyed.parse(RowPattern.class, text(o, "class")),
         text(o, "test"),
         text(o, "difference"),
         objects(o, "steps").stream()

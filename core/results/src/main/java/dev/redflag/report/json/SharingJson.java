@@ -10,9 +10,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
+import dev.redflag.text.Keyed;
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -68,8 +68,8 @@ public final class SharingJson {
   private static ProjectClass classOf(JsonObject type) {
     Map<String, Sharing.Use> fields = new LinkedHashMap<>();
     for (JsonObject field : objects(type, "fields")) {
-      String use = text(field, "use").toUpperCase(Locale.ROOT).replace('-', '_');
-      fields.put(text(field, "name"), Sharing.Use.valueOf(use));
+
+      fields.put(text(field, "name"), Keyed.parse(Sharing.Use.class, text(field, "use")));
     }
     return new ProjectClass(
         text(type, "class"),

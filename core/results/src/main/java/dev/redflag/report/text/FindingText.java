@@ -171,7 +171,7 @@ public final class FindingText {
   }
 
   private String confidence() {
-    return finding.confidence().name().toLowerCase(Locale.ROOT);
+    return finding.confidence().key();
   }
 
   private void steps() {
