@@ -21,9 +21,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -109,20 +106,9 @@ public final class HeldObjects {
   private static Map<Position, HeldCall> callsIn(byte[] classFile) {
     Map<Position, HeldCall> calls = new HashMap<>();
     RecordedMethod.Reader reader = new RecordedMethod.Reader(classFile);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
-              @Override
-              public void visitEnd() {
-                addCalls(reader.getClassName(), this, calls);
-              }
-            };
-          }
-        },
-        ClassReader.SKIP_FRAMES);
+    for (RecordedMethod method : reader.methods(ClassReader.SKIP_FRAMES)) {
+      addCalls(reader.getClassName(), method, calls);
+    }
     return calls;
   }
 

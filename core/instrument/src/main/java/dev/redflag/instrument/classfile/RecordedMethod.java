@@ -56,6 +56,11 @@ public class RecordedMethod extends MethodNode {
       return tree;
     }
 
+    /** Decodes all methods of the class. */
+    public List<RecordedMethod> methods(int flags) {
+      return decode(null, flags).methods.stream().map(RecordedMethod.class::cast).toList();
+    }
+
     @Override
     protected void readBytecodeInstructionOffset(int bytecodeOffset) {
       index = bytecodeOffset;

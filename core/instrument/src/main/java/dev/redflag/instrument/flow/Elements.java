@@ -1,10 +1,15 @@
 package dev.redflag.instrument.flow;
 
+import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Instructions that access an element of an array, by their opcodes. */
 public final class Elements {
+  /** The kinds of arrays, in the order of their opcodes. The JVM treats booleans as bytes. */
+  public static final List<String> ARRAYS =
+      List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
+
   private Elements() {}
 
   public static boolean isLoad(int opcode) {

@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.LineNumberNode;
 
 /**
  * The classes of a program that {@code java} runs from its source file: compiled by the compiler of
@@ -72,66 +71,27 @@ final class CompiledSource implements AutoCloseable {
     return launcher.resolveSibling("javac" + suffix).toString();
   }
 
-  /** A class of the file's, as far as it says whether it is the main class. */
-  private static final class Head extends ClassVisitor {
-    private String name = "";
-    private boolean nested;
-
-    /** The first line of the main method; none where there is no such method. */
-    private int line = Integer.MAX_VALUE;
-
-    Head() {
-      super(Opcodes.ASM9);
-    }
-
-    @Override
-    public void visit(
-        int version, int access, String own, String signature, String base, String[] interfaces) {
-      name = own;
-    }
-
-    @Override
-    public void visitInnerClass(String inner, String outer, String simple, int access) {
-      nested |= inner.equals(name);
-    }
-
-    @Override
-    public @Nullable MethodVisitor visitMethod(
-        int access, String method, String descriptor, String signature, String[] exceptions) {
-      if (!method.equals(MAIN)) {
-        return null;
-      }
-      return new MethodVisitor(Opcodes.ASM9) {
-        @Override
-        public void visitLineNumber(int number, Label start) {
-          line = Math.min(line, number);
-        }
-      };
-    }
-  }
-
   private @Nullable String main() throws IOException {
+    TreeMap<Integer, String> byLine = new TreeMap<>();
     try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .filter(file -> file.toString().endsWith(".class"))
-          .map(CompiledSource::head)
-          .filter(head -> !head.nested && head.line < Integer.MAX_VALUE)
-          .min(Comparator.comparingInt(head -> head.line))
-          .map(head -> head.name.replace('/', '.'))
-          .orElse(null);
+      for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+        ClassNode type = new ClassNode();
+        new ClassReader(Files.readAllBytes(file)).accept(type, ClassReader.SKIP_FRAMES);
+        if (type.innerClasses.stream().noneMatch(inner -> inner.name.equals(type.name))) {
+          linesOfMain(type).forEach(line -> byLine.putIfAbsent(line, type.name.replace('/', '.')));
+        }
+      }
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+    return byLine.isEmpty() ? null : byLine.firstEntry().getValue();
   }
 
-  private static Head head(Path file) {
-    Head head = new Head();
-    try {
-      new ClassReader(Files.readAllBytes(file)).accept(head, ClassReader.SKIP_FRAMES);
-      return head;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static Stream<Integer> linesOfMain(ClassNode type) {
+    return type.methods.stream()
+        .filter(method -> method.name.equals(MAIN))
+        .flatMap(method -> Stream.of(method.instructions.toArray()))
+        .flatMap(insn -> insn instanceof LineNumberNode n ? Stream.of(n.line) : Stream.empty());
   }
 
   /** Deletes them. */

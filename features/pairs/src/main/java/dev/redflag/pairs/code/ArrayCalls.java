@@ -1,9 +1,11 @@
 package dev.redflag.pairs.code;
 
 import dev.redflag.happensbefore.JdkFact;
+import dev.redflag.instrument.flow.Elements;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
@@ -13,8 +15,7 @@ import org.objectweb.asm.Type;
  */
 public final class ArrayCalls {
   /** All kinds of arrays, as variables. */
-  public static final List<String> ALL =
-      List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
+  public static final List<String> ALL = Elements.ARRAYS;
 
   private ArrayCalls() {}
 
@@ -70,16 +71,7 @@ public final class ArrayCalls {
   }
 
   private static String kind(Type array) {
-    String element = array.getDescriptor().substring(1);
-    return switch (element.charAt(0)) {
-      case 'I' -> "int[]";
-      case 'J' -> "long[]";
-      case 'F' -> "float[]";
-      case 'D' -> "double[]";
-      case 'B', 'Z' -> "byte[]";
-      case 'C' -> "char[]";
-      case 'S' -> "short[]";
-      default -> "Object[]";
-    };
+    Type element = Type.getType(array.getDescriptor().substring(1));
+    return ALL.get(element.getOpcode(Opcodes.IALOAD) - Opcodes.IALOAD);
   }
 }

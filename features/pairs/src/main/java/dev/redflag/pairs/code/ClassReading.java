@@ -8,23 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ConstantDynamic;
-import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Handle;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Makes a {@link ClassCode} of a class file. */
-final class ClassReading extends ClassVisitor {
+final class ClassReading {
   private static final String TO_STRING = "()Ljava/lang/String;";
 
   private static final MethodCode.Call TEXT_OF_OBJECT =
@@ -34,16 +33,7 @@ final class ClassReading extends ClassVisitor {
           "valueOf",
           "(Ljava/lang/Object;)Ljava/lang/String;");
 
-  private final RecordedMethod.Reader reader;
-  private final boolean program;
-  private ClassCode made;
-  private String file;
-
-  private ClassReading(RecordedMethod.Reader reader, boolean program) {
-    super(Opcodes.ASM9);
-    this.reader = reader;
-    this.program = program;
-  }
+  private ClassReading() {}
 
   /**
    * Reads a class.
@@ -52,50 +42,22 @@ final class ClassReading extends ClassVisitor {
    * @throws IllegalArgumentException where it is of a version that is not known, or damaged
    */
   static ClassCode read(byte[] bytes, boolean program) {
-    RecordedMethod.Reader reader = new RecordedMethod.Reader(bytes);
-    ClassReading reading = new ClassReading(reader, program);
-    reader.accept(reading, program ? 0 : ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-    return reading.made;
-  }
-
-  @Override
-  public void visit(
-      int version,
-      int access,
-      String name,
-      String signature,
-      String superName,
-      String[] interfaces) {
-    made = new ClassCode(name, superName, List.of(interfaces), access, program);
-  }
-
-  @Override
-  public void visitSource(String source, String debug) {
-    file = source;
-  }
-
-  @Override
-  public FieldVisitor visitField(
-      int access, String name, String descriptor, String signature, Object value) {
-    made.add(new FieldCode(made, name, descriptor, access));
-    return null;
-  }
-
-  @Override
-  public MethodVisitor visitMethod(
-      int access, String name, String descriptor, String signature, String[] exceptions) {
-    MethodCode method = new MethodCode(made, name, descriptor, access);
-    method.file = file;
-    made.add(method);
-    if (!program) {
-      return null;
-    }
-    return new RecordedMethod(reader, access, name, descriptor, signature, exceptions) {
-      @Override
-      public void visitEnd() {
-        note(this, method);
+    int flags = program ? 0 : ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG;
+    ClassNode type = new RecordedMethod.Reader(bytes).decode(null, flags);
+    ClassCode made =
+        new ClassCode(
+            type.name, type.superName, List.copyOf(type.interfaces), type.access, program);
+    type.fields.forEach(
+        field -> made.add(new FieldCode(made, field.name, field.desc, field.access)));
+    for (MethodNode read : type.methods) {
+      MethodCode method = new MethodCode(made, read.name, read.desc, read.access);
+      method.file = type.sourceFile;
+      made.add(method);
+      if (program) {
+        note((RecordedMethod) read, method);
       }
-    };
+    }
+    return made;
   }
 
   private static void note(RecordedMethod read, MethodCode method) {
@@ -178,9 +140,7 @@ final class ClassReading extends ClassVisitor {
       ObjectsCalls.Called by, int line, int index, Set<String> held, MethodCode method) {
     MethodCode.Call called =
         new MethodCode.Call(Opcodes.INVOKEVIRTUAL, by.type(), by.name(), by.descriptor());
-    if (JdkCalls.mayAccess(called)) {
-      method.callSites.add(new MethodCode.CallSite(called, line, index, false, held, true));
-    }
+    noteIndirect(called, line, index, held, method);
   }
 
   /** What a method reference calls is called by no instruction of the program. */
@@ -190,9 +150,7 @@ final class ClassReading extends ClassVisitor {
       MethodCode.Call called =
           new MethodCode.Call(
               opcode(handle.getTag()), handle.getOwner(), handle.getName(), handle.getDesc());
-      if (JdkCalls.mayAccess(called)) {
-        method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of(), true));
-      }
+      noteIndirect(called, line, index, Set.of(), method);
     }
   }
 
@@ -209,9 +167,7 @@ final class ClassReading extends ClassVisitor {
                 ? TEXT_OF_OBJECT
                 : new MethodCode.Call(
                     Opcodes.INVOKEVIRTUAL, type.getInternalName(), "toString", TO_STRING);
-        if (JdkCalls.mayAccess(called)) {
-          method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of(), true));
-        }
+        noteIndirect(called, line, index, Set.of(), method);
       }
     }
   }
@@ -233,10 +189,15 @@ final class ClassReading extends ClassVisitor {
         String type = Type.getType(getter.getDesc()).getInternalName();
         MethodCode.Call called =
             new MethodCode.Call(Opcodes.INVOKEVIRTUAL, type, dynamic.name, descriptor);
-        if (JdkCalls.mayAccess(called)) {
-          method.callSites.add(new MethodCode.CallSite(called, line, index, false, Set.of(), true));
-        }
+        noteIndirect(called, line, index, Set.of(), method);
       }
+    }
+  }
+
+  private static void noteIndirect(
+      MethodCode.Call called, int line, int index, Set<String> held, MethodCode method) {
+    if (JdkCalls.mayAccess(called)) {
+      method.callSites.add(new MethodCode.CallSite(called, line, index, false, held, true));
     }
   }
 

@@ -4,11 +4,11 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.happensbefore.JdkFact;
+import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.BitSet;
-import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -18,9 +18,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Inserts the points before the accesses, calls and backward jumps of an application method. */
 final class AccessPoints {
-  /** In the order of the array opcodes. */
-  static final List<String> ARRAYS =
-      List.of("int[]", "long[]", "float[]", "double[]", "Object[]", "byte[]", "char[]", "short[]");
 
   /**
    * Mockito runs these inside Object.equals, and so inside any JDK code, whatever locks it holds.
@@ -58,9 +55,9 @@ final class AccessPoints {
       } else if (insn instanceof MethodInsnNode call) {
         weaveCall(i, call);
       } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
-        weaveElement(i, Operation.READ, ARRAYS.get(opcode - Opcodes.IALOAD));
+        weaveElement(i, Operation.READ, Elements.ARRAYS.get(opcode - Opcodes.IALOAD));
       } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-        weaveElement(i, Operation.WRITE, ARRAYS.get(opcode - Opcodes.IASTORE));
+        weaveElement(i, Operation.WRITE, Elements.ARRAYS.get(opcode - Opcodes.IASTORE));
       }
     }
   }

@@ -125,7 +125,7 @@ final class MemoryAccesses {
 
   private void weaveElement(int index, int mode, int type) {
     AbstractInsnNode insn = code.original[index];
-    AbstractInsnNode[] report = report(index, mode, AccessPoints.ARRAYS.get(type));
+    AbstractInsnNode[] report = report(index, mode, Elements.ARRAYS.get(type));
     code.below(
         insn,
         Operands.aboveTarget(insn),
