@@ -1,7 +1,7 @@
 package dev.redflag.agent.context;
 
-import dev.redflag.instrument.flow.Instructions;
-import dev.redflag.instrument.flow.ValueSources;
+import dev.redflag.agent.context.ProgramCode.Operand;
+import dev.redflag.instrument.flow.Elements;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,8 +15,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * Finds the field from which one source line takes the array or object that it uses. The value is
@@ -41,15 +39,18 @@ final class HolderSearch {
 
   /** A field that holds an array or object. */
   record Holder(String className, String name, Type type, boolean isStatic) {
+    static Holder of(FieldInsnNode field) {
+      boolean isStatic = field.getOpcode() == Opcodes.GETSTATIC;
+      return new Holder(
+          field.owner.replace('/', '.'), field.name, Type.getType(field.desc), isStatic);
+    }
+
     String qualifiedName() {
       return className + "." + name;
     }
   }
 
-  /** An instruction on the line, with the analysis of its method. */
-  private record Use(AbstractInsnNode instruction, ValueSources sources) {}
-
-  private final List<Use> uses = new ArrayList<>();
+  private final List<Operand> uses;
 
   /**
    * Prepares a search.
@@ -57,36 +58,14 @@ final class HolderSearch {
    * @param code the class of the frame, or null if it cannot be read; then nothing is found
    */
   HolderSearch(@Nullable ClassNode code, StackTraceElement frame) {
-    if (code == null) {
-      return;
-    }
-    for (MethodNode method : code.methods) {
-      if (method.name.equals(frame.getMethodName())) {
-        addUses(code, method, frame.getLineNumber());
-      }
-    }
-  }
-
-  private void addUses(ClassNode code, MethodNode method, int wantedLine) {
-    List<AbstractInsnNode> onLine = Instructions.onLine(method, wantedLine);
-    if (onLine.isEmpty()) {
-      return;
-    }
-    try {
-      ValueSources sources = ValueSources.of(code.name, method);
-      onLine.stream()
-          .filter(insn -> sources.isReachable(method.instructions.indexOf(insn)))
-          .forEach(insn -> uses.add(new Use(insn, sources)));
-    } catch (AnalyzerException e) {
-      uses.clear(); // the finding does without a holder
-    }
+    uses = ProgramCode.onLine(code, frame).stream().filter(Operand::isReachable).toList();
   }
 
   /** Returns the field that holds the array whose element the line reads or writes. */
   @Nullable Holder ofElement(boolean write, String arrayType) {
     int first = write ? Opcodes.IASTORE : Opcodes.IALOAD;
     int opcode = first + elementKind(arrayType);
-    return only(use -> use.instruction().getOpcode() == opcode, use -> holders(use, write ? 2 : 1));
+    return only(use -> use.user().getOpcode() == opcode, use -> holders(use, write ? 2 : 1));
   }
 
   /** Returns the field that holds the receiver of the line's calls of a method. */
@@ -106,7 +85,7 @@ final class HolderSearch {
     return only(
         use -> isCall(use, method),
         use -> {
-          List<Integer> candidates = racingOperands(use, write, mayHold);
+          List<Integer> candidates = racingOperands((MethodInsnNode) use.user(), write, mayHold);
           List<Holder> all = new ArrayList<>();
           for (int depth : candidates) {
             List<Holder> found = holders(use, depth);
@@ -124,10 +103,6 @@ final class HolderSearch {
           }
           return all;
         });
-  }
-
-  private static List<Integer> racingOperands(Use call, boolean write, Predicate<Type> mayHold) {
-    return racingOperands((MethodInsnNode) call.instruction(), write, mayHold);
   }
 
   /** Returns the stack depths of the operands of a call that can be the racing object. */
@@ -159,9 +134,10 @@ final class HolderSearch {
   }
 
   /** Returns the one field that all matching instructions use, or null if that is ambiguous. */
-  private @Nullable Holder only(Predicate<Use> matches, Function<Use, List<Holder>> holdersOf) {
+  private @Nullable Holder only(
+      Predicate<Operand> matches, Function<Operand, List<Holder>> holdersOf) {
     Set<Holder> found = new LinkedHashSet<>();
-    for (Use use : uses) {
+    for (Operand use : uses) {
       if (matches.test(use)) {
         List<Holder> holders = holdersOf.apply(use);
         if (holders.isEmpty()) {
@@ -174,20 +150,17 @@ final class HolderSearch {
   }
 
   /** Returns the field from which the operand at a depth of the stack comes, or no field. */
-  private static List<Holder> holders(Use start, int startDepth) {
-    Use use = start;
+  private static List<Holder> holders(Operand start, int startDepth) {
+    Operand use = start;
     int depth = startDepth;
     for (int steps = 0; steps < 8; steps++) {
-      AbstractInsnNode source = use.sources().onlyProducer(use.instruction(), depth);
+      AbstractInsnNode source = use.code().sources().onlyProducer(use.user(), depth);
       if (source == null) {
         break;
       }
-      use = new Use(source, use.sources());
+      use = new Operand(use.code(), source, 0);
       if (source instanceof FieldInsnNode field && !isCaptured(field)) {
-        boolean isStatic = field.getOpcode() == Opcodes.GETSTATIC;
-        return List.of(
-            new Holder(
-                field.owner.replace('/', '.'), field.name, Type.getType(field.desc), isStatic));
+        return List.of(Holder.of(field));
       } else if (source.getOpcode() == Opcodes.CHECKCAST) {
         depth = 0;
       } else if (source.getOpcode() == Opcodes.AALOAD) {
@@ -208,31 +181,21 @@ final class HolderSearch {
     return field.name.startsWith("val$") || field.name.startsWith("$");
   }
 
-  private static boolean isCall(Use use, String method) {
-    return use.instruction() instanceof MethodInsnNode call && call.name.equals(method);
+  private static boolean isCall(Operand use, String method) {
+    return use.user() instanceof MethodInsnNode call && call.name.equals(method);
   }
 
-  private static boolean isStatic(Use call) {
-    return call.instruction().getOpcode() == Opcodes.INVOKESTATIC;
+  private static boolean isStatic(Operand call) {
+    return call.user().getOpcode() == Opcodes.INVOKESTATIC;
   }
 
-  private static int argumentCount(Use call) {
-    return Type.getArgumentTypes(((MethodInsnNode) call.instruction()).desc).length;
+  private static int argumentCount(Operand call) {
+    return Type.getArgumentTypes(((MethodInsnNode) call.user()).desc).length;
   }
 
   /** Returns the distance of an array's load or store opcode from that of {@code int[]}. */
   static int elementKind(String arrayType) {
-    int load =
-        switch (arrayType) {
-          case "int[]" -> Opcodes.IALOAD;
-          case "long[]" -> Opcodes.LALOAD;
-          case "float[]" -> Opcodes.FALOAD;
-          case "double[]" -> Opcodes.DALOAD;
-          case "byte[]", "boolean[]" -> Opcodes.BALOAD;
-          case "char[]" -> Opcodes.CALOAD;
-          case "short[]" -> Opcodes.SALOAD;
-          default -> Opcodes.AALOAD;
-        };
-    return load - Opcodes.IALOAD;
+    int kind = Elements.ARRAYS.indexOf(arrayType.equals("boolean[]") ? "byte[]" : arrayType);
+    return kind < 0 ? Opcodes.AALOAD - Opcodes.IALOAD : kind;
   }
 }

@@ -49,11 +49,7 @@ final class JdkClasses {
         && ClassRecords.classRecord(name, platform) == null) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(Class.forName(name, false, platform));
-    } catch (ClassNotFoundException e) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(ProgramCode.jdkClass(name));
   }
 
   /**

@@ -47,12 +47,7 @@ final class ObjectTrace {
    */
   private record Route(List<Holder> fields, boolean isDirect, boolean isPassedOn, Root root) {
     Route through(FieldInsnNode field) {
-      Holder holder =
-          new Holder(
-              field.owner.replace('/', '.'),
-              field.name,
-              Type.getType(field.desc),
-              field.getOpcode() == Opcodes.GETSTATIC);
+      Holder holder = Holder.of(field);
       return HolderSearch.isCaptured(field)
           ? indirect()
           : new Route(

@@ -1,20 +1,16 @@
 package dev.redflag.agent.context;
 
-import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.agent.context.ProgramCode.Operand;
 import dev.redflag.instrument.flow.ValueSources;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * What a method does before it reaches the line of a stack frame. "Before" means earlier in the
@@ -24,33 +20,20 @@ final class PrecedingCode {
   private static final Set<String> WAITS =
       Set.of("sleep", "sleepUninterruptibly", "await", "join", "wait", "parkNanos");
 
-  private final String owner;
-  private final MethodNode method;
+  private final ProgramCode.Code code;
 
   /** The instructions of the frame's line. */
   private final List<AbstractInsnNode> onLine;
 
-  private PrecedingCode(String owner, MethodNode method, List<AbstractInsnNode> onLine) {
-    this.owner = owner;
-    this.method = method;
-    this.onLine = onLine;
+  private PrecedingCode(List<Operand> uses) {
+    code = uses.get(0).code();
+    onLine = uses.stream().filter(use -> use.code().equals(code)).map(Operand::user).toList();
   }
 
   /** Returns the code of a frame, or null if its class file or its line is unknown. */
   static @Nullable PrecedingCode of(@Nullable ClassNode code, StackTraceElement frame) {
-    if (code == null) {
-      return null;
-    }
-    for (MethodNode method : code.methods) {
-      if (!method.name.equals(frame.getMethodName())) {
-        continue;
-      }
-      List<AbstractInsnNode> onLine = Instructions.onLine(method, frame.getLineNumber());
-      if (!onLine.isEmpty()) {
-        return new PrecedingCode(code.name, method, onLine);
-      }
-    }
-    return null;
+    List<Operand> uses = ProgramCode.onLine(code, frame);
+    return uses.isEmpty() ? null : new PrecedingCode(uses);
   }
 
   /** Returns true if the method's last wait before the line is a sleep that does not poll it. */
@@ -69,12 +52,8 @@ final class PrecedingCode {
    * passed on, without a wait in between. Such a write is meant to be part of the object's set-up.
    */
   boolean initializesAfterHandOver(String field) {
-    try {
-      ValueSources sources = ValueSources.of(owner, method);
-      return onLine.stream().anyMatch(store -> isStore(store, field) && isLate(store, sources));
-    } catch (AnalyzerException e) {
-      return false;
-    }
+    return onLine.stream()
+        .anyMatch(store -> isStore(store, field) && isLate(store, code.sources()));
   }
 
   private boolean isLate(AbstractInsnNode store, ValueSources sources) {
@@ -86,7 +65,7 @@ final class PrecedingCode {
       if (at instanceof MethodInsnNode call && WAITS.contains(call.name)) {
         return false;
       }
-      for (int depth = 0; depth < passedOperands(at); depth++) {
+      for (int depth = 0; depth < ProgramCode.passedOperands(at); depth++) {
         if (sources.operand(at, depth).contains(creation)) {
           return true;
         }
@@ -99,16 +78,6 @@ final class PrecedingCode {
     return instruction instanceof FieldInsnNode access
         && access.getOpcode() == Opcodes.PUTFIELD
         && access.name.equals(field);
-  }
-
-  /** Returns how many of the topmost operands an instruction passes to a method or a lambda. */
-  private static int passedOperands(AbstractInsnNode instruction) {
-    if (instruction instanceof MethodInsnNode call) {
-      return Type.getArgumentTypes(call.desc).length;
-    }
-    return instruction instanceof InvokeDynamicInsnNode lambda
-        ? Type.getArgumentTypes(lambda.desc).length
-        : 0;
   }
 
   /**
@@ -128,6 +97,6 @@ final class PrecedingCode {
   }
 
   private int indexOf(AbstractInsnNode instruction) {
-    return method.instructions.indexOf(instruction);
+    return code.method().instructions.indexOf(instruction);
   }
 }

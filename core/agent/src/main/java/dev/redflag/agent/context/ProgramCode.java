@@ -45,6 +45,10 @@ record ProgramCode(Function<String, @Nullable ClassNode> files) {
       return source;
     }
 
+    boolean isReachable() {
+      return code.sources.isReachable(code.method.instructions.indexOf(user));
+    }
+
     /** Returns the class name that the producer of the operand declares, if it has one. */
     @Nullable String declaredType() {
       AbstractInsnNode source = code.sources.onlyProducer(user, depth);
@@ -122,12 +126,18 @@ record ProgramCode(Function<String, @Nullable ClassNode> files) {
 
   /** Returns the instructions on the line of a frame, each with its topmost operand. */
   List<Operand> onLine(StackTraceElement[] stack, int level) {
+    return level < stack.length
+        ? onLine(files.apply(stack[level].getClassName()), stack[level])
+        : List.of();
+  }
+
+  /** Returns the instructions on the line of a frame, given its class if that can be read. */
+  static List<Operand> onLine(@Nullable ClassNode type, StackTraceElement frame) {
     List<Operand> uses = new ArrayList<>();
-    ClassNode type = level < stack.length ? files.apply(stack[level].getClassName()) : null;
     for (MethodNode method : type == null ? List.<MethodNode>of() : type.methods) {
       List<AbstractInsnNode> line =
-          method.name.equals(stack[level].getMethodName())
-              ? Instructions.onLine(method, stack[level].getLineNumber())
+          method.name.equals(frame.getMethodName())
+              ? Instructions.onLine(method, frame.getLineNumber())
               : List.of();
       Code code = (type == null || line.isEmpty()) ? null : analyze(type, method);
       if (code != null) {
@@ -163,14 +173,19 @@ record ProgramCode(Function<String, @Nullable ClassNode> files) {
 
   /** Returns how many of its topmost operands an instruction may store or pass on. */
   static int keptOperands(AbstractInsnNode insn) {
-    if (insn instanceof MethodInsnNode call) {
-      return Type.getArgumentCount(call.desc);
-    } else if (insn instanceof InvokeDynamicInsnNode lambda) {
-      return Type.getArgumentCount(lambda.desc);
-    }
     int opcode = insn.getOpcode();
     return (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC || opcode == Opcodes.AASTORE)
         ? 1
+        : passedOperands(insn);
+  }
+
+  /** Returns how many of the topmost operands an instruction passes to a method or a lambda. */
+  static int passedOperands(AbstractInsnNode instruction) {
+    if (instruction instanceof MethodInsnNode call) {
+      return Type.getArgumentTypes(call.desc).length;
+    }
+    return instruction instanceof InvokeDynamicInsnNode lambda
+        ? Type.getArgumentTypes(lambda.desc).length
         : 0;
   }
 
@@ -187,10 +202,9 @@ record ProgramCode(Function<String, @Nullable ClassNode> files) {
 
   @Nullable Code codeOf(MethodInsnNode call) {
     for (ClassNode type : hierarchyOf(call.owner).toList()) {
-      for (MethodNode method : type.methods) {
-        if (method.name.equals(call.name) && method.desc.equals(call.desc)) {
-          return method.instructions.size() == 0 ? null : analyze(type, method);
-        }
+      MethodNode method = Instructions.methodOf(type, call.name, call.desc);
+      if (method != null) {
+        return method.instructions.size() == 0 ? null : analyze(type, method);
       }
     }
     return null;

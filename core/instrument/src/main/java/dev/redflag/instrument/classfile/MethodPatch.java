@@ -10,7 +10,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodNode;
 
-/** A small change to some methods of a JDK class. The others are copied without being decoded. */
+/** A small change to some methods of a class. The others are copied without being decoded. */
 @NullMarked
 public abstract class MethodPatch extends ClassVisitor {
   private final List<String> names;
@@ -21,15 +21,30 @@ public abstract class MethodPatch extends ClassVisitor {
     this.names = List.of(names);
   }
 
-  /** Changes a method, including its stack size, and returns false if it is not a wanted one. */
+  /** Returns true if a method is decoded. By default, the names given to the constructor decide. */
+  protected boolean selects(String name, String descriptor) {
+    return names.contains(name);
+  }
+
+  /** Changes a method, and returns false if it is not a wanted one. */
   protected abstract boolean tryPatch(MethodNode method);
 
-  /** Returns the changed class, or null if no method was changed. */
+  /**
+   * Returns the changed class, or null if no method was changed. The patch sets the stack sizes.
+   */
   protected final byte @Nullable [] applyTo(byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
     ClassWriter writer = new ClassWriter(reader, 0);
     cv = writer;
     reader.accept(this, 0);
+    return changed ? writer.toByteArray() : null;
+  }
+
+  /** Returns the changed class with computed stack sizes, or null if no method was changed. */
+  protected final byte @Nullable [] applyComputingSizes(ClassReader reader, int flags) {
+    WovenClassWriter writer = new WovenClassWriter(reader);
+    cv = writer;
+    reader.accept(this, flags);
     return changed ? writer.toByteArray() : null;
   }
 
@@ -41,7 +56,7 @@ public abstract class MethodPatch extends ClassVisitor {
       @Nullable String signature,
       String @Nullable [] exceptions) {
     MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-    if (!names.contains(name)) {
+    if (!selects(name, descriptor)) {
       return next;
     }
     return new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions) {

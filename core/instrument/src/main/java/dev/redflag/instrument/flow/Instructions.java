@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -44,6 +48,48 @@ public final class Instructions {
   /** Whether an instruction writes a field or an array element. */
   public static boolean isWrite(int opcode) {
     return opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC || Elements.isStore(opcode);
+  }
+
+  /** Whether an instruction returns from its method normally. */
+  public static boolean isReturn(int opcode) {
+    return opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
+  }
+
+  /** Returns the shortest instruction that pushes a number. */
+  public static AbstractInsnNode push(int value) {
+    if (value >= -1 && value <= 5) {
+      return new InsnNode(Opcodes.ICONST_0 + value);
+    }
+    int opcode = value == (byte) value ? Opcodes.BIPUSH : Opcodes.SIPUSH;
+    return value == (short) value ? new IntInsnNode(opcode, value) : new LdcInsnNode(value);
+  }
+
+  /** Returns a method that a class declares. */
+  public static @Nullable MethodNode methodOf(ClassNode type, String name, String descriptor) {
+    for (MethodNode method : type.methods) {
+      if (method.name.equals(name) && method.desc.equals(descriptor)) {
+        return method;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the position after a constructor's call of {@code super} or {@code this}, judging by
+   * the order of the code. It is 0 for other methods.
+   */
+  public static int endOfDelegation(MethodNode method) {
+    int uninitialized = method.name.equals("<init>") ? 1 : 0;
+    int position = 0;
+    while (uninitialized > 0 && position < method.instructions.size()) {
+      AbstractInsnNode insn = method.instructions.get(position++);
+      if (insn.getOpcode() == Opcodes.NEW) {
+        uninitialized++;
+      } else if (insn instanceof MethodInsnNode call && call.name.equals("<init>")) {
+        uninitialized--;
+      }
+    }
+    return position;
   }
 
   /** Returns the first executable instruction after a node. */

@@ -7,12 +7,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -216,27 +213,17 @@ public final class SpareLocals {
   }
 
   private static boolean fallsThrough(AbstractInsnNode insn) {
-    int opcode = insn.getOpcode();
-    return opcode != Opcodes.GOTO
-        && opcode != Opcodes.ATHROW
-        && (opcode < Opcodes.RET || opcode > Opcodes.RETURN);
+    return insn.getOpcode() != Opcodes.RET && Instructions.fallsThrough(insn.getOpcode());
   }
 
   private int[] targetsOf(AbstractInsnNode insn) {
-    if (insn instanceof JumpInsnNode jump) {
-      return new int[] {list.indexOf(jump.label)};
-    } else if (insn instanceof TableSwitchInsnNode table) {
-      return indicesOf(table.labels, table.dflt);
-    } else if (insn instanceof LookupSwitchInsnNode lookup) {
-      return indicesOf(lookup.labels, lookup.dflt);
+    if (!JumpTargets.hasAny(insn.getOpcode())) {
+      return NOWHERE;
     }
-    return NOWHERE;
-  }
-
-  private int[] indicesOf(List<LabelNode> cases, LabelNode otherwise) {
-    int[] indices = new int[cases.size() + 1];
+    List<LabelNode> labels = JumpTargets.of(insn);
+    int[] indices = new int[labels.size()];
     for (int i = 0; i < indices.length; i++) {
-      indices[i] = list.indexOf(i < cases.size() ? cases.get(i) : otherwise);
+      indices[i] = list.indexOf(labels.get(i));
     }
     return indices;
   }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.jdk;
 
+import dev.redflag.instrument.flow.Instructions;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -16,15 +17,7 @@ final class HookCalls {
   }
 
   static void push(MethodVisitor v, int n) {
-    if (n >= -1 && n <= 5) {
-      v.visitInsn(Opcodes.ICONST_0 + n);
-    } else if (n >= Byte.MIN_VALUE && n <= Byte.MAX_VALUE) {
-      v.visitIntInsn(Opcodes.BIPUSH, n);
-    } else if (n >= Short.MIN_VALUE && n <= Short.MAX_VALUE) {
-      v.visitIntInsn(Opcodes.SIPUSH, n);
-    } else {
-      v.visitLdcInsn(n);
-    }
+    Instructions.push(n).accept(v);
   }
 
   /** The local variable of an argument, counted from 1. */

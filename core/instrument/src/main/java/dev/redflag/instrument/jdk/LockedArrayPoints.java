@@ -4,6 +4,7 @@ import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -56,7 +57,7 @@ final class LockedArrayPoints {
     for (AbstractInsnNode insn : all) {
       int opcode = insn.getOpcode();
       if (isSynchronized) {
-        if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+        if (Instructions.isReturn(opcode)) {
           before(insn, opcode, false);
         }
       } else if (opcode == Opcodes.MONITORENTER || callsInternalLock(insn, "lock")) {
@@ -65,7 +66,7 @@ final class LockedArrayPoints {
         beforeUnlock(insn);
       } else if (opcode == Opcodes.MONITOREXIT) {
         int next = next(insn);
-        if (next >= Opcodes.IRETURN && next <= Opcodes.RETURN) {
+        if (Instructions.isReturn(next)) {
           before(insn, next, true);
         }
       }
@@ -78,16 +79,8 @@ final class LockedArrayPoints {
   }
 
   private static int next(AbstractInsnNode insn) {
-    AbstractInsnNode next = following(insn);
+    AbstractInsnNode next = Instructions.nextReal(insn);
     return next == null ? -1 : next.getOpcode();
-  }
-
-  private static AbstractInsnNode following(AbstractInsnNode insn) {
-    AbstractInsnNode next = insn.getNext();
-    while (next != null && next.getOpcode() < 0) {
-      next = next.getNext();
-    }
-    return next;
   }
 
   /** JDK 19 to 23 guard most streams by such a lock, which is treated here like a monitor. */
@@ -100,7 +93,7 @@ final class LockedArrayPoints {
   /** Weaves the unlock in a {@code finally} block that is followed by the return of a count. */
   private void beforeUnlock(AbstractInsnNode unlock) {
     if (effect.kind() == Kind.READ
-        || !(following(unlock) instanceof VarInsnNode count)
+        || !(Instructions.nextReal(unlock) instanceof VarInsnNode count)
         || next(count) != Opcodes.IRETURN) {
       return;
     }

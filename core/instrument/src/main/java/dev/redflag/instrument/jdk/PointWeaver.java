@@ -205,15 +205,10 @@ final class PointWeaver extends MethodVisitor {
   }
 
   private void operandHook(ClassRules.PointRule p, int opcode, String descriptor) {
-    int local = spare;
     int argument = p.point().argument();
-    if (argument > 0) {
-      Type[] arguments = Type.getArgumentTypes(descriptor);
-      local += opcode == Opcodes.INVOKESTATIC ? 0 : 1;
-      for (int i = 0; i < argument - 1; i++) {
-        local += arguments[i].getSize();
-      }
-    }
+    boolean callsStatic = opcode == Opcodes.INVOKESTATIC;
+    Type[] arguments = Type.getArgumentTypes(descriptor);
+    int local = spare + (argument > 0 ? HookCalls.local(callsStatic, arguments, argument) : 0);
     HookCalls.self(mv, isStatic);
     mv.visitVarInsn(Opcodes.ALOAD, local);
     HookCalls.push(mv, p.rule().number());

@@ -1,14 +1,13 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.QuietClasses;
-import dev.redflag.instrument.classfile.WovenClassWriter;
-import java.util.ArrayList;
+import dev.redflag.instrument.classfile.MethodPatch;
+import dev.redflag.instrument.flow.FrameLocals;
+import dev.redflag.instrument.flow.Instructions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -16,7 +15,6 @@ import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -50,10 +48,7 @@ final class QuietWeaver {
     if (callers.isEmpty()) {
       return null;
     }
-    WovenClassWriter writer = new WovenClassWriter(reader);
-    reader.accept(
-        new QuietClassVisitor(writer, quiet, internalName, callers), ClassReader.EXPAND_FRAMES);
-    return writer.toByteArray();
+    return new QuietClassVisitor(quiet, internalName, callers).weave(reader);
   }
 
   /** Finds the methods with such calls: the others are copied as they are. */
@@ -72,88 +67,58 @@ final class QuietWeaver {
     }
   }
 
-  private static final class QuietClassVisitor extends ClassVisitor {
+  private static final class QuietClassVisitor extends MethodPatch {
     private final QuietClasses quiet;
     private final String className;
     private final Set<String> methods;
 
-    QuietClassVisitor(
-        ClassVisitor next, QuietClasses quiet, String className, Set<String> methods) {
-      super(Opcodes.ASM9, next);
+    QuietClassVisitor(QuietClasses quiet, String className, Set<String> methods) {
+
       this.quiet = quiet;
       this.className = className;
       this.methods = methods;
     }
 
+    byte[] weave(ClassReader reader) {
+      return applyComputingSizes(reader, ClassReader.EXPAND_FRAMES);
+    }
+
     @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] exceptions) {
-      MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-      if (!methods.contains(name + descriptor)) {
-        return next;
+    protected boolean selects(String name, String descriptor) {
+      return methods.contains(name + descriptor);
+    }
+
+    @Override
+    protected boolean tryPatch(MethodNode method) {
+      Set<AbstractInsnNode> calls = mutedCalls(method);
+      if (!calls.isEmpty()) {
+        new QuietWeaver(method, calls).weave();
       }
-      return new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions) {
-        @Override
-        public void visitEnd() {
-          Set<AbstractInsnNode> calls = mutedCalls(this);
-          if (!calls.isEmpty()) {
-            new QuietWeaver(this, calls).weave();
-          }
-          accept(next);
-        }
-      };
+      return true;
     }
 
     /** The calls to mute: in a constructor only those after that of the superclass's. */
     private Set<AbstractInsnNode> mutedCalls(MethodNode method) {
       Set<AbstractInsnNode> calls = new HashSet<>();
-      boolean initialized = !method.name.equals("<init>");
-      for (AbstractInsnNode insn : method.instructions) {
-        if (!(insn instanceof MethodInsnNode call)) {
-          continue;
-        }
-        if (!call.name.equals("<init>")) {
-          if (initialized && quiet.mutes(className, call.owner)) {
-            calls.add(call);
-          }
-        } else if (!initialized) {
-          // The receiver's: what is made for its arguments is never of the superclass itself here.
-          initialized = isReceivers(method, call);
+      for (int i = Instructions.endOfDelegation(method); i < method.instructions.size(); i++) {
+        if (method.instructions.get(i) instanceof MethodInsnNode call
+            && !call.name.equals("<init>")
+            && quiet.mutes(className, call.owner)) {
+          calls.add(call);
         }
       }
       return calls;
-    }
-
-    /**
-     * Whether an initialization is that of the receiver: as many objects were made as initialized.
-     */
-    private static boolean isReceivers(MethodNode method, MethodInsnNode call) {
-      int pending = 0;
-      for (AbstractInsnNode insn : method.instructions) {
-        if (insn.getOpcode() == Opcodes.NEW) {
-          pending++;
-        } else if (insn instanceof MethodInsnNode m && m.name.equals("<init>")) {
-          if (m == call) {
-            return pending == 0;
-          }
-          pending--;
-        }
-      }
-      return false;
     }
   }
 
   private void weave() {
     InsnList code = method.instructions;
-    List<TryCatchBlockNode> blocks = new ArrayList<>(method.tryCatchBlocks);
+
     Set<LabelNode> handlers = new HashSet<>();
     LabelNode last = new LabelNode();
     for (AbstractInsnNode call : calls) {
-      for (TryCatchBlockNode block : blocks) {
-        if (code.indexOf(block.start) < code.indexOf(call)
-            && code.indexOf(call) < code.indexOf(block.end)) {
-          handlers.add(block.handler);
-        }
+      for (TryCatchBlockNode block : Instructions.handlersOf(method, call)) {
+        handlers.add(block.handler);
       }
     }
     for (AbstractInsnNode call : calls) {
@@ -202,38 +167,22 @@ final class QuietWeaver {
    * classes in its archive, and gives them to a retransformation without.
    */
   private static AbstractInsnNode frameAt(LabelNode label) {
-    AbstractInsnNode insn = label;
-    while (insn instanceof LabelNode || insn instanceof LineNumberNode) {
-      insn = insn.getNext();
-    }
-    return insn instanceof FrameNode ? insn : label;
+    FrameNode frame = Instructions.frameAt(label);
+    return frame == null ? label : frame;
   }
 
   /** Enters the variable into each frame. */
   private void tellFrames() {
     for (AbstractInsnNode insn : method.instructions) {
       if (insn instanceof FrameNode frame) {
-        List<Object> locals = new ArrayList<>(frame.local);
-        int used = 0;
-        for (Object local : locals) {
-          used += local == Opcodes.LONG || local == Opcodes.DOUBLE ? 2 : 1;
-        }
-        for (; used < kept; used++) {
-          locals.add(Opcodes.TOP);
-        }
-        locals.add(Opcodes.INTEGER);
-        frame.local = locals;
+        frame.local = FrameLocals.with(frame.local, kept, List.of(Opcodes.INTEGER));
       }
     }
   }
 
   /** The last handler: it throws again. */
   private void end(LabelNode last) {
-    List<Object> locals = new ArrayList<>();
-    for (int i = 0; i < kept; i++) {
-      locals.add(Opcodes.TOP);
-    }
-    locals.add(Opcodes.INTEGER);
+    List<Object> locals = FrameLocals.with(null, kept, List.of(Opcodes.INTEGER));
     InsnList code = method.instructions;
     code.add(last);
     code.add(

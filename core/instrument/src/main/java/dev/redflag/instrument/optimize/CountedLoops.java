@@ -186,7 +186,7 @@ final class CountedLoops {
     return opcode != Opcodes.GOTO
         && opcode != Opcodes.ATHROW
         && opcode != Opcodes.RET
-        && !(opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN)
+        && !Instructions.isReturn(opcode)
         && opcode != Opcodes.TABLESWITCH
         && opcode != Opcodes.LOOKUPSWITCH;
   }
@@ -240,7 +240,7 @@ final class CountedLoops {
       }
       if (opcode == Opcodes.ASTORE) {
         loop.changing.add(((VarInsnNode) insn).var);
-      } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+      } else if (Instructions.isReturn(opcode)) {
         loop.returns.add(insn);
       }
       for (LabelNode target : JumpTargets.of(insn)) {

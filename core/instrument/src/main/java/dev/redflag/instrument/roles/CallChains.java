@@ -2,6 +2,7 @@ package dev.redflag.instrument.roles;
 
 import dev.redflag.instrument.classfile.ClassShape;
 import dev.redflag.instrument.effects.CodeSymbol;
+import dev.redflag.instrument.flow.Instructions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -46,11 +47,7 @@ public final class CallChains {
 
   /** Returns true for a lambda that is given directly to a collection or an {@code Optional}. */
   private static boolean runsAtOnce(InvokeDynamicInsnNode lambda) {
-    AbstractInsnNode next = lambda.getNext();
-    while (next != null && next.getOpcode() < 0) {
-      next = next.getNext();
-    }
-    return next instanceof MethodInsnNode call
+    return Instructions.nextReal(lambda) instanceof MethodInsnNode call
         && call.owner.matches("java/util/\\w+|java/lang/Iterable")
         && call.name.matches("forEach|removeIf|ifPresent|compute\\w*");
   }

@@ -2,6 +2,7 @@ package dev.redflag.instrument.roles;
 
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.roles.MethodRole.Guard;
 import dev.redflag.instrument.roles.MethodRole.Purpose;
 import java.util.Collections;
@@ -248,10 +249,7 @@ public final class MethodPurposes {
   }
 
   private @Nullable MethodNode find(String owner, String name, String descriptor) {
-    return classOf(owner).methods.stream()
-        .filter(m -> m.name.equals(name) && m.desc.equals(descriptor))
-        .findFirst()
-        .orElse(null);
+    return Instructions.methodOf(classOf(owner), name, descriptor);
   }
 
   /** Returns a class without members if its file cannot be read. */

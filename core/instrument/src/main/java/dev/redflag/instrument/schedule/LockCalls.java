@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.site.Sites;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class LockCalls {
         code.before(
             call,
             code.number(Sites.register(ScheduleCalls.site(code, i, null))),
-            ScheduleCalls.push(TRYING.contains(call.name) ? 1 : 0),
+            Instructions.push(TRYING.contains(call.name) ? 1 : 0),
             ScheduleCalls.hook("lockCall", "(IZ)V"));
         code.after(call, ScheduleCalls.hook("lockReturned", "()V"));
       }

@@ -1,5 +1,6 @@
 package dev.redflag.instrument.schedule;
 
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.detector.Loggers;
 import dev.redflag.runtime.detector.Unobserved;
@@ -40,11 +41,11 @@ final class LoggingCalls {
       if (insn instanceof MethodInsnNode call && logs(call)) {
         code.before(
             call,
-            ScheduleCalls.push(Unobserved.LOGGING_STARTS),
+            Instructions.push(Unobserved.LOGGING_STARTS),
             ScheduleCalls.hook("unobserved", "(I)V"));
         code.after(
             call,
-            ScheduleCalls.push(Unobserved.LOGGING_ENDS),
+            Instructions.push(Unobserved.LOGGING_ENDS),
             ScheduleCalls.hook("unobserved", "(I)V"));
       }
     }

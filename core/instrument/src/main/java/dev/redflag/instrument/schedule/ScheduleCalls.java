@@ -8,7 +8,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -41,12 +40,6 @@ final class ScheduleCalls {
   static AbstractInsnNode hook(String name, String descriptor) {
     return new MethodInsnNode(
         Opcodes.INVOKESTATIC, "java/redflag/ScheduleHook", name, descriptor, false);
-  }
-
-  static AbstractInsnNode push(int value) {
-    return (value >= 0 && value <= 5)
-        ? new InsnNode(Opcodes.ICONST_0 + value)
-        : new LdcInsnNode(value);
   }
 
   /** Calls a hook before a call, with its receiver, its first argument or null, and a number. */

@@ -21,8 +21,7 @@ final class SteeringWeaver {
 
   /** Weaves a method. Each point is one party, and has the bit of its position in the list. */
   static void weave(MethodCode code, List<SteeringPoint> points) {
-    boolean initialized = !code.method.name.equals("<init>");
-    int pendingObjects = 0;
+    int initialized = Instructions.endOfDelegation(code.method); // Before it, no hook takes "this".
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int parties = 0;
@@ -36,15 +35,9 @@ final class SteeringWeaver {
         } else {
           code.in(MethodHooks.Layer.OUTER).after(insn, arrival);
         }
-      } else if (parties != 0 && (initialized || insn.getOpcode() != Opcodes.PUTFIELD)) {
+      } else if (parties != 0 && (i >= initialized || insn.getOpcode() != Opcodes.PUTFIELD)) {
         weaveAccess(code, insn, parties);
         code.after(insn, ScheduleCalls.hook("pass", "()V"));
-      }
-      if (insn.getOpcode() == Opcodes.NEW) {
-        pendingObjects++;
-      } else if (insn instanceof MethodInsnNode call && call.name.equals("<init>")) {
-        initialized |= pendingObjects == 0; // before this call, "this" cannot be passed to a hook
-        pendingObjects = Math.max(0, pendingObjects - 1);
       }
     }
   }
@@ -62,7 +55,7 @@ final class SteeringWeaver {
           insn,
           Operands.aboveTarget(insn),
           new InsnNode(Opcodes.DUP2),
-          ScheduleCalls.push(parties),
+          Instructions.push(parties),
           ScheduleCalls.hook("arriveAtElement", "(Ljava/lang/Object;II)V"));
     }
   }
@@ -71,7 +64,7 @@ final class SteeringWeaver {
     return new AbstractInsnNode[] {
       target,
       new InsnNode(Opcodes.ACONST_NULL),
-      ScheduleCalls.push(parties),
+      Instructions.push(parties),
       ScheduleCalls.hook("arrive", ScheduleCalls.TWO_OBJECTS_AND_INT)
     };
   }

@@ -103,9 +103,7 @@ public final class UnobservedCode {
         weaveWait(code, call);
       } else if (LockCalls.startsSection(insn)) {
         code.after(insn, mark(Unobserved.COMMUNICATES));
-      } else if (callersTrustIt
-          && insn.getOpcode() >= Opcodes.IRETURN
-          && insn.getOpcode() <= Opcodes.RETURN) {
+      } else if (callersTrustIt && Instructions.isReturn(insn.getOpcode())) {
         code.before(insn, mark(Unobserved.COMMUNICATES));
       }
     }
@@ -153,7 +151,7 @@ public final class UnobservedCode {
       code.after(
           call,
           new InsnNode(Opcodes.DUP),
-          ScheduleCalls.push(Unobserved.INSPECTS_THREADS),
+          Instructions.push(Unobserved.INSPECTS_THREADS),
           ScheduleCalls.hook("triedLock", "(ZI)V"));
     }
     boolean virtual = ScheduleCalls.isVirtual(call) && !isBoundInCaller(code.owner, call);
@@ -176,14 +174,10 @@ public final class UnobservedCode {
 
   /** Returns whether a call can only reach a method of the calling class. */
   private static boolean isBoundInCaller(ClassNode caller, MethodInsnNode call) {
-    if (call.owner.equals(caller.name)) {
-      for (MethodNode method : caller.methods) {
-        if (method.name.equals(call.name) && method.desc.equals(call.desc)) {
-          return ((method.access | caller.access) & (Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL)) != 0;
-        }
-      }
-    }
-    return false;
+    MethodNode method =
+        call.owner.equals(caller.name) ? Instructions.methodOf(caller, call.name, call.desc) : null;
+    return method != null
+        && ((method.access | caller.access) & (Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL)) != 0;
   }
 
   private Scope.Verdict verdictOf(String internalName) {
@@ -258,7 +252,7 @@ public final class UnobservedCode {
 
   private static AbstractInsnNode[] mark(int effect) {
     return new AbstractInsnNode[] {
-      ScheduleCalls.push(effect), ScheduleCalls.hook("unobserved", "(I)V")
+      Instructions.push(effect), ScheduleCalls.hook("unobserved", "(I)V")
     };
   }
 }

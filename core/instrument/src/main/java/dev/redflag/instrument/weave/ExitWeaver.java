@@ -3,8 +3,6 @@ package dev.redflag.instrument.weave;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ATHROW;
-import static org.objectweb.asm.Opcodes.IRETURN;
-import static org.objectweb.asm.Opcodes.RETURN;
 
 import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
@@ -123,7 +121,7 @@ final class ExitWeaver {
     LabelNode from = new LabelNode();
     body.code.insertBefore(start, from);
     for (AbstractInsnNode insn : original) {
-      if (insn.getOpcode() >= IRETURN && insn.getOpcode() <= RETURN) {
+      if (Instructions.isReturn(insn.getOpcode())) {
         LabelNode to = new LabelNode();
         body.code.insertBefore(insn, to);
         Emitter before = Emitter.before(body.code, insn);

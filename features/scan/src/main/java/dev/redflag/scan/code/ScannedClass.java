@@ -2,6 +2,7 @@ package dev.redflag.scan.code;
 
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.StepReader;
+import dev.redflag.instrument.flow.Instructions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,10 +75,8 @@ public final class ScannedClass extends Declaration {
 
   /** Returns a new copy of the code of a method. */
   MethodNode codeOf(ScannedMethod method) {
-    return parse(bytes).methods.stream()
-        .filter(node -> method.symbol.signature().equals(node.name + node.desc))
-        .findFirst()
-        .orElseThrow();
+    return Objects.requireNonNull(
+        Instructions.methodOf(parse(bytes), method.name, method.symbol.descriptor()));
   }
 
   private static ClassNode parse(byte[] bytes) {

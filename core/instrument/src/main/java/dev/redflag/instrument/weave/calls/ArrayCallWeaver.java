@@ -97,9 +97,9 @@ final class ArrayCallWeaver {
         before.local(ASTORE, copy); //                    receiver
       }
     }
-    for (int i = 1; i < locals.length; i++) {
-      before.local(arguments[i - 1].getOpcode(ILOAD), locals[i]);
-    } //                                                  receiver a b
+    Arguments.load(
+        before, arguments,
+        receiver); //                                                  receiver a b
     //   invoke…                                          [result]
     Emitter after = Emitter.after(body.code, insn);
     if (needsResult) {

@@ -1,6 +1,7 @@
 package dev.redflag.instrument.weave.emit;
 
 import dev.redflag.instrument.classfile.ClassContext;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.link.Placeholders;
 import dev.redflag.runtime.site.ClassRecord;
 import org.objectweb.asm.Opcodes;
@@ -9,7 +10,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -91,16 +91,7 @@ public final class Emitter {
 
   /** Pushes an int. */
   public Emitter push(int value) {
-    if (value >= -1 && value <= 5) {
-      return op(Opcodes.ICONST_0 + value);
-    }
-    if (value >= Byte.MIN_VALUE && value <= Byte.MAX_VALUE) {
-      return add(new IntInsnNode(Opcodes.BIPUSH, value));
-    }
-    if (value >= Short.MIN_VALUE && value <= Short.MAX_VALUE) {
-      return add(new IntInsnNode(Opcodes.SIPUSH, value));
-    }
-    return add(new LdcInsnNode(value));
+    return add(Instructions.push(value));
   }
 
   /** Pushes an int that is derived from the program, and so may look like a placeholder. */

@@ -2,7 +2,6 @@ package dev.redflag.instrument.mode.explore;
 
 import dev.redflag.instrument.pipeline.MethodCode;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
@@ -36,11 +35,6 @@ final class ExploreHooks {
   /** Such a method has no points at plain accesses, and stored schedules count on that. */
   static boolean isComparison(MethodNode method) {
     return method.name.equals("equals") || method.name.equals("hashCode");
-  }
-
-  /** Returns true for the instructions by which a method returns normally. */
-  static boolean returns(AbstractInsnNode insn) {
-    return insn.getOpcode() >= Opcodes.IRETURN && insn.getOpcode() <= Opcodes.RETURN;
   }
 
   /** Appends the frame of a handler, if the class file has frames. */

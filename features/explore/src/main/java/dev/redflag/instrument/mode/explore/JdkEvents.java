@@ -3,6 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.call;
 
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.thread.Prefixes;
 import java.nio.charset.StandardCharsets;
@@ -142,7 +143,7 @@ final class JdkEvents {
       }
     }
     for (AbstractInsnNode insn : code.original) {
-      if (ExploreHooks.returns(insn)) {
+      if (Instructions.isReturn(insn.getOpcode())) {
         weaveReturn(code, method, insn);
       } else if (insn instanceof MethodInsnNode called) {
         weaveCall(code, method, called);

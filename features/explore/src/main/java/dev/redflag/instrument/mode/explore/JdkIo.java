@@ -3,6 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 
 import dev.redflag.instrument.flow.FrameLocals;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.Arrays;
 import java.util.List;
@@ -55,7 +56,7 @@ final class JdkIo {
       completeWrites(code);
     }
     for (AbstractInsnNode insn : code.original) {
-      if (ExploreHooks.returns(insn)) {
+      if (Instructions.isReturn(insn.getOpcode())) {
         weaveReturn(code, method, insn);
       } else if (insn instanceof MethodInsnNode call) {
         weaveCall(code, method, call);

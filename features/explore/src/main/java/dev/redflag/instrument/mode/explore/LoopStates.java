@@ -1,12 +1,12 @@
 package dev.redflag.instrument.mode.explore;
 
+import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.flow.JumpTargets;
 import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +16,9 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -60,31 +57,12 @@ final class LoopStates {
     this.progress = progress;
     this.code = code;
     this.sites = sites;
-    Map<AbstractInsnNode, Integer> labels = new HashMap<>();
-    for (int i = 0; i < code.original.length; i++) {
-      if (code.original[i] instanceof LabelNode) {
-        labels.put(code.original[i], i);
-      }
-    }
-    for (int i = 0; i < code.original.length; i++) {
-      for (LabelNode target : targetsOf(code.original[i])) {
-        edges.add(new Edge(i, labels.getOrDefault(target, i)));
-      }
-    }
-  }
 
-  private static List<LabelNode> targetsOf(AbstractInsnNode insn) {
-    List<LabelNode> targets = new ArrayList<>();
-    if (insn instanceof JumpInsnNode jump) {
-      targets.add(jump.label);
-    } else if (insn instanceof TableSwitchInsnNode table) {
-      targets.addAll(table.labels);
-      targets.add(table.dflt);
-    } else if (insn instanceof LookupSwitchInsnNode lookup) {
-      targets.addAll(lookup.labels);
-      targets.add(lookup.dflt);
+    for (int i = 0; i < code.original.length; i++) {
+      for (LabelNode target : JumpTargets.of(code.original[i])) {
+        edges.add(new Edge(i, code.method.instructions.indexOf(target)));
+      }
     }
-    return targets;
   }
 
   /** Instruments a backward jump if its loop is of this kind. */
@@ -95,10 +73,12 @@ final class LoopStates {
       head = edge.from == jump ? edge.to : head;
       end = (edge.from > jump && edge.to == head) ? edge.from : end;
     }
-    FrameNode frame = frameAt(head);
+    FrameNode frame = Instructions.frameAt((LabelNode) code.original[head]);
     State state = stateOf(head, end);
     AbstractInsnNode[] report =
-        (frame == null || state == null) ? null : reportOf(frame, state, head);
+        (frame == null || !frame.stack.isEmpty() || state == null)
+            ? null
+            : reportOf(frame, state, head);
     if (state == null || report == null) {
       return;
     }
@@ -113,15 +93,6 @@ final class LoopStates {
     if (jump == end) {
       weaveEntries(head, end);
     }
-  }
-
-  private @Nullable FrameNode frameAt(int label) {
-    for (int i = label; code.original[i].getOpcode() < 0; i++) {
-      if (code.original[i] instanceof FrameNode frame && frame.stack.isEmpty()) {
-        return frame;
-      }
-    }
-    return null;
   }
 
   /** Returns what a loop changes, or null if it has a counter or stores what is not reported. */

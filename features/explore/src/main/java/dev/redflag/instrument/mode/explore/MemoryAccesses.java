@@ -4,6 +4,7 @@ import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
 import dev.redflag.instrument.flow.Elements;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Operands;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
@@ -47,7 +48,7 @@ final class MemoryAccesses {
   /** Reports only the end of a method, which may have accessed anything. */
   static void markUnobserved(MethodCode code) {
     for (AbstractInsnNode insn : code.original) {
-      if (ExploreHooks.returns(insn)) {
+      if (Instructions.isReturn(insn.getOpcode())) {
         code.before(insn, hook("unobserved", "()V"));
       }
     }
@@ -63,20 +64,17 @@ final class MemoryAccesses {
     }
     MemoryCalls calls = new MemoryCalls(code, sites, declarations);
 
-    // The objects that still need their constructor call; the first one is this.
-    int uninitialized = constructor ? 1 : 0;
+    int initialized = Instructions.endOfDelegation(code.method);
     for (int i = 0; i < code.original.length; i++) {
       AbstractInsnNode insn = code.original[i];
       int opcode = insn.getOpcode();
-      if (opcode == Opcodes.NEW && uninitialized > 0) {
-        uninitialized++;
-      } else if (insn instanceof MethodInsnNode call) {
-        uninitialized -= (uninitialized > 0 && call.name.equals("<init>")) ? 1 : 0;
+      if (insn instanceof MethodInsnNode call) {
+
         calls.weave(i, call);
       } else if (insn instanceof InvokeDynamicInsnNode dynamic) {
         calls.weaveDynamic(dynamic);
       } else if (insn instanceof FieldInsnNode field) {
-        if (uninitialized == 0 || opcode != Opcodes.PUTFIELD) {
+        if (i >= initialized || opcode != Opcodes.PUTFIELD) {
           weaveField(i, field);
         }
       } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {

@@ -3,6 +3,7 @@ package dev.redflag.instrument.mode.explore;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.OBJECT;
 import static dev.redflag.instrument.mode.explore.ExploreHooks.STRING;
 
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
@@ -74,7 +75,7 @@ final class MonitorEvents {
       MethodCode code, AbstractInsnNode pushMonitor, @Nullable String initialized) {
 
     for (AbstractInsnNode insn : code.original) {
-      if (ExploreHooks.returns(insn)) {
+      if (Instructions.isReturn(insn.getOpcode())) {
         code.before(insn, unpin(initialized));
       }
     }

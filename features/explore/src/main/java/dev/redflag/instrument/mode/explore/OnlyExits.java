@@ -1,5 +1,6 @@
 package dev.redflag.instrument.mode.explore;
 
+import dev.redflag.instrument.flow.Instructions;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ final class OnlyExits {
       int opcode = insn.getOpcode();
       if (insn instanceof JumpInsnNode jump
           ? !loop.contains(jump.label)
-          : (ExploreHooks.returns(insn)
+          : (Instructions.isReturn(insn.getOpcode())
               || opcode == Opcodes.ATHROW
               || opcode == Opcodes.TABLESWITCH
               || opcode == Opcodes.LOOKUPSWITCH)) {
@@ -98,14 +99,9 @@ final class OnlyExits {
   }
 
   private static @Nullable MethodNode find(ClassNode owner, MethodInsnNode call) {
-    for (MethodNode method : owner.methods) {
-      if (call.owner.equals(owner.name)
-          && method.name.equals(call.name)
-          && method.desc.equals(call.desc)) {
-        return method;
-      }
-    }
-    return null;
+    return call.owner.equals(owner.name)
+        ? Instructions.methodOf(owner, call.name, call.desc)
+        : null;
   }
 
   /** Returns true if the result of a method depends only on the one field that it reads. */
@@ -117,7 +113,7 @@ final class OnlyExits {
         reads++;
       } else if (opcode > Opcodes.ALOAD
           && !(insn instanceof JumpInsnNode)
-          && !ExploreHooks.returns(insn)) {
+          && !Instructions.isReturn(insn.getOpcode())) {
         return false;
       }
     }

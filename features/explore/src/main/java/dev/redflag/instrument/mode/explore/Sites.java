@@ -1,17 +1,15 @@
 package dev.redflag.instrument.mode.explore;
 
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.mode.explore.ExploreWeaver.Role;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.mode.explore.model.Operation;
 import dev.redflag.runtime.mode.explore.model.Point;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -45,29 +43,24 @@ final class Sites {
         (project ? String.valueOf(Point.PROJECT) : "")
             .concat(role == Role.TEST ? String.valueOf(Point.TEST) : "")
             .concat(added ? String.valueOf(Point.SINCE_VERSION_2) : "");
-    Map<LabelNode, Integer> labels = new HashMap<>();
+
     for (int i = 0; i < code.original.length; i++) {
-      if (code.original[i] instanceof LabelNode label) {
-        labels.put(label, i);
-      }
-    }
-    for (int i = 0; i < code.original.length; i++) {
-      int target = targetOf(i, labels);
+      int target = targetOf(i);
       if (target >= 0 && target < i) {
         backward.set(i);
-        inspectLoop(target, i, labels);
+        inspectLoop(target, i);
       }
     }
   }
 
-  private int targetOf(int index, Map<LabelNode, Integer> labels) {
+  private int targetOf(int index) {
     return code.original[index] instanceof JumpInsnNode jump
-        ? labels.getOrDefault(jump.label, -1)
+        ? code.method.instructions.indexOf(jump.label)
         : -1;
   }
 
   /** A loop polls if it has an exit other than that of its counter or its iterator. */
-  private void inspectLoop(int first, int last, Map<LabelNode, Integer> labels) {
+  private void inspectLoop(int first, int last) {
     int exits = code.original[last].getOpcode() == Opcodes.GOTO ? 0 : 1;
     boolean enumerates = false;
     Increments.removeCursors(increments, code.original, first, last);
@@ -78,7 +71,7 @@ final class Sites {
       enumerates |=
           (insn.getOpcode() == Opcodes.IINC && i >= last - 2)
               || (insn instanceof MethodInsnNode call && call.name.equals("hasNext"));
-      exits += (targetOf(i, labels) > last || ExploreHooks.returns(insn)) ? 1 : 0;
+      exits += (targetOf(i) > last || Instructions.isReturn(insn.getOpcode())) ? 1 : 0;
     }
     if (exits > (enumerates ? 1 : 0)) {
       polling.set(first, last);

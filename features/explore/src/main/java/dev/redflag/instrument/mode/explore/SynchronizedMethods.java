@@ -1,6 +1,7 @@
 package dev.redflag.instrument.mode.explore;
 
 import dev.redflag.instrument.flow.FrameLocals;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
@@ -56,7 +57,7 @@ final class SynchronizedMethods {
       covered |= insn.getOpcode() >= 0;
       if (insn instanceof FrameNode frame) {
         frame.local = FrameLocals.withObject(frame.local, monitor);
-      } else if (ExploreHooks.returns(insn)) {
+      } else if (Instructions.isReturn(insn.getOpcode())) {
         code.insertBefore(insn, exit(method, monitor, from, handler));
         from = new LabelNode();
         code.insert(insn, from);

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.twins.round;
 
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.work.ToolPackages;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -543,12 +544,11 @@ final class DoubleFlow {
       for (String next = owner;
           next != null && !isLibrary(next) && depth < MAX_DEPTH;
           next = classOf(next).superName) {
-        for (MethodNode method : classOf(next).methods) {
-          if (method.name.equals(name) && method.desc.equals(descriptor)) {
-            return method.instructions.size() == 0
-                ? null
-                : interpret(classOf(next), new Call(method, kinds), depth + 1, nextResultDepth);
-          }
+        MethodNode method = Instructions.methodOf(classOf(next), name, descriptor);
+        if (method != null) {
+          return method.instructions.size() == 0
+              ? null
+              : interpret(classOf(next), new Call(method, kinds), depth + 1, nextResultDepth);
         }
       }
       return null;
