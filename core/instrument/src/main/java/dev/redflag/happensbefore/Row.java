@@ -1,5 +1,7 @@
 package dev.redflag.happensbefore;
 
+import dev.redflag.runtime.jdk.sync.Action;
+import dev.redflag.runtime.jdk.sync.Verb;
 import java.util.List;
 
 /**

@@ -1,7 +1,9 @@
 package dev.redflag.happensbefore;
 
+import dev.redflag.runtime.jdk.sync.Action;
 import dev.redflag.runtime.jdk.sync.Condition;
 import dev.redflag.runtime.jdk.sync.FieldTest;
+import dev.redflag.runtime.jdk.sync.Verb;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.Plural;

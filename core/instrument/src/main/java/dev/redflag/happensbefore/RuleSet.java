@@ -1,6 +1,7 @@
 package dev.redflag.happensbefore;
 
 import dev.redflag.runtime.jdk.objects.StateClass;
+import dev.redflag.runtime.jdk.sync.Verb;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

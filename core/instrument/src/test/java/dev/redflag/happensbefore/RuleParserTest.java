@@ -3,7 +3,9 @@ package dev.redflag.happensbefore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.redflag.runtime.jdk.sync.Action;
 import dev.redflag.runtime.jdk.sync.Condition;
+import dev.redflag.runtime.jdk.sync.Verb;
 import dev.redflag.runtime.sync.EdgeKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.jdk;
 
-import dev.redflag.happensbefore.Verb;
+import dev.redflag.runtime.jdk.sync.Verb;
 
 /**
  * What a method does to an atomic variable.

@@ -1,6 +1,6 @@
 package dev.redflag.instrument.jdk;
 
-import dev.redflag.happensbefore.Verb;
+import dev.redflag.runtime.jdk.sync.Verb;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;

@@ -1,12 +1,12 @@
 package dev.redflag.instrument.jdk;
 
-import dev.redflag.happensbefore.Action;
 import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Point;
 import dev.redflag.happensbefore.Row;
-import dev.redflag.happensbefore.Verb;
+import dev.redflag.runtime.jdk.sync.Action;
+import dev.redflag.runtime.jdk.sync.Verb;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.redflag.instrument.jdk;
 
-import dev.redflag.happensbefore.Action;
 import dev.redflag.happensbefore.Row;
+import dev.redflag.runtime.jdk.sync.Action;
 import dev.redflag.runtime.jdk.sync.Path;
 import dev.redflag.runtime.jdk.sync.RuleBuilder;
 

@@ -1,10 +1,10 @@
 package dev.redflag.instrument.jdk;
 
-import dev.redflag.happensbefore.Action;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Point;
 import dev.redflag.happensbefore.Row;
-import dev.redflag.happensbefore.Verb;
+import dev.redflag.runtime.jdk.sync.Action;
+import dev.redflag.runtime.jdk.sync.Verb;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.Spelling;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.redflag.instrument.jdk;
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.happensbefore.Verb;
+import dev.redflag.runtime.jdk.sync.Verb;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

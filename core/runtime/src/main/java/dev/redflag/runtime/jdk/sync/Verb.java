@@ -1,4 +1,4 @@
-package dev.redflag.happensbefore;
+package dev.redflag.runtime.jdk.sync;
 
 import java.util.HashMap;
 import java.util.Locale;
@@ -186,7 +186,7 @@ public enum Verb {
     return name().replace('_', '-').toLowerCase(Locale.ROOT);
   }
 
-  static Verb of(String word) {
+  public static Verb of(String word) {
     return BY_WORD.get(word);
   }
 }

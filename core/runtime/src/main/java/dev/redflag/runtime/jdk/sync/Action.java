@@ -1,7 +1,5 @@
-package dev.redflag.happensbefore;
+package dev.redflag.runtime.jdk.sync;
 
-import dev.redflag.runtime.jdk.sync.Condition;
-import dev.redflag.runtime.jdk.sync.FieldTest;
 import dev.redflag.runtime.sync.EdgeKind;
 import java.util.List;
 
