@@ -20,19 +20,8 @@ final class SocketSteps {
     }
   }
 
-  /** What happens to a socket. */
-  enum Event {
-    CONNECTED,
-    ACCEPTED,
-    SEND,
-    SEND_END,
-    CLOSE,
-    RECEIVE,
-    RECEIVE_END
-  }
-
   /** Something happens to the socket at the end of a path. */
-  record On(Path path, Event event) implements Step {
+  record On(Path path, Verb event) implements Step {
     @Override
     public void run(ThreadState t, CallFrame f) {
       Object socket = path.resolve(f);
@@ -42,9 +31,10 @@ final class SocketSteps {
       switch (event) {
         case CONNECTED -> SocketEdges.finishConnect(socket);
         case ACCEPTED -> SocketEdges.accept(t, socket);
-        case SEND, SEND_END -> SocketEdges.send(t, socket, event == Event.SEND_END);
-        case CLOSE -> SocketEdges.close(t, socket);
-        case RECEIVE, RECEIVE_END -> SocketEdges.receive(t, socket, event == Event.RECEIVE_END);
+        case SEND, SEND_END -> SocketEdges.send(t, socket, event == Verb.SEND_END);
+        case DISCONNECT -> SocketEdges.close(t, socket);
+        case RECEIVE, RECEIVE_END -> SocketEdges.receive(t, socket, event == Verb.RECEIVE_END);
+        default -> throw new IllegalStateException(event.name());
       }
     }
   }
