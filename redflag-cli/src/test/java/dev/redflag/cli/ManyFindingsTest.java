@@ -2,6 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
@@ -71,7 +72,19 @@ class ManyFindingsTest {
       stack.add("com.acme.Caller" + i % 997 + ".call" + d + "(Caller.java:" + d + ")");
     }
     return new FindingAccess(
-        write, "worker-" + i % 50, List.of(), true, stack, true, List.of(), null);
+        write,
+        "worker-" + i % 50,
+        List.of(),
+        true,
+        stack,
+        true,
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        AccessContext.UNKNOWN);
   }
 
   private String redflag(Object... arguments) throws Exception {

@@ -2,6 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
@@ -51,10 +52,27 @@ class SessionCommandsTest {
             List.of("a.B.put(B.java:3)"),
             true,
             List.of(),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     FindingAccess read =
         new FindingAccess(
-            false, "clerk", List.of(), true, List.of("a.B.get(B.java:9)"), true, List.of(), null);
+            false,
+            "clerk",
+            List.of(),
+            true,
+            List.of("a.B.get(B.java:9)"),
+            true,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     return new Finding(
         id,
         variable,

@@ -86,15 +86,6 @@ public final class DetectorCatalog {
   }
 
   /**
-   * A new detector as selected.
-   *
-   * @throws IllegalArgumentException where there is a {@link #problem} with the selection
-   */
-  public static Detector create(String selection) {
-    return create(selection, false);
-  }
-
-  /**
    * Creates the selected detector.
    *
    * @param counting whether it keeps the counters that cost time

@@ -11,7 +11,7 @@ class DetectorCatalogTest {
   @Test
   void createsEveryDetectorByItsName() {
     for (String name : DetectorCatalog.names()) {
-      assertThat(DetectorCatalog.create(name).name()).isEqualTo(name);
+      assertThat(DetectorCatalog.create(name, false).name()).isEqualTo(name);
       assertThat(DetectorCatalog.problem(name)).isNull();
     }
     assertThat(DetectorCatalog.names()).startsWith(DetectorCatalog.DEFAULT);
@@ -19,11 +19,13 @@ class DetectorCatalogTest {
 
   @Test
   void settingsChooseMultiRacesGranularity() {
-    assertThat(DetectorCatalog.create("multirace").layout()).isEqualTo(ShadowLayout.REFERENCE);
-    assertThat(DetectorCatalog.create("multirace:objects").layout()).isEqualTo(ShadowLayout.OBJECT);
-    assertThat(DetectorCatalog.create("multirace:array=16").layout())
+    assertThat(DetectorCatalog.create("multirace", false).layout())
+        .isEqualTo(ShadowLayout.REFERENCE);
+    assertThat(DetectorCatalog.create("multirace:objects", false).layout())
         .isEqualTo(ShadowLayout.OBJECT);
-    assertThat(DetectorCatalog.create("multirace:array=1").layout())
+    assertThat(DetectorCatalog.create("multirace:array=16", false).layout())
+        .isEqualTo(ShadowLayout.OBJECT);
+    assertThat(DetectorCatalog.create("multirace:array=1", false).layout())
         .isEqualTo(ShadowLayout.REFERENCE);
   }
 

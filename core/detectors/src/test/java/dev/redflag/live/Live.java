@@ -62,7 +62,8 @@ final class Live {
             new FieldRecord("mode", "I", STATIC | VOLATILE, 4, null, null)
           },
           "side",
-          true);
+          ClassRecord.HAS_INITIALIZER,
+          null);
 
   private static int lines;
 

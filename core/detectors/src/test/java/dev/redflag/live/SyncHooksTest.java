@@ -224,7 +224,12 @@ class SyncHooksTest {
   void theEndOfAnInitializerComesBeforeEveryUse() {
     ClassRecord record =
         ClassRecords.register(
-            "p.Used", Live.class.getClassLoader(), new FieldRecord[0], null, true);
+            "p.Used",
+            Live.class.getClassLoader(),
+            new FieldRecord[0],
+            null,
+            ClassRecord.HAS_INITIALIZER,
+            null);
     assertThat(
             races(
                 () -> {
@@ -242,7 +247,12 @@ class SyncHooksTest {
   void aUseBeforeTheEndOfTheInitializerOrdersNothing() {
     ClassRecord record =
         ClassRecords.register(
-            "p.Early", Live.class.getClassLoader(), new FieldRecord[0], null, true);
+            "p.Early",
+            Live.class.getClassLoader(),
+            new FieldRecord[0],
+            null,
+            ClassRecord.HAS_INITIALIZER,
+            null);
     assertThat(
             races(
                 () -> {

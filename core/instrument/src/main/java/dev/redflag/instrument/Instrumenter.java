@@ -72,11 +72,6 @@ public final class Instrumenter {
 
   private final PlainAtomicPackages plainAtomics;
 
-  /** An instrumenter that knows nothing of JDK methods, and leaves out nothing. */
-  public Instrumenter(Scope scope, ShadowLayout layout, Coverage coverage) {
-    this(scope, layout, coverage, CallTables.NONE, Pruning.OFF);
-  }
-
   public Instrumenter(
       Scope scope, ShadowLayout layout, Coverage coverage, CallTables tables, Pruning pruning) {
     this.scope = scope;

@@ -12,7 +12,9 @@ import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V17;
 import static org.objectweb.asm.Opcodes.V1_8;
 
+import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Generated;
 import dev.redflag.instrument.testing.Recorder;
@@ -46,7 +48,8 @@ class LimitsTest {
   private final ClassLoader loader = new ClassLoader(LimitsTest.class.getClassLoader()) {};
 
   private byte[] weave(String name, byte[] bytes) {
-    return new Instrumenter(Scope.standard(), ShadowLayout.WORDS, coverage)
+    return new Instrumenter(
+            Scope.standard(), ShadowLayout.WORDS, coverage, CallTables.NONE, Pruning.OFF)
         .instrument(loader, name, null, true, bytes);
   }
 

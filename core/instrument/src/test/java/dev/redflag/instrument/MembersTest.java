@@ -2,6 +2,7 @@ package dev.redflag.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
@@ -164,7 +165,12 @@ class MembersTest {
   void excludedClassesHaveThoseOfVolatilesOnly() {
     byte[] bytes = WovenLoader.original("subject.Golden");
     byte[] woven =
-        new Instrumenter(Scope.of("", "subject.*"), ShadowLayout.WORDS, new Coverage())
+        new Instrumenter(
+                Scope.of("", "subject.*"),
+                ShadowLayout.WORDS,
+                new Coverage(),
+                CallTables.NONE,
+                Pruning.OFF)
             .instrument(newLoader(), "subject/Golden", null, true, bytes);
     assertThat(added(bytes, woven))
         .extracting(f -> f.name)

@@ -2,7 +2,9 @@ package dev.redflag.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.instrument.testing.WovenLoader;
@@ -126,7 +128,11 @@ class SitesTest {
     int before = Sites.sitesOf(ClassRecords.classRecord("subject.Golden", loader)).length;
     assertThat(before).isPositive();
     new Instrumenter(
-            Scope.standard(), dev.redflag.runtime.config.ShadowLayout.WORDS, new Coverage())
+            Scope.standard(),
+            dev.redflag.runtime.config.ShadowLayout.WORDS,
+            new Coverage(),
+            CallTables.NONE,
+            Pruning.OFF)
         .instrument(
             loader, "subject/Golden", loaded, false, WovenLoader.original("subject.Golden"));
     assertThat(Sites.sitesOf(ClassRecords.classRecord("subject.Golden", loader))).hasSize(before);

@@ -1,5 +1,6 @@
 package dev.redflag.analysis;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
@@ -53,6 +54,18 @@ public final class Races {
 
   private static FindingAccess in(String method) {
     return new FindingAccess(
-        true, "t", List.of(), true, List.of(method + "(F.java:1)"), true, List.of(), null);
+        true,
+        "t",
+        List.of(),
+        true,
+        List.of(method + "(F.java:1)"),
+        true,
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        AccessContext.UNKNOWN);
   }
 }

@@ -62,7 +62,12 @@ class ContextReportsTest {
             stack,
             true,
             List.of("com.acme.CartTest.innocent(CartTest.java:5)"),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     return new Finding(
         id,
         variable,

@@ -113,7 +113,12 @@ public final class Samples {
             List.of("com.acme.Cache.get(Cache.java:5)"),
             true,
             List.of(),
-            "java.util.HashMap.get"),
+            "java.util.HashMap.get",
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN),
         new FindingAccess(
             true,
             "loader",
@@ -122,7 +127,12 @@ public final class Samples {
             List.of("com.acme.Cache.put(Cache.java:8)"),
             false,
             List.of(),
-            "java.util.HashMap.put"),
+            "java.util.HashMap.put",
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN),
         FindingContext.UNKNOWN);
   }
 
@@ -137,7 +147,12 @@ public final class Samples {
             List.of("com.acme.Grid.set(Grid.java:4)"),
             true,
             List.of(),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     return new Finding(
         "00000000000000f3",
         "int[]",

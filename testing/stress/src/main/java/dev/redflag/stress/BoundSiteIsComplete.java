@@ -29,7 +29,8 @@ public class BoundSiteIsComplete {
           Target.class.getClassLoader(),
           new FieldRecord[] {new FieldRecord("value", "I", 0, 0, "writeWord", "readWord")},
           "side",
-          false);
+          0,
+          null);
   private static final Site SITE =
       new Site(NAME, "run", null, 1, 0, RECORD, NAME, "value", "I", false);
 

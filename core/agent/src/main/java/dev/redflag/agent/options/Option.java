@@ -518,14 +518,4 @@ public enum Option {
   public String sentence() {
     return sentence;
   }
-
-  /** The option of that name, in either spelling; null where there is none. */
-  static Option named(String name) {
-    for (Option option : values()) {
-      if (option.key.equals(name) || option.agentKey().equals(name)) {
-        return option;
-      }
-    }
-    return null;
-  }
 }

@@ -158,12 +158,11 @@ public final class TestFailures {
     }
   }
 
-  /** Returns the error that a finished test must fail with, or null if it caused no race. */
-  @Nullable AssertionError finish(TestCase test) {
-    return finish(test, List.of());
-  }
-
-  /** Returns the error of a finished test whose races include some that another JVM has found. */
+  /**
+   * Returns the error that a finished test must fail with, or null if it caused no race.
+   *
+   * @param imported those of its races that another JVM has found
+   */
   @Nullable AssertionError finish(TestCase test, List<Finding> imported) {
     List<Race> races;
     List<RowRace> rowRaces;

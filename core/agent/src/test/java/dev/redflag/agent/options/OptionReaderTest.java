@@ -256,8 +256,8 @@ class OptionReaderTest {
   void everyOptionIsASentence(Option option) {
     assertThat(option.sentence()).matches("[A-Z].*\\.");
     assertThat(option.key()).matches("[a-z]+(-[a-z]+)*");
-    assertThat(Option.named(option.key())).isEqualTo(option);
-    assertThat(Option.named(option.agentKey())).isEqualTo(option);
+    assertThat(OptionNames.find(option.key())).isEqualTo(option);
+    assertThat(OptionNames.find(option.agentKey())).isEqualTo(option);
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class GivenAgain {
     }
     Sweeper.sweep();
     ClassRecords.register(
-        "p.Next", null, new FieldRecord[0], null, false); // lets go of what is gone
+        "p.Next", null, new FieldRecord[0], null, 0, null); // lets go of what is gone
     gone.accept(number);
     for (int i = 0; i < MANY; i++) {
       if (Sites.register(site("next", null)) == number) {
@@ -48,7 +48,7 @@ public final class GivenAgain {
   }
 
   private static int first(Loader loader) {
-    ClassRecord record = ClassRecords.register("p.Gone", loader, new FieldRecord[0], null, false);
+    ClassRecord record = ClassRecords.register("p.Gone", loader, new FieldRecord[0], null, 0, null);
     int number = Sites.register(site("first", record));
     for (int i = 0; i < MANY; i++) {
       Sites.register(site("other", record));

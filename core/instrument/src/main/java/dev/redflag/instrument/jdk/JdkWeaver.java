@@ -37,11 +37,6 @@ public final class JdkWeaver {
 
   private final StateMethods states;
 
-  /** A weaver of these rules, which become known to the hooks; it knows no state of JDK objects. */
-  public JdkWeaver(RuleSet rules) {
-    this(rules, StateMethods.NONE);
-  }
-
   /** A weaver of these rules, which become known to the hooks. */
   public JdkWeaver(RuleSet rules, StateMethods states) {
     this.states = states;

@@ -33,10 +33,6 @@ public final class MethodPurposes {
   private final PlainSetters setters =
       new PlainSetters(call -> find(call.owner, call.name, call.desc));
 
-  public MethodPurposes(ClassFiles files) {
-    this(files, new DeclaredFacts(files));
-  }
-
   /** Creates a reader that shares what another one knows about the same files. */
   public MethodPurposes(ClassFiles files, DeclaredFacts declared) {
     this.files = files;

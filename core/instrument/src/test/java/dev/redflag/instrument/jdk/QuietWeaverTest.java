@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.happensbefore.QuietClasses;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.testing.Recorder;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -81,7 +82,7 @@ class QuietWeaverTest {
 
   @Test
   void weavesClassesWhoseFramesTheJvmDropped() {
-    JdkWeaver weaver = new JdkWeaver(RuleSet.ofJdk());
+    JdkWeaver weaver = new JdkWeaver(RuleSet.ofJdk(), StateMethods.NONE);
     int woven = 0;
     for (String name : QUIET.names()) {
       byte[] bytes = jdkClass(name);

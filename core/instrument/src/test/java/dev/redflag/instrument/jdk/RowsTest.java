@@ -8,6 +8,7 @@ import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.StateArgument;
 import dev.redflag.happensbefore.UnmodelledMethods;
+import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.sync.Verb;
@@ -222,7 +223,7 @@ class RowsTest {
 
   @Test
   void everyClassIsWovenWithoutHarm() throws IOException {
-    JdkWeaver weaver = new JdkWeaver(RULES);
+    JdkWeaver weaver = new JdkWeaver(RULES, StateMethods.NONE);
     List<String> broken = new ArrayList<>();
     for (JdkImage jdk : JDKS) {
       Set<String> names = new TreeSet<>(RULES.byClass().keySet());
@@ -242,7 +243,7 @@ class RowsTest {
   /** Each method has a lock of its own, in some JDK, and tells what it does where it has it. */
   @Test
   void eachLockedMethodTellsOfItsArray() throws IOException {
-    JdkWeaver weaver = new JdkWeaver(RULES);
+    JdkWeaver weaver = new JdkWeaver(RULES, StateMethods.NONE);
     Set<String> silent = new TreeSet<>();
     for (ArrayRow row : RULES.lockedArrays()) {
       boolean told = false;
@@ -282,7 +283,7 @@ class RowsTest {
 
   @Test
   void onlyBodiesAreWoven() throws IOException {
-    JdkWeaver weaver = new JdkWeaver(RULES);
+    JdkWeaver weaver = new JdkWeaver(RULES, StateMethods.NONE);
     for (JdkImage jdk : JDKS) {
       for (String name : List.of("java/lang/Thread", "java/util/concurrent/FutureTask")) {
         for (JdkImage.ClassFile c : jdk.classes(name)) {
@@ -295,7 +296,7 @@ class RowsTest {
 
   @Test
   void classesWithoutRulesAreLeftAlone() throws IOException {
-    JdkWeaver weaver = new JdkWeaver(RULES);
+    JdkWeaver weaver = new JdkWeaver(RULES, StateMethods.NONE);
 
     assertThat(weaver.concerns("java/lang/String")).isFalse();
     assertThat(weaver.weave("java/lang/String", new byte[0])).isNull();
@@ -304,7 +305,7 @@ class RowsTest {
 
   @Test
   void waitsWithoutARuleAreWoven() throws IOException {
-    JdkWeaver weaver = new JdkWeaver(RULES);
+    JdkWeaver weaver = new JdkWeaver(RULES, StateMethods.NONE);
     for (JdkImage jdk : JDKS) {
       for (JdkImage.ClassFile c : jdk.classes("java/util/concurrent/locks/LockSupport")) {
         assertThat(weaver.concerns(c.name())).isTrue();
@@ -353,7 +354,7 @@ class RowsTest {
 
   @Test
   void namesTheClassesToRetransform() {
-    assertThat(new JdkWeaver(RULES).classNames())
+    assertThat(new JdkWeaver(RULES, StateMethods.NONE).classNames())
         .contains("java.lang.Thread")
         .doesNotContain("java.util.concurrent.ConcurrentHashMap$*");
     assertThat(Files.exists(Path.of("pom.xml"))).isTrue();

@@ -6,7 +6,9 @@ import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.cache.EntryFiles;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.link.Placeholders;
 import dev.redflag.instrument.pipeline.MethodHooks.Layer;
@@ -69,7 +71,8 @@ class ReceivedClassTest {
           }
         };
     byte[] woven =
-        new Instrumenter(Scope.standard(), ShadowLayout.WORDS, new Coverage())
+        new Instrumenter(
+                Scope.standard(), ShadowLayout.WORDS, new Coverage(), CallTables.NONE, Pruning.OFF)
             .caching(cache)
             .instrument(
                 new ClassLoader(null) {},

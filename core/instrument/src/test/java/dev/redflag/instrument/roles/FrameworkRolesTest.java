@@ -147,7 +147,9 @@ class FrameworkRolesTest {
     "Jobs, start, MAYBE_LIFECYCLE NONE false"
   })
   void decidesWhatAMethodIsFor(String type, String method, String expected) {
-    MethodRole role = new MethodPurposes(files()).of(new StackTraceElement(type, method, null, -1));
+    MethodRole role =
+        new MethodPurposes(files(), new DeclaredFacts(files()))
+            .of(new StackTraceElement(type, method, null, -1));
 
     assertThat(role.purpose() + " " + role.guard() + " " + role.handlesRequests())
         .isEqualTo(expected);

@@ -115,7 +115,7 @@ class MethodPurposesTest {
     var files = new ClassFiles.OfLoader(new WeakReference<>(Bean.class.getClassLoader()));
 
     assertThat(
-            new MethodPurposes(files)
+            new MethodPurposes(files, new DeclaredFacts(files))
                 .of(new StackTraceElement(Bean.class.getName(), method, null, -1))
                 .purpose())
         .isEqualTo(expected);

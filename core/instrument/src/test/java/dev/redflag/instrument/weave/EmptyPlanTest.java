@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
@@ -78,7 +79,7 @@ class EmptyPlanTest {
     byte[] original = WovenLoader.original(name);
     Scope scope = Scope.standard();
     // The instrumenter registers the class and its injected fields.
-    new Instrumenter(scope, ShadowLayout.WORDS, new Coverage())
+    new Instrumenter(scope, ShadowLayout.WORDS, new Coverage(), CallTables.NONE, Pruning.OFF)
         .instrument(loader, name.replace('.', '/'), null, true, original);
     ClassRecord record = ClassRecords.classRecord(name, loader);
 

@@ -22,18 +22,6 @@ public record ExploredTest(
     @Nullable String reason,
     @Nullable String outside,
     @Nullable String displayName) {
-  /** Creates an entry without a display name. */
-  public ExploredTest(
-      String test,
-      long schedules,
-      long distinct,
-      long uncontrolled,
-      long millis,
-      Stopped stopped,
-      @Nullable String reason,
-      @Nullable String outside) {
-    this(test, schedules, distinct, uncontrolled, millis, stopped, reason, outside, null);
-  }
 
   /** The reason for a test for which the option {@code total} has left no time. */
   public static final String OUT_OF_TIME = "the total time was used up";
@@ -52,7 +40,7 @@ public record ExploredTest(
 
   /** Returns the entry of a test that has run no schedule. */
   public static ExploredTest notExplored(String test, String reason) {
-    return new ExploredTest(test, 0, 0, 0, 0, Stopped.NOT_EXPLORED, reason, null);
+    return new ExploredTest(test, 0, 0, 0, 0, Stopped.NOT_EXPLORED, reason, null, null);
   }
 
   public boolean isExplored() {

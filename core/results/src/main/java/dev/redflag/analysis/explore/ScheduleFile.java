@@ -73,18 +73,6 @@ public record ScheduleFile(
         subject, seed, startNanos, startMillis, rules, racy, steps, context, indices, stale);
   }
 
-  /** Creates a file without a context. */
-  public ScheduleFile(
-      String subject,
-      long seed,
-      long startNanos,
-      long startMillis,
-      Rules rules,
-      List<String> racy,
-      List<Entry> steps) {
-    this(subject, seed, startNanos, startMillis, rules, racy, steps, ReplayContext.NONE);
-  }
-
   /** The rules of every file of version 1. */
   public static final Rules VERSION_1 =
       new Rules(Rules.Granularity.VERSION_1, Long.MAX_VALUE, Set.of(), Set.of());

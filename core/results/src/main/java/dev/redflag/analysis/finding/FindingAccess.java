@@ -38,32 +38,6 @@ public record FindingAccess(
     String replaced,
     AccessContext context) {
 
-  /** An access of whose thread's synchronization, site and value nothing is known. */
-  public FindingAccess(
-      boolean write,
-      String thread,
-      List<String> locks,
-      boolean locksKnown,
-      List<String> stack,
-      boolean wholeStack,
-      List<String> startedAt,
-      String operation) {
-    this(
-        write,
-        thread,
-        locks,
-        locksKnown,
-        stack,
-        wholeStack,
-        startedAt,
-        operation,
-        null,
-        null,
-        null,
-        null,
-        AccessContext.UNKNOWN);
-  }
-
   public FindingAccess {
     thread = Printable.wellFormed(thread);
     locks = List.copyOf(locks);

@@ -46,7 +46,8 @@ class ScheduleFileTest {
               new Entry("main.1", Operation.START, "START;;", "", false),
               new Entry("main.1", Operation.READ, READ, "", false),
               new Entry("main.1", Operation.READ, READ, "", false),
-              new Entry("main", Operation.READ, READ, "", false)));
+              new Entry("main", Operation.READ, READ, "", false)),
+          ReplayContext.NONE);
 
   @TempDir Path directory;
 
@@ -76,7 +77,8 @@ class ScheduleFileTest {
             List.of(
                 new Entry("main", Operation.READ, READ, call, true),
                 new Entry("main", Operation.READ, READ, call, false),
-                new Entry("main.1", Operation.TIMEOUT, READ, "", false)));
+                new Entry("main.1", Operation.TIMEOUT, READ, "", false)),
+            ReplayContext.NONE);
     assertThat(schedule.text())
         .startsWith("redflag-schedule 2\n")
         .contains("points coarse 50000\n");

@@ -152,7 +152,7 @@ class BrowserTest {
             Failure.Names.NONE,
             null);
     ExploredTest test =
-        new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null);
+        new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null, null);
     HtmlReport.write(
         Samples.run().withExploration(Exploration.of(test, 1, List.of(failure), Map.of())),
         FailurePolicy.ALL,

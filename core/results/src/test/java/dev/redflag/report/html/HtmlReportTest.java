@@ -2,6 +2,7 @@ package dev.redflag.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
@@ -126,7 +127,12 @@ class HtmlReportTest {
             List.of("a.B.<init>(B.java:3)"),
             true,
             List.of(),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     Finding finding =
         new Finding(
             "00000000000000f9",

@@ -2,6 +2,7 @@ package dev.redflag.report.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.run.FailurePolicy;
@@ -52,7 +53,19 @@ class JunitReportTest {
   void whatXmlCannotHoldIsReplaced() throws Exception {
     FindingAccess odd =
         new FindingAccess(
-            true, "a<b>&\"\u0000\ud800", List.of(), true, List.of(), true, List.of(), null);
+            true,
+            "a<b>&\"\u0000\ud800",
+            List.of(),
+            true,
+            List.of(),
+            true,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     Finding strange = Samples.of(odd, odd);
     Element suite =
         suite(new Run(Samples.run().tool(), List.of(strange), Samples.run().coverage()));

@@ -10,6 +10,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion.VersionFlag;
+import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.Finding.Kind;
@@ -184,7 +185,20 @@ class SarifReportTest {
 
   private static Finding finding(String id, List<String> stack) {
     FindingAccess access =
-        new FindingAccess(true, "worker", List.of(), true, stack, true, List.of(), null);
+        new FindingAccess(
+            true,
+            "worker",
+            List.of(),
+            true,
+            stack,
+            true,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     return new Finding(
         id,
         "a.B.f",

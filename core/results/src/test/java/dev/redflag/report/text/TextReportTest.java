@@ -40,7 +40,19 @@ class TextReportTest {
     FindingAccess e = Samples.field().earlier();
     FindingAccess alike =
         new FindingAccess(
-            e.write(), e.thread(), e.locks(), false, List.of("a", "b"), false, List.of(), null);
+            e.write(),
+            e.thread(),
+            e.locks(),
+            false,
+            List.of("a", "b"),
+            false,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     Finding f = Samples.field();
     assertThat(FindingText.of(Samples.of(f.current(), alike)))
         .contains("    at b\n    (this stack trace is from another execution");
@@ -64,7 +76,12 @@ class TextReportTest {
             Collections.nCopies(frames, "a.B.c"),
             true,
             List.of(),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     return Samples.of(deep, f.earlier());
   }
 
@@ -81,7 +98,12 @@ class TextReportTest {
             c.stack(),
             true,
             Collections.nCopies(13, "a.B.c"),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     assertThat(FindingText.of(Samples.of(deep, f.earlier())))
         .contains("    at a.B.c\n    ... 3 more\n\n");
   }
@@ -165,7 +187,12 @@ class TextReportTest {
             e.stack(),
             true,
             List.of("a.B.start(B.java:1)"),
-            null);
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
     Finding f = Samples.field();
     String block = FindingText.of(Samples.of(named, f.earlier()));
     assertThat(block).contains("by thread \"a\\nRedflag: 0 findings\\u001b[2J\\u202e\",");

@@ -32,11 +32,6 @@ public final class ClockCounts {
     enabled = true;
   }
 
-  /** Returns true if the run collects statistics. */
-  public static boolean isEnabled() {
-    return enabled;
-  }
-
   /** Counts a new vector clock of a thread, a sync object or a location. */
   public static void countAllocation() {
     if (enabled) {

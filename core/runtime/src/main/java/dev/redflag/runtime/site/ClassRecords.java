@@ -27,27 +27,6 @@ public final class ClassRecords {
 
   private ClassRecords() {}
 
-  /** Registers a class that inherits no initializer and is not compared by its fields. */
-  public static ClassRecord register(
-      String name,
-      @Nullable ClassLoader loader,
-      FieldRecord[] fields,
-      @Nullable String sideMember,
-      boolean hasInitializer) {
-    return register(
-        name, loader, fields, sideMember, hasInitializer ? ClassRecord.HAS_INITIALIZER : 0);
-  }
-
-  /** Registers a class that is not compared by its fields. */
-  public static ClassRecord register(
-      String name,
-      @Nullable ClassLoader loader,
-      FieldRecord[] fields,
-      @Nullable String sideMember,
-      int traits) {
-    return register(name, loader, fields, sideMember, traits, null);
-  }
-
   /**
    * Registers a class that is being woven. A class that is woven again keeps its record.
    *

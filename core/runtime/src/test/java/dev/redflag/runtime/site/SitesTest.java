@@ -56,7 +56,7 @@ class SitesTest {
   private static final ClassLoader LOADER = SitesTest.class.getClassLoader();
 
   private static final ClassRecord RECORD =
-      ClassRecords.register(Woven.class.getName(), LOADER, FIELDS, "side", false);
+      ClassRecords.register(Woven.class.getName(), LOADER, FIELDS, "side", 0, null);
 
   private static int site(Class<?> owner, String field, boolean isStatic) {
     return Sites.register(
@@ -140,7 +140,7 @@ class SitesTest {
 
   @Test
   void aClassWovenAgainKeepsItsRecord() {
-    assertThat(ClassRecords.register(Woven.class.getName(), LOADER, FIELDS, "side", false))
+    assertThat(ClassRecords.register(Woven.class.getName(), LOADER, FIELDS, "side", 0, null))
         .isSameAs(RECORD);
     assertThat(ClassRecords.classRecord(Woven.class.getName(), LOADER)).isSameAs(RECORD);
     assertThat(ClassRecords.classRecord(RECORD.number)).isSameAs(RECORD);
@@ -164,8 +164,8 @@ class SitesTest {
   void loadersAreToldApartByIdentity() {
     Hostile one = new Hostile();
     Hostile other = new Hostile();
-    ClassRecord a = ClassRecords.register("p.Same", one, new FieldRecord[0], null, false);
-    ClassRecord b = ClassRecords.register("p.Same", other, new FieldRecord[0], null, false);
+    ClassRecord a = ClassRecords.register("p.Same", one, new FieldRecord[0], null, 0, null);
+    ClassRecord b = ClassRecords.register("p.Same", other, new FieldRecord[0], null, 0, null);
     assertThat(a).isNotSameAs(b);
     assertThat(ClassRecords.classRecord("p.Same", one)).isSameAs(a);
     assertThat(a.loader()).isSameAs(one);
@@ -174,7 +174,7 @@ class SitesTest {
   @Test
   void theRecordsOfALoaderGoWithIt() {
     ClassLoader loader = new Hostile();
-    ClassRecord record = ClassRecords.register("p.Gone", loader, new FieldRecord[0], null, false);
+    ClassRecord record = ClassRecords.register("p.Gone", loader, new FieldRecord[0], null, 0, null);
     int number = record.number;
     int site =
         Sites.register(
@@ -183,7 +183,8 @@ class SitesTest {
     loader = null;
     Garbage.collect();
     Sweeper.sweep();
-    ClassRecords.register("p.Any", LOADER, new FieldRecord[0], null, false); // clears up on the way
+    ClassRecords.register(
+        "p.Any", LOADER, new FieldRecord[0], null, 0, null); // clears up on the way
     assertThat(ClassRecords.classRecord(number)).isNull();
     assertThat(Sites.site(site).frame()).hasToString("p.Gone.run(Gone.java:7)");
     assertThat(Sites.site(site).owner()).isNull();
@@ -197,7 +198,8 @@ class SitesTest {
     int each = 5_000;
     for (int i = 0; i < rounds; i++) {
       ClassLoader loader = new Hostile();
-      ClassRecord record = ClassRecords.register("p.Many", loader, new FieldRecord[0], null, false);
+      ClassRecord record =
+          ClassRecords.register("p.Many", loader, new FieldRecord[0], null, 0, null);
       for (int k = 0; k < each; k++) {
         Sites.register(new Site("p.Many", "m", null, k, k, record, "p.Many", "f", "I", false));
       }

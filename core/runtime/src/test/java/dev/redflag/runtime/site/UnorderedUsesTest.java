@@ -35,7 +35,8 @@ class UnorderedUsesTest {
   private static final class OfUnknown implements Unknown {}
 
   private static ClassRecord record(Class<?> c, int traits) {
-    return ClassRecords.register(c.getName(), c.getClassLoader(), new FieldRecord[0], null, traits);
+    return ClassRecords.register(
+        c.getName(), c.getClassLoader(), new FieldRecord[0], null, traits, null);
   }
 
   private static boolean isFound(Class<?> c) {

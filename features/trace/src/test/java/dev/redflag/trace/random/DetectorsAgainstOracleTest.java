@@ -41,8 +41,9 @@ class DetectorsAgainstOracleTest {
   void namesExactlyTheRacyVariables(String detector) {
     for (long seed = 0; seed < TRACES; seed++) {
       Trace trace = RandomTrace.of(seed);
-      if (errs(trace, () -> DetectorCatalog.create(detector))) {
-        throw new AssertionError(counterexample(trace, () -> DetectorCatalog.create(detector)));
+      if (errs(trace, () -> DetectorCatalog.create(detector, false))) {
+        throw new AssertionError(
+            counterexample(trace, () -> DetectorCatalog.create(detector, false)));
       }
     }
   }
@@ -63,7 +64,7 @@ class DetectorsAgainstOracleTest {
     for (long seed = 0; seed < TRACES / 4; seed++) {
       Trace trace = RandomTrace.of(seed);
       Set<Location> racy = Oracle.races(trace).variables();
-      for (Warning w : Replay.run(DetectorCatalog.create("multirace"), trace)) {
+      for (Warning w : Replay.run(DetectorCatalog.create("multirace", false), trace)) {
         if (w.proved()) {
           found++;
           assertThat(racy).as(Shrinker.text(trace)).contains(w.location());
@@ -82,8 +83,9 @@ class DetectorsAgainstOracleTest {
     int found = 0;
     for (long seed = 0; seed < TRACES / 4; seed++) {
       Trace trace = RandomTrace.of(seed);
-      Set<Location> basic = Replay.variables(DetectorCatalog.create("racetrack:basic"), trace);
-      for (Warning w : Replay.run(DetectorCatalog.create("racetrack:threadset"), trace)) {
+      Set<Location> basic =
+          Replay.variables(DetectorCatalog.create("racetrack:basic", false), trace);
+      for (Warning w : Replay.run(DetectorCatalog.create("racetrack:threadset", false), trace)) {
         if (w.accuracy().endsWith("at once")) {
           found++;
           assertThat(basic).as(Shrinker.text(trace)).contains(w.location());
@@ -100,7 +102,7 @@ class DetectorsAgainstOracleTest {
       int most = 0;
       for (long seed = 0; seed < TRACES / 8; seed++) {
         Trace trace = RandomTrace.of(seed);
-        RaceTrackDetector detector = (RaceTrackDetector) DetectorCatalog.create(selection);
+        RaceTrackDetector detector = (RaceTrackDetector) DetectorCatalog.create(selection, false);
         Replay replay = new Replay(detector, trace.names());
         trace.events().forEach(replay::accept);
         most = Math.max(most, detector.threadSets());
@@ -139,7 +141,7 @@ class DetectorsAgainstOracleTest {
 
   /** Runs events whose locations have numbers that are greater by so many. */
   private static Replay replay(Trace trace, List<Event> events, int by) {
-    Replay replay = new Replay(DetectorCatalog.create("racetrack"), trace.names());
+    Replay replay = new Replay(DetectorCatalog.create("racetrack", false), trace.names());
     for (Event e : events) {
       replay.accept(
           e instanceof Event.Access a

@@ -26,7 +26,7 @@ class ReplayTest {
   void findsTheRacyVariablesOfTheRecordedTraces(String detector, String name, Set<String> racy) {
     Trace trace = RecordedTraces.trace(name);
 
-    Set<Location> found = Replay.variables(DetectorCatalog.create(detector), trace);
+    Set<Location> found = Replay.variables(DetectorCatalog.create(detector, false), trace);
 
     assertThat(RecordedTraces.names(trace.names(), found)).isEqualTo(racy);
   }

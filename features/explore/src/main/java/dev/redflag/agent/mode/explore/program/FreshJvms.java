@@ -53,7 +53,7 @@ final class FreshJvms {
     boolean hasPassed = first.test().schedules() > 1;
     ExploredTest before =
         hasPassed
-            ? new ExploredTest(first.test().test(), 1, 1, 0, 0, Stopped.TIME, null, null)
+            ? new ExploredTest(first.test().test(), 1, 1, 0, 0, Stopped.TIME, null, null, null)
             : null;
     for (Lessons lessons = Lessons.NONE; ; ) {
       long left = limits.millis() == 0 ? 0 : Math.max(1, limits.millis() - millis(first));
@@ -101,7 +101,8 @@ final class FreshJvms {
             millis,
             last.stopped(),
             last.reason() == null ? REASON : last.reason(),
-            outside);
+            outside,
+            null);
     return new SearchResult(
         test,
         List.copyOf(settled.values()),

@@ -172,7 +172,8 @@ final class Budget {
             millis.getAsLong(),
             stop.kind(),
             stop.reason(),
-            outside);
+            outside,
+            null);
     return completed > 0 ? test : test.stoppedBy(Stopped.NOT_EXPLORED, ExploredTest.NONE_ENDED);
   }
 }

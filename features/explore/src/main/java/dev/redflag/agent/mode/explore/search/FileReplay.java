@@ -61,7 +61,8 @@ public record FileReplay(Subject subject, ScheduleFile file) {
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start),
             failed ? ExploredTest.Stopped.FAILURE : ExploredTest.Stopped.SCHEDULES,
             null,
-            outside);
+            outside,
+            null);
     if (failed) {
       Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
       Failure failure =

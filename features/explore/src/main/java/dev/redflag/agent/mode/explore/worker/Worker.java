@@ -168,7 +168,15 @@ public final class Worker implements OtherJvm {
       test =
           test.followedBy(
               new ExploredTest(
-                  name, 0, 0, 0, millis - test.millis(), test.stopped(), test.reason(), null));
+                  name,
+                  0,
+                  0,
+                  0,
+                  millis - test.millis(),
+                  test.stopped(),
+                  test.reason(),
+                  null,
+                  null));
     }
     boolean keepsReason = why == null && !test.isExplored();
     return last.search()

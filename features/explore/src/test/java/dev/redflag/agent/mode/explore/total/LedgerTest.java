@@ -30,7 +30,7 @@ class LedgerTest {
         Stopped stopped = hungry.test(i) ? Stopped.TIME : Stopped.NOTHING_NEW;
         ledger.record(
             "T#t" + i,
-            new ExploredTest("T#t" + i, 9, 9, 0, millis, stopped, null, null),
+            new ExploredTest("T#t" + i, 9, 9, 0, millis, stopped, null, null, null),
             Math.min(share.leftMillis(), millis + OVERHEAD));
         searched.put(i, millis);
       }
